@@ -13,6 +13,11 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }
 
+/** A failed assertion. Behind an `if`, it builds its message only when it fails: use it on the path of a commit. */
+export function broken(message: string): never {
+  throw new InvariantError(message);
+}
+
 /** Ends a `switch` over a tagged union: the compiler rejects a missing case, and an unknown value throws at run time. */
 export function assertNever(value: never): never {
   throw new InvariantError(`a case was not handled: ${JSON.stringify(value)}`);

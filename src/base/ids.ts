@@ -2,7 +2,7 @@
  * Offsets, epochs and node ids. Offsets and epochs are branded numbers, so that one cannot be passed for the other. Both are
  * rejected beyond 2^53, where JavaScript numbers are no longer exact.
  */
-import { assert } from './assert.ts';
+import { broken } from './assert.ts';
 
 /** A position in the log. End offsets are exclusive. */
 export type Offset = number & { readonly __brand: 'Offset' };
@@ -18,12 +18,12 @@ export interface OffsetAndEpoch {
 }
 
 export function offset(value: number): Offset {
-  assert(Number.isSafeInteger(value) && value >= 0, `not an offset: ${value}`);
+  if (!Number.isSafeInteger(value) || value < 0) broken(`not an offset: ${value}`);
   return value as Offset;
 }
 
 export function epoch(value: number): Epoch {
-  assert(Number.isSafeInteger(value) && value >= 0, `not an epoch: ${value}`);
+  if (!Number.isSafeInteger(value) || value < 0) broken(`not an epoch: ${value}`);
   return value as Epoch;
 }
 

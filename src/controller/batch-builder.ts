@@ -29,7 +29,8 @@ export interface BatchLimits {
 /** Builds one batch at a time: add until {@link isFull}, then {@link take}. */
 export class BatchBuilder {
   readonly #limits: BatchLimits;
-  readonly #columns = new ChangeColumns();
+  /** Created for the first change, because most commands have none. */
+  #changes: ChangeColumns | null = null;
   #records: MetadataRecord[] = [];
   /** Changes that do not fit into the columns. They are written after these. */
   #single: PartitionChangeRecord[] = [];
@@ -113,13 +114,18 @@ export class BatchBuilder {
     return records;
   }
 
+  get #columns(): ChangeColumns {
+    this.#changes ??= new ChangeColumns();
+    return this.#changes;
+  }
+
   #startRow(topicId: Uuid, partition: number): void {
     if (!this.#columns.canFollow(topicId, partition)) this.#closeChanges();
     this.#columns.startRow(topicId, partition);
   }
 
   #closeChanges(): void {
-    const bulk = this.#columns.take();
+    const bulk = this.#changes?.take() ?? null;
     if (bulk !== null) this.#records.push(bulk);
     for (const change of this.#single) this.#records.push(change);
     this.#single = [];

@@ -125,7 +125,7 @@ export class Controller {
       const reply = this.read(command, now);
       return 'code' in reply ? { kind: 'failed', failure: reply } : answer(reply);
     }
-    const decision: Decision = { ...this.#context, now, nextOffset };
+    const decision = this.#decision(now, nextOffset);
     switch (command.kind) {
       case 'RegisterBroker':
         return registerBroker(decision, command);
@@ -235,6 +235,11 @@ export class Controller {
   /** Does one unit of periodic work that is due, or returns null. Call it again until the next deadline is in the future. */
   tick(now: Now, nextOffset: number): TickOutcome | null {
     const periodic = must(this.#periodic, 'only the active controller ticks');
-    return periodic.tick({ ...this.#context, now, nextOffset });
+    return periodic.tick(this.#decision(now, nextOffset));
+  }
+
+  #decision(now: Now, nextOffset: number): Decision {
+    const { state, options, random, sessions, mutations, tokenHmacs, otherControllers, isController } = this.#context;
+    return { state, options, random, sessions, mutations, tokenHmacs, otherControllers, isController, now, nextOffset };
   }
 }

@@ -1,4 +1,5 @@
 /** The records of new partitions. Replicas are placed or assigned. Those on active brokers are in the ISR, and all epochs are 0. */
+import { SHORT_LIVED } from '../base/bytes.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../metadata/directory-table.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
@@ -66,12 +67,12 @@ export class NewReplicas {
 
 function partitionsRecord(newReplicas: NewReplicas, run: PartitionRun, from: number, count: number): PartitionsRecord {
   const width = run.replicationFactor;
-  const replicas = new Int32Array(count * width);
+  const replicas = SHORT_LIVED.int32(count * width);
   const directories = new Uint16Array(count * width);
   const directoryIds: Uuid[] = [];
   const numbers = new Map<Uuid, number>();
   const isrCounts = new Uint8Array(count);
-  const isrBrokers = new Int32Array(count * width);
+  const isrBrokers = SHORT_LIVED.int32(count * width);
   let members = 0;
   for (let n = 0; n < count; n++) {
     const at = n * width;

@@ -32,15 +32,20 @@ export function placementProblem(brokers: readonly UsableBroker[], replicationFa
   return null;
 }
 
-/** The usable brokers by rack. Created once per command, for all of its topics. */
+/** The usable brokers by rack. */
 export interface BrokerLayout {
   /** Racks in order of name. Brokers without a rack form the first one. */
-  readonly racks: readonly { readonly unfenced: Int32Array; readonly fenced: Int32Array }[];
+  readonly racks: readonly { readonly unfenced: readonly number[]; readonly fenced: readonly number[] }[];
   readonly unfencedCount: number;
 }
 
+/** The state returns the same list of usable brokers until one of them changes. */
+const LAYOUTS = new WeakMap<readonly UsableBroker[], BrokerLayout>();
+
 /** Groups and sorts the brokers. */
 export function layoutOf(brokers: readonly UsableBroker[]): BrokerLayout {
+  const known = LAYOUTS.get(brokers);
+  if (known !== undefined) return known;
   const groups = new Map<string | null, UsableBroker[]>();
   for (const broker of brokers) {
     const group = groups.get(broker.rack);
@@ -48,21 +53,23 @@ export function layoutOf(brokers: readonly UsableBroker[]): BrokerLayout {
     else group.push(broker);
   }
   const names = [...groups.keys()].sort(compareRacks);
-  const ids = (rack: string | null, fenced: boolean): Int32Array =>
-    Int32Array.from(
-      (groups.get(rack) ?? []).filter((broker) => broker.fenced === fenced).map((broker) => broker.brokerId),
-    ).sort();
-  return {
+  const ids = (rack: string | null, fenced: boolean): number[] =>
+    (groups.get(rack) ?? [])
+      .flatMap((broker) => (broker.fenced === fenced ? [broker.brokerId] : []))
+      .sort((a, b) => a - b);
+  const layout = {
     racks: names.map((rack) => ({ unfenced: ids(rack, false), fenced: ids(rack, true) })),
     unfencedCount: brokers.filter((broker) => !broker.fenced).length,
   };
+  LAYOUTS.set(brokers, layout);
+  return layout;
 }
 
 /** Places the partitions of one topic, one after the other. Check {@link placementProblem} first. */
 export class StripedReplicaPlacer {
   readonly #random: Random;
   readonly #racks: readonly Rack[];
-  readonly #order: Int32Array;
+  readonly #order: number[];
   readonly #unfencedCount: number;
   #rackOffset: number;
   /** Never reset, unlike in KRaft: after a shuffle, a rack that was last used in round 0 must not seem used up. */
@@ -72,7 +79,7 @@ export class StripedReplicaPlacer {
     assert(layout.unfencedCount > 0, 'placement 2: no unfenced broker');
     this.#random = random;
     this.#racks = layout.racks.map((rack) => new Rack(rack.unfenced, rack.fenced, random));
-    this.#order = Int32Array.from(this.#racks.keys());
+    this.#order = this.#racks.map((_, index) => index);
     this.#unfencedCount = layout.unfencedCount;
     this.#rackOffset = random.nextInt(this.#racks.length);
   }
@@ -117,7 +124,7 @@ class Rack {
   readonly #unfenced: Ring;
   readonly #fenced: Ring;
 
-  constructor(unfenced: Int32Array, fenced: Int32Array, random: Random) {
+  constructor(unfenced: readonly number[], fenced: readonly number[], random: Random) {
     this.#unfenced = new Ring(unfenced, random);
     this.#fenced = new Ring(fenced, random);
   }
@@ -139,12 +146,12 @@ class Rack {
 
 /** Brokers in a circle. Each round returns each of them once, and starts one position later than the previous round. */
 class Ring {
-  #brokers: Int32Array;
+  #brokers: readonly number[];
   #start: number;
   #taken = 0;
   #round = 0;
 
-  constructor(brokers: Int32Array, random: Random) {
+  constructor(brokers: readonly number[], random: Random) {
     this.#brokers = brokers;
     this.#start = brokers.length > 0 ? random.nextInt(brokers.length) : 0;
   }
@@ -163,8 +170,9 @@ class Ring {
   }
 
   shuffle(random: Random): void {
-    this.#brokers = this.#brokers.slice(); // a copy, because the layout must stay sorted
-    shuffle(this.#brokers, random);
+    const brokers = this.#brokers.slice(); // a copy, because the layout must stay sorted
+    shuffle(brokers, random);
+    this.#brokers = brokers;
   }
 }
 
@@ -176,7 +184,7 @@ function compareRacks(a: string | null, b: string | null): number {
   return a < b ? -1 : 1;
 }
 
-function shuffle(values: Int32Array, random: Random): void {
+function shuffle(values: number[], random: Random): void {
   for (let i = values.length - 1; i > 0; i--) {
     const j = random.nextInt(i + 1);
     const held = values[i] as number;

@@ -5,7 +5,7 @@
  * Invariants: 1. A name, an id or a number identifies one topic. 2. A number is reused only when the removal of its topic is
  * stable. 3. Extents follow each other in partition order without gaps.
  */
-import { assert } from '../base/assert.ts';
+import { assert, broken } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { CowMap, type MapView } from './cow-map.ts';
 
@@ -108,12 +108,12 @@ export function partitionOf(topic: Topic, row: number): number {
     const at = row - extent.firstRow;
     if (at >= 0 && at < extent.count) return extent.firstPartition + at;
   }
-  assert(false, `row ${row} is none of topic ${topic.name}'s`);
+  broken(`row ${row} is none of topic ${topic.name}'s`);
 }
 
 /** The name as used to find collisions: metric names cannot tell "." from "_". */
 export function collisionKey(name: string): string {
-  return name.replaceAll('.', '_');
+  return name.includes('.') ? name.replaceAll('.', '_') : name;
 }
 
 class TopicShards implements TopicsView {

@@ -82,8 +82,8 @@ function problemOfAnswer(core: Core, response: RaftResponse): string | null {
   const named =
     content.kind === 'diverging' ? content.endOffset : content.kind === 'snapshot' ? content.snapshotId : null;
   if (named !== null && named.epoch > epoch) return `it names epoch ${named.epoch}, and is itself in epoch ${epoch}`;
-  const records = content.kind === 'batches' ? content.batches.flatMap(({ control }) => control ?? []) : [];
-  return records.some(isWithoutVoters) ? 'its log says that nobody votes, or somebody twice' : null;
+  const isInvalid = content.kind === 'batches' && content.batches.some(({ control }) => control?.some(isWithoutVoters));
+  return isInvalid ? 'its log says that nobody votes, or somebody twice' : null;
 }
 
 function isWithoutVoters(record: ControlRecord): boolean {

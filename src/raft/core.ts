@@ -7,7 +7,7 @@
  * 2. The high watermark never decreases.
  * 3. A change of role or epoch cancels all our unanswered requests.
  */
-import { assert } from '../base/assert.ts';
+import { assert, broken } from '../base/assert.ts';
 import type { ErrorCode } from '../base/error.ts';
 import type { Epoch, NodeId, Offset } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
@@ -77,7 +77,7 @@ export class Core {
     this.#ballot = restored.quorumState;
     this.#highWatermark = restored.committedOffset;
     // Voters that start together should not stand for election together. A sole voter does not need to wait.
-    const delayMs = this.otherVoters.length > 0 ? this.randomMs(0, options.startDelayMs) : 0;
+    const delayMs = this.hasOtherVoters ? this.randomMs(0, options.startDelayMs) : 0;
     const electionDeadlineMs = this.mayStand ? nowMs + delayMs : Number.POSITIVE_INFINITY;
     this.#role = { kind: 'unattached', electionDeadlineMs, discoverAtMs: nowMs };
   }
@@ -115,6 +115,10 @@ export class Core {
     if (this.isVoter) return true;
     const { votersBefore, votersOffset } = this.log.history;
     return (votersOffset ?? -1) >= (this.#highWatermark ?? 0) && isVoterIn(votersBefore, this.options.self);
+  }
+
+  get hasOtherVoters(): boolean {
+    return this.voters.some((voter) => voter.id !== this.options.self.id);
   }
 
   get otherVoters(): Voter[] {
@@ -169,7 +173,7 @@ export class Core {
   /** Notes that everything before `offset` is committed. */
   raiseHighWatermark(offset: Offset): void {
     if (this.#highWatermark !== null && offset <= this.#highWatermark) return;
-    assert(offset <= this.log.end, `core 2: high watermark ${offset} past the log end ${this.log.end}`);
+    if (offset > this.log.end) broken(`core 2: high watermark ${offset} past the log end ${this.log.end}`);
     this.#highWatermark = offset;
     this.outbox.emit({ kind: 'highWatermark', offset });
   }

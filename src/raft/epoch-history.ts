@@ -5,7 +5,7 @@
  * 1. Epochs and start offsets both increase strictly.
  * 2. No entry starts at or after the log end.
  */
-import { assert } from '../base/assert.ts';
+import { assert, broken } from '../base/assert.ts';
 import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_EPOCH } from '../base/ids.ts';
 
 /** The first offset of an epoch. */
@@ -51,7 +51,7 @@ export class EpochHistory {
     const last = this.#entries.at(-1);
     if (last !== undefined && last.epoch === epoch) return;
     if (last === undefined && this.#baseEpoch === epoch) return;
-    assert(epoch >= this.lastEpoch, `epoch-history 1: epoch ${epoch} after ${this.lastEpoch} at ${baseOffset}`);
+    if (epoch < this.lastEpoch) broken(`epoch-history 1: epoch ${epoch} after ${this.lastEpoch} at ${baseOffset}`);
     assert(
       last === undefined || baseOffset > last.startOffset,
       `epoch-history 1: epoch ${epoch} starts at ${baseOffset}`,

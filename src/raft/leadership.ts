@@ -8,7 +8,7 @@
  * 4. Nothing follows the first records of an epoch before they are committed. So the log itself shows that they are.
  */
 
-import { assert } from '../base/assert.ts';
+import { assert, broken } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
 import { type Failure, failure } from '../base/error.ts';
 import { type Epoch, type NodeId, type Offset, ZERO_OFFSET } from '../base/ids.ts';
@@ -123,10 +123,8 @@ export function append(core: Core, draft: BatchDraft): AppendResult {
 function problemWith(core: Core, leader: Leader, draft: BatchDraft): Failure | null {
   const { maxBatchBytes, maxBatchOffsets, maxUncommittedBytes } = core.options;
   const bytes = draft.payload.length;
-  assert(
-    Number.isInteger(draft.offsetSpan) && draft.offsetSpan > 0,
-    `leadership: a batch of ${draft.offsetSpan} offsets`,
-  );
+  const span = draft.offsetSpan;
+  if (!Number.isInteger(span) || span <= 0) broken(`leadership: a batch of ${span} offsets`);
   if (core.stop !== 'no') return failure('SHUTTING_DOWN', `node ${core.options.self.id} is stopping`);
   if (leader.handOver !== null) return failure('NOT_CONTROLLER', 'leadership is being handed over');
   if (leader.highWatermark === null) return failure('NOT_CONTROLLER', 'no record of this epoch is committed yet');
@@ -217,7 +215,7 @@ export function maybeRecordVoter(core: Core, leader: Leader, request: FetchReque
 }
 
 export function pollLeader(core: Core, leader: Leader): void {
-  if (core.otherVoters.length > 0 && leader.checkQuorumDeadlineMs <= core.nowMs) {
+  if (core.hasOtherVoters && leader.checkQuorumDeadlineMs <= core.nowMs) {
     sometimes('raft: leader without a majority resigns');
     const reason = because('no-majority', 'no majority of the voters has fetched in time');
     resign(core, leader, reason, core.stop !== 'no');
@@ -247,7 +245,7 @@ export function pollLeader(core: Core, leader: Leader): void {
 export function deadlineOfLeader(core: Core, leader: Leader): number {
   const handOverMs = leader.handOver?.deadlineMs ?? Number.POSITIVE_INFINITY;
   const parkedMs = Math.min(leader.parked.earliestDeadlineMs(), leader.readOffsets.earliestDeadlineMs());
-  if (core.otherVoters.length === 0) return Math.min(handOverMs, parkedMs);
+  if (!core.hasOtherVoters) return Math.min(handOverMs, parkedMs);
   return Math.min(handOverMs, parkedMs, leader.checkQuorumDeadlineMs, leader.announceAtMs);
 }
 

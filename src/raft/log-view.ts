@@ -6,7 +6,7 @@
  * 2. A flush counts only in the generation in which it began. Every truncation begins a new generation.
  */
 
-import { assert, must } from '../base/assert.ts';
+import { assert, broken, must } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
 import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../base/ids.ts';
 import { EpochHistory, type EpochStart } from './epoch-history.ts';
@@ -110,8 +110,9 @@ export class LogView {
 
   /** Notes a batch that is being appended to the log. */
   append(batch: BatchToAppend): void {
-    assert(batch.baseOffset === this.#end, `log: a batch at ${batch.baseOffset} does not follow the end ${this.#end}`);
-    assert(batch.endOffset > batch.baseOffset, `log: an empty batch at ${batch.baseOffset}`);
+    if (batch.baseOffset !== this.#end)
+      broken(`log: a batch at ${batch.baseOffset} does not follow the end ${this.#end}`);
+    if (batch.endOffset <= batch.baseOffset) broken(`log: an empty batch at ${batch.baseOffset}`);
     this.#epochs.noteAppend(batch.epoch, batch.baseOffset);
     const control = controlRecordsOf(batch);
     for (const [index, record] of control.entries()) this.history.noteAppend(batch.baseOffset + index, record);
@@ -125,7 +126,7 @@ export class LogView {
       return false;
     }
     if (endOffset <= this.#durableEnd) return false;
-    assert(endOffset <= this.#end, `log 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
+    if (endOffset > this.#end) broken(`log 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
     this.#durableEnd = endOffset;
     return true;
   }

@@ -47,7 +47,8 @@ export class ParkedFetches {
 
   /** Removes and returns the fetches for which `isDue` is true. */
   takeIf(isDue: (fetch: ParkedFetch) => boolean): ParkedFetch[] {
-    const due = [...this.#parked.values()].filter(isDue);
+    const due: ParkedFetch[] = [];
+    for (const fetch of this.#parked.values()) if (isDue(fetch)) due.push(fetch);
     for (const fetch of due) this.#parked.delete(fetch.replica);
     return due;
   }

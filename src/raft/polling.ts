@@ -1,5 +1,5 @@
 /** Does what is due in the present role: expired timers and messages to send. Runs after every event until nothing changes. */
-import { assert, assertNever } from '../base/assert.ts';
+import { assertNever, broken } from '../base/assert.ts';
 import type { Core } from './core.ts';
 import { deadlineOfRound, deadlineOfUnattached, pollCandidate, pollProspective, pollUnattached } from './election.ts';
 import { answerParked } from './fetch-serving.ts';
@@ -18,7 +18,7 @@ export function poll(core: Core): void {
   for (let changes = 0; ; changes++) {
     pollStop(core);
     if (core.stop === 'done') return;
-    assert(changes < MAX_CHANGES, `polling: the role keeps changing, now ${core.role.kind}`);
+    if (changes >= MAX_CHANGES) broken(`polling: the role keeps changing, now ${core.role.kind}`);
     const before = core.role;
     pollRole(core);
     if (core.role === before) return;

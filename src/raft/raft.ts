@@ -7,7 +7,7 @@
  */
 import { assertNever } from '../base/assert.ts';
 import type { BoundUse } from '../base/bound.ts';
-import type { NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch, onBeginQuorumEpochResponse } from './announcements.ts';
 import { heedLateAnswer, isCredibleAnswer, refusesClaim } from './claims.ts';
@@ -126,6 +126,15 @@ export class Raft {
 
   status(): RaftStatus {
     return statusOf(this.#core, nextDeadlineMs(this.#core));
+  }
+
+  get logEndOffset(): Offset {
+    return this.#core.log.end;
+  }
+
+  /** The epoch that this node leads; null: it does not lead. */
+  get ledEpoch(): Epoch | null {
+    return this.#core.role.kind === 'leader' ? this.#core.epoch : null;
   }
 
   /** When to send `tick` at the latest; infinite: never. */

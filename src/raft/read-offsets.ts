@@ -35,6 +35,7 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
 /** At the leader: answers questions that are confirmed by now (invariants 1 and 2), and rejects those whose time is up. */
 export function answerReadOffsets(core: Core, leader: Leader): void {
   const { highWatermark, readOffsets } = leader;
+  if (readOffsets.size === 0) return;
   const due = readOffsets.takeIf((question) => {
     if (question.proof === null && highWatermark !== null)
       question.proof = { offset: highWatermark, round: beginRead(core) };

@@ -14,7 +14,7 @@ const UNSAID = 21;
 
 export interface ControllerLevelsParts {
   readonly raftOptions: Pick<RaftOptions, 'self' | 'clusterId'>;
-  readonly raft: Pick<Raft, 'status' | 'describe'>;
+  readonly raft: Pick<Raft, 'ledEpoch' | 'describe'>;
   readonly clock: Clock;
 }
 
@@ -37,8 +37,8 @@ export class ControllerLevels {
   heard(request: RaftRequest): void {
     if (request.kind !== 'Fetch') return;
     const { raftOptions, raft } = this.#parts;
-    const { role, epoch } = raft.status();
-    if (role !== 'leader' || request.epoch !== epoch || request.clusterId !== raftOptions.clusterId) return;
+    const { epoch } = request;
+    if (epoch !== raft.ledEpoch || request.clusterId !== raftOptions.clusterId) return;
     if (this.#epoch !== epoch) this.#levels = new Map();
     this.#epoch = epoch;
     const { id, directoryId } = request.replica;
@@ -53,7 +53,7 @@ export class ControllerLevels {
   others(): readonly OtherController[] {
     const { raftOptions, raft, clock } = this.#parts;
     const { voters, observers } = raft.describe(clock.monotonicMs());
-    const isCurrent = this.#epoch === raft.status().epoch;
+    const isCurrent = this.#epoch === raft.ledEpoch;
     const members = [
       ...voters.map(({ id, directoryId }) => ({ id, directoryId, isVoter: true })),
       ...observers.map(({ id, directoryId }) => ({ id, directoryId, isVoter: false })),

@@ -87,6 +87,7 @@ export class Driver implements ControllerService {
   /** Answers that are ready but must not be given from within the call of the client. */
   #answers: (() => void)[] = [];
   #turnRequested = false;
+  readonly #wake = (): void => this.#requestTurn();
   /** Why to resign, once the command that noticed the reason is finished. */
   #resignReason: RoleChangeReason | null = null;
   #stopping = false;
@@ -144,7 +145,7 @@ export class Driver implements ControllerService {
       controllerOptions: node.controllerOptions,
       active: {
         append: (draft) => this.#append(draft),
-        logEndOffset: () => this.#raft.status().logEndOffset,
+        logEndOffset: () => this.#raft.logEndOffset,
         beginRead: () => this.#raft.beginRead(ports.clock.monotonicMs()),
         resign: (reason) => this.#wantResigned(because('not-writable', reason)),
         log: report,
@@ -158,7 +159,7 @@ export class Driver implements ControllerService {
       applied: (applied, startOffset) => this.#stateWatch.applied(applied, startOffset),
       otherControllers: () => this.#stateWatch.levels.others(),
       isController: (id) => id === options.nodeId || this.#stateWatch.levels.others().some((other) => other.id === id),
-      wake: () => this.#requestTurn(),
+      wake: this.#wake,
       fatal: (error) => this.#fatal(error),
     };
     const hashInterval = options.log.stateHashIntervalRecords ?? STATE_HASH_INTERVAL;
@@ -189,7 +190,7 @@ export class Driver implements ControllerService {
         adoptedEpoch: node.adoptedEpoch,
         options,
         report,
-        wake: () => this.#requestTurn(),
+        wake: this.#wake,
         guard: (work) => this.#guard(work),
         stopReading: () => this.#machine.standby.stop(),
         runEffects: () => this.#runEffects(),
@@ -214,7 +215,7 @@ export class Driver implements ControllerService {
       leader: () => this.#leader(),
       runEffects: () => this.#runEffects(),
       withinTurn: (work, stopping) => this.#withinTurn(work, stopping),
-      wake: () => this.#requestTurn(),
+      wake: this.#wake,
     });
     this.#follow = new FollowStreams(
       {
@@ -396,17 +397,16 @@ export class Driver implements ControllerService {
   }
 
   #armTimer(): void {
-    const { active } = this.#machine;
-    const waiting = [
-      this.#raft,
-      active,
-      this.#held,
-      this.#trouble,
-      this.#snapshots,
-      this.#quorum.changes,
-      this.#stateReads,
-    ];
-    this.#ports.scheduler.wakeAt(Math.min(...waiting.map((part) => part.nextDeadlineMs)), () => this.#requestTurn());
+    const atMs = Math.min(
+      this.#raft.nextDeadlineMs,
+      this.#machine.active.nextDeadlineMs,
+      this.#held.nextDeadlineMs,
+      this.#trouble.nextDeadlineMs,
+      this.#snapshots.nextDeadlineMs,
+      this.#quorum.changes.nextDeadlineMs,
+      this.#stateReads.nextDeadlineMs,
+    );
+    this.#ports.scheduler.wakeAt(atMs, this.#wake);
   }
 
   #giveAnswers(): void {

@@ -13,14 +13,16 @@ export interface NodeIdentity {
 }
 
 export function nodeStatus(
-  identity: NodeIdentity,
+  { clusterId, nodeId, directoryId }: NodeIdentity,
   raft: RaftStatus,
   machine: Machine,
   diskIsFull: boolean,
 ): NodeStatus {
   const { role, epoch, highWatermark, logEndOffset } = raft;
   return {
-    ...identity,
+    clusterId,
+    nodeId,
+    directoryId,
     role,
     epoch,
     leader: leaderOf(raft),

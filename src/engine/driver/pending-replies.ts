@@ -108,8 +108,8 @@ export class PendingReplies {
     if (this.#head > 1024 && this.#head * 2 > this.#waiting.length) {
       this.#waiting = this.#waiting.slice(this.#head);
       this.#head = 0;
-    } else if (this.#head === this.#waiting.length) {
-      this.#waiting.length = 0;
+    } else if (this.#head > 0 && this.#head === this.#waiting.length) {
+      this.#waiting = [];
       this.#head = 0;
     }
   }

@@ -7,7 +7,7 @@
  *   S2  the state is exactly the result of applying the log below `appliedOffset`, without aborted transactions
  */
 
-import { assert } from '../../base/assert.ts';
+import { assert, broken } from '../../base/assert.ts';
 import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Offset, offset } from '../../base/ids.ts';
@@ -163,7 +163,7 @@ export class Standby {
 
   #take(bytes: Uint8Array): void {
     const header = readBatchHeader(bytes);
-    assert(header.baseOffset === this.#scanned, `S1: read ${header.baseOffset}, expected ${this.#scanned}`);
+    if (header.baseOffset !== this.#scanned) broken(`S1: read ${header.baseOffset}, expected ${this.#scanned}`);
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);

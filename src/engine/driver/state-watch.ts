@@ -22,7 +22,7 @@ import { StateHashes } from './state-hashes.ts';
 
 export interface StateWatchParts {
   readonly raftOptions: Pick<RaftOptions, 'self' | 'clusterId'>;
-  readonly raft: Pick<Raft, 'status' | 'describe'>;
+  readonly raft: Pick<Raft, 'ledEpoch' | 'describe'>;
   readonly clock: Clock;
   /** Number of offsets between two hashes; see {@link StateHashes}. */
   readonly hashInterval: number;
@@ -53,7 +53,7 @@ export class StateWatch {
 
   /** The alarm, at the leader; null: none, or this node does not lead. */
   get alarm(): StateAlarm | null {
-    return this.#parts.raft.status().role === 'leader' ? this.#alarm : null;
+    return this.#parts.raft.ledEpoch !== null ? this.#alarm : null;
   }
 
   applied(state: MetadataState, startOffset: number): void {
@@ -73,14 +73,14 @@ export class StateWatch {
   /** Works until `untilMs`. Returns whether there is more to do at once. */
   run(untilMs: number, stableOffset: Offset): boolean {
     const more = this.#hashes.run(untilMs, stableOffset);
-    const { role, epoch } = this.#parts.raft.status();
+    const epoch = this.#parts.raft.ledEpoch;
     const { version, kept } = this.#hashes;
     const newest = kept.at(-1);
     if (version !== this.#reported && newest !== undefined) {
       this.#reported = version;
       this.#parts.report('debug', 'state-hash-taken', { ...newest });
     }
-    if (role === 'leader' && version > 0 && (this.#compared.version !== version || this.#compared.epoch !== epoch)) {
+    if (epoch !== null && version > 0 && (this.#compared.version !== version || this.#compared.epoch !== epoch)) {
       this.#compared = { version, epoch };
       this.#compare();
     }
@@ -130,8 +130,7 @@ export class StateWatch {
   #heard(request: RaftRequest): void {
     if (request.kind !== 'Fetch' || request.stateHashes.length === 0) return;
     const { raftOptions, raft } = this.#parts;
-    const { role, epoch } = raft.status();
-    if (role !== 'leader' || request.epoch !== epoch || request.clusterId !== raftOptions.clusterId) return;
+    if (request.epoch !== raft.ledEpoch || request.clusterId !== raftOptions.clusterId) return;
     const { id, directoryId } = request.replica;
     const isMember = this.#members().some(
       (member) => member.id === id && (member.directoryId === null || member.directoryId === directoryId),

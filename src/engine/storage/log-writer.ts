@@ -279,8 +279,8 @@ export class LogWriter {
     }
     this.#pending = this.#pending.slice(batches.length);
     const { path, endOffset } = segment;
-    const place = { segment, startOffset, position };
-    const group: Group = { ...place, batches, endOffset, generation: this.#generation, validEnd: endOffset };
+    const generation = this.#generation;
+    const group: Group = { segment, startOffset, position, batches, endOffset, generation, validEnd: endOffset };
     this.#group = group;
     const chunks = batches.map(({ bytes }) => bytes);
     const written = (): void => {

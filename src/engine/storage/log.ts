@@ -9,7 +9,8 @@
  *    wrong one is refused.
  */
 
-import { assert } from '../../base/assert.ts';
+import { assert, broken } from '../../base/assert.ts';
+import { ArrayPool } from '../../base/bytes.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
@@ -45,6 +46,7 @@ export interface LogState {
 export class Log {
   /** The result of recovery, for the start of consensus. It is not updated afterwards. */
   readonly recovered: LogState;
+  readonly #pool = new ArrayPool();
   readonly #disk: Disk;
   readonly #cache: TailCache;
   readonly #writer: LogWriter;
@@ -104,11 +106,11 @@ export class Log {
    */
   append(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
     const { baseOffset: base, endOffset: end, epoch } = batch;
-    if (base !== this.#endOffset) assert(false, `log 1: a batch at ${base} does not follow ${this.#endOffset}`);
-    if (epoch < this.#lastEpoch) assert(false, `log: epoch ${epoch} follows ${this.#lastEpoch}`);
+    if (base !== this.#endOffset) broken(`log 1: a batch at ${base} does not follow ${this.#endOffset}`);
+    if (epoch < this.#lastEpoch) broken(`log: epoch ${epoch} follows ${this.#lastEpoch}`);
     const bytes = this.#bytesOf(batch, wallMs, metadataVersion);
     const { bodyCrc, baseOffset, endOffset } = readBatchHeader(bytes);
-    if (endOffset !== end) assert(false, `log 1: a batch ends at ${endOffset}, not at ${end}`);
+    if (endOffset !== end) broken(`log 1: a batch ends at ${endOffset}, not at ${end}`);
     const cached = { baseOffset, endOffset, bodyCrc, bytes };
     this.#cache.add(cached);
     this.#cache.trim(this.#writer.durableEnd);
@@ -241,29 +243,21 @@ export class Log {
 
   #bytesOf(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
     if (batch.kind === 'stored') return this.#takenOver(batch.batch.bytes);
-    const span = batch.endOffset - batch.baseOffset;
-    const common = {
+    const control = batch.kind === 'control';
+    const unsealed: UnsealedBatch = {
       baseOffset: batch.baseOffset,
-      offsetSpan: span,
+      offsetSpan: batch.endOffset - batch.baseOffset,
       epoch: batch.epoch,
       appendTimeMs: wallMs,
       metadataVersion,
       prevBodyCrc: this.#lastBodyCrc,
       durableEndOffset: this.#writer.durableEnd,
+      control,
+      recordCount: control ? batch.records.length : batch.draft.recordCount,
+      transactional: !control && batch.draft.transactional,
+      payload: control ? encodeControlRecords(batch.records) : batch.draft.payload,
     };
-    if (batch.kind === 'control') {
-      const payload = encodeControlRecords(batch.records);
-      const recordCount = batch.records.length;
-      return sealBatch({
-        ...common,
-        recordCount,
-        control: true,
-        transactional: false,
-        payload,
-      } satisfies UnsealedBatch);
-    }
-    const { payload, recordCount, transactional } = batch.draft;
-    return sealBatch({ ...common, recordCount, control: false, transactional, payload } satisfies UnsealedBatch);
+    return sealBatch(unsealed, this.#pool);
   }
 
   /** A copy of a batch from the leader, which was checked on arrival. The local part of its header will be overwritten. */
@@ -276,6 +270,6 @@ export class Log {
         `${what} as the checksum of the batch before it, which is ${this.#lastBodyCrc}`,
       );
     }
-    return bytes.slice();
+    return this.#pool.copy(bytes);
   }
 }

@@ -7,7 +7,7 @@
  * 2. The index ascends in offset and position and begins with (baseOffset, 0) unless the segment is empty. Each entry
  *    has the checksum of its batch, so that a read can tell whether it found the right one.
  */
-import { assert } from '../../base/assert.ts';
+import { broken } from '../../base/assert.ts';
 import type { Offset } from '../../base/ids.ts';
 import { segmentPath } from './layout.ts';
 
@@ -56,7 +56,7 @@ export class Segment {
   /** Adds the next batch to the index; returns its position. */
   add(baseOffset: Offset, endOffset: Offset, bytes: number, bodyCrc: number): number {
     if (baseOffset !== this.#endOffset)
-      assert(false, `segment 1: a batch at ${baseOffset} does not follow ${this.#endOffset}`);
+      broken(`segment 1: a batch at ${baseOffset} does not follow ${this.#endOffset}`);
     const position = this.#size;
     const lastIndexed = this.#positions.at(-1);
     if (lastIndexed === undefined || position - lastIndexed >= this.#interval) {

@@ -115,13 +115,13 @@ export class PeerLink {
     }
   }
 
-  #send(connection: Connection, outgoing: Outgoing): void {
+  #send(connection: Connection, { correlationId, request }: Outgoing): void {
     const number = this.#nextNumber;
     this.#nextNumber = (number + 1) >>> 0;
-    this.#outstanding.set(number, { ...outgoing, sentMs: performance.now() });
-    const frame = encodeRequestFrame(number, outgoing.request);
+    this.#outstanding.set(number, { correlationId, request, sentMs: performance.now() });
+    const frame = encodeRequestFrame(number, request);
     this.#events.sent(frame.length);
-    connection.send(raftStreamOf(outgoing.request.kind), frame);
+    connection.send(raftStreamOf(request.kind), frame);
   }
 
   /** Reports the failure later: a request never calls back from within the call. */

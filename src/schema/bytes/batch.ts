@@ -22,7 +22,9 @@
  * 1. Everything from byte 20 on is the same on every node and covered by bodyCrc; each node writes the first 20 bytes itself.
  * 2. offsetSpan >= recordCount >= 1, and every number can be represented exactly in JavaScript.
  */
-import { assert } from '../../base/assert.ts';
+
+import { assert, broken } from '../../base/assert.ts';
+import type { ArrayPool } from '../../base/bytes.ts';
 import { crc32c } from '../../base/crc32c.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, Offset } from '../../base/ids.ts';
@@ -81,29 +83,29 @@ export type DecodedBatch =
   | { readonly kind: 'control'; readonly records: readonly AnyControlRecord[]; readonly header: BatchHeader };
 
 /** Puts header and checksums before a payload. */
-export function sealBatch(batch: UnsealedBatch): Uint8Array {
+export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
   assert(
     batch.recordCount >= 1 && batch.offsetSpan >= batch.recordCount,
     'batch 2: a record takes at least one offset',
   );
   assert(batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32, 'batch 2: span and epoch fit their fields');
-  const bytes = new Uint8Array(BATCH_HEADER_BYTES + batch.payload.length);
+  const length = BATCH_HEADER_BYTES + batch.payload.length;
+  const bytes = pool?.bytes(length) ?? new Uint8Array(length);
   assert(bytes.length <= MAX_STORED_BATCH_BYTES, 'a batch is not larger than any reader accepts');
   bytes.set(batch.payload, BATCH_HEADER_BYTES);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(4, bytes.length, true);
-  setSafe(view, 8, batch.durableEndOffset);
-  view.setUint32(20, batch.prevBodyCrc, true);
-  setSafe(view, 24, batch.baseOffset);
-  view.setUint32(32, batch.offsetSpan, true);
-  view.setUint32(36, batch.epoch, true);
-  view.setUint32(40, batch.recordCount, true);
-  setSafe(view, 44, batch.appendTimeMs);
-  view.setUint16(52, batch.metadataVersion, true);
+  setUint32(bytes, 4, bytes.length);
+  setSafe(bytes, 8, batch.durableEndOffset);
+  setUint32(bytes, 20, batch.prevBodyCrc);
+  setSafe(bytes, 24, batch.baseOffset);
+  setUint32(bytes, 32, batch.offsetSpan);
+  setUint32(bytes, 36, batch.epoch);
+  setUint32(bytes, 40, batch.recordCount);
+  setSafe(bytes, 44, batch.appendTimeMs);
+  setUint16(bytes, 52, batch.metadataVersion);
   const flags = (batch.control ? CONTROL : 0) | (batch.transactional ? TRANSACTIONAL : 0);
-  view.setUint16(54, (FORMAT_VERSION << 8) | flags, true);
-  view.setUint32(16, crc32c(bytes, 20), true);
-  view.setUint32(0, crc32c(bytes, 4, BATCH_HEADER_BYTES), true);
+  setUint16(bytes, 54, (FORMAT_VERSION << 8) | flags);
+  setUint32(bytes, 16, crc32c(bytes, 20));
+  setUint32(bytes, 0, crc32c(bytes, 4, BATCH_HEADER_BYTES));
   return bytes;
 }
 
@@ -121,9 +123,8 @@ export function readBatchHeader(bytes: Uint8Array, at = 0): BatchHeader {
  */
 export function foreignFormat(bytes: Uint8Array): string | null {
   if (bytes.length < BATCH_HEADER_BYTES) return null;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, BATCH_HEADER_BYTES);
-  if (view.getUint32(0, true) !== crc32c(bytes, 4, BATCH_HEADER_BYTES)) return null;
-  return foreignFlags(view.getUint16(54, true));
+  if (getUint32(bytes, 0) !== crc32c(bytes, 4, BATCH_HEADER_BYTES)) return null;
+  return foreignFlags(getUint16(bytes, 54));
 }
 
 function foreignFlags(flags: number): string | null {
@@ -134,19 +135,18 @@ function foreignFlags(flags: number): string | null {
 /** Like {@link readBatchHeader}, but returns the error instead of throwing it. For recovery, which often reads bad bytes. */
 export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | string {
   if (bytes.length - at < BATCH_HEADER_BYTES) return 'a batch header is cut off';
-  const view = new DataView(bytes.buffer, bytes.byteOffset + at, BATCH_HEADER_BYTES);
-  const length = view.getUint32(4, true);
-  const flags = view.getUint16(54, true);
+  const length = getUint32(bytes, at + 4);
+  const flags = getUint16(bytes, at + 54);
   if (length <= BATCH_HEADER_BYTES || length > MAX_STORED_BATCH_BYTES) return `no batch has ${length} bytes`;
-  if (view.getUint32(0, true) !== crc32c(bytes, at + 4, at + BATCH_HEADER_BYTES))
+  if (getUint32(bytes, at) !== crc32c(bytes, at + 4, at + BATCH_HEADER_BYTES))
     return 'the checksum of a batch header is wrong';
   const foreign = foreignFlags(flags);
   if (foreign !== null) return `not known to this release: ${foreign}`;
-  const durableEndOffset = getSafe(view, 8);
-  const baseOffset = getSafe(view, 24);
-  const appendTimeMs = getSafe(view, 44);
-  const offsetSpan = view.getUint32(32, true);
-  const recordCount = view.getUint32(40, true);
+  const durableEndOffset = getSafe(bytes, at + 8);
+  const baseOffset = getSafe(bytes, at + 24);
+  const appendTimeMs = getSafe(bytes, at + 44);
+  const offsetSpan = getUint32(bytes, at + 32);
+  const recordCount = getUint32(bytes, at + 40);
   const endOffset = baseOffset + offsetSpan;
   if (durableEndOffset < 0 || baseOffset < 0 || appendTimeMs < 0 || !Number.isSafeInteger(endOffset)) {
     return 'a batch header holds a number beyond 2^53';
@@ -155,14 +155,14 @@ export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | str
   return {
     length,
     durableEndOffset: durableEndOffset as Offset,
-    bodyCrc: view.getUint32(16, true),
-    prevBodyCrc: view.getUint32(20, true),
+    bodyCrc: getUint32(bytes, at + 16),
+    prevBodyCrc: getUint32(bytes, at + 20),
     baseOffset: baseOffset as Offset,
     endOffset: endOffset as Offset,
-    epoch: view.getUint32(36, true) as Epoch,
+    epoch: getUint32(bytes, at + 36) as Epoch,
     recordCount,
     appendTimeMs,
-    metadataVersion: view.getUint16(52, true),
+    metadataVersion: getUint16(bytes, at + 52),
     control: (flags & CONTROL) !== 0,
     transactional: (flags & TRANSACTIONAL) !== 0,
   };
@@ -220,9 +220,8 @@ function checkFollows(before: BatchHeader, header: BatchHeader, at: number, byte
 
 /** Writes the local part of a header again, in place. The caller must own `bytes`. */
 export function stampDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): void {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, BATCH_HEADER_BYTES);
-  setSafe(view, 8, durableEndOffset);
-  view.setUint32(0, crc32c(bytes, 4, BATCH_HEADER_BYTES), true);
+  setSafe(bytes, 8, durableEndOffset);
+  setUint32(bytes, 0, crc32c(bytes, 4, BATCH_HEADER_BYTES));
 }
 
 /** A copy of the batch with another durable end offset. */
@@ -262,14 +261,34 @@ function malformed(what: string, at: number, bytes: Uint8Array): QuorateError {
   return new QuorateError('MALFORMED_MESSAGE', `${what} (byte ${at} of ${bytes.length})`);
 }
 
-function setSafe(view: DataView, at: number, value: number): void {
-  if (!Number.isSafeInteger(value) || value < 0) assert(false, `batch 2: not a number the log can hold: ${value}`);
-  view.setUint32(at, value >>> 0, true);
-  view.setUint32(at + 4, Math.floor(value / 0x1_0000_0000), true);
+function setSafe(bytes: Uint8Array, at: number, value: number): void {
+  if (!Number.isSafeInteger(value) || value < 0) broken(`batch 2: not a number the log can hold: ${value}`);
+  setUint32(bytes, at, value >>> 0);
+  setUint32(bytes, at + 4, Math.floor(value / 0x1_0000_0000));
 }
 
 /** −1: the number is beyond 2^53. */
-function getSafe(view: DataView, at: number): number {
-  const high = view.getUint32(at + 4, true);
-  return high < 0x20_0000 ? high * 0x1_0000_0000 + view.getUint32(at, true) : -1;
+function getSafe(bytes: Uint8Array, at: number): number {
+  const high = getUint32(bytes, at + 4);
+  return high < 0x20_0000 ? high * 0x1_0000_0000 + getUint32(bytes, at) : -1;
+}
+
+// A DataView for each header would cost more than all its fields.
+
+function getUint16(bytes: Uint8Array, at: number): number {
+  return (bytes[at] as number) | ((bytes[at + 1] as number) << 8);
+}
+
+function getUint32(bytes: Uint8Array, at: number): number {
+  return (getUint16(bytes, at) | (getUint16(bytes, at + 2) << 16)) >>> 0;
+}
+
+function setUint16(bytes: Uint8Array, at: number, value: number): void {
+  bytes[at] = value;
+  bytes[at + 1] = value >>> 8;
+}
+
+function setUint32(bytes: Uint8Array, at: number, value: number): void {
+  setUint16(bytes, at, value & 0xffff);
+  setUint16(bytes, at + 2, value >>> 16);
 }

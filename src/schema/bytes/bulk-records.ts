@@ -4,21 +4,14 @@
  * Fields may come in any order, so decoding has two steps: it finds the columns and checks their counts against the
  * number of bytes, then allocates and fills the arrays.
  */
+
 import { assert } from '../../base/assert.ts';
+import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { PartitionChangesRecord, PartitionsRecord } from '../../metadata/records.ts';
 import type { ByteReader, Extent } from './byte-reader.ts';
 import type { ByteWriter } from './byte-writer.ts';
-import {
-  checkColumn,
-  int32Column,
-  readBytes,
-  readDeltas,
-  readUnsigneds,
-  sumOf,
-  writeDeltas,
-  writeUnsigneds,
-} from './columns.ts';
+import { checkColumn, readBytes, readDeltas, readUnsigneds, sumOf, writeDeltas, writeUnsigneds } from './columns.ts';
 import { KnownUuids } from './known-uuids.ts';
 
 const MAX_INT32 = 0x7fff_ffff;
@@ -83,7 +76,7 @@ export function readPartitions(reader: ByteReader): PartitionsRecord {
     firstPartition,
     count,
     replicationFactor,
-    replicas: readDeltas(reader, replicas, int32Column(cells), 0, MAX_INT32, replicationFactor),
+    replicas: readDeltas(reader, replicas, SHORT_LIVED.int32(cells), 0, MAX_INT32, replicationFactor),
     directories: readDirectories(reader, columns[7] ?? null, cells, replicationFactor, directoryIds.length - 1),
     directoryIds,
     isr: readIsr(reader, columns[8] ?? null, columns[9] ?? null, count),
@@ -202,13 +195,13 @@ function readIsr(reader: ByteReader, counts: Extent | null, brokers: Extent | nu
   const total = sumOf(sizes);
   const extent = brokers ?? { start: counts.end, end: counts.end };
   checkColumn(reader, extent, total);
-  return { counts: sizes, brokers: readDeltas(reader, extent, int32Column(total), 0, MAX_INT32) };
+  return { counts: sizes, brokers: readDeltas(reader, extent, SHORT_LIVED.int32(total), 0, MAX_INT32) };
 }
 
 function readOptional(reader: ByteReader, extent: Extent | null, count: number, min: number): Int32Array | null {
   if (extent === null) return null;
   checkColumn(reader, extent, count);
-  return readDeltas(reader, extent, int32Column(count), min, MAX_INT32);
+  return readDeltas(reader, extent, SHORT_LIVED.int32(count), min, MAX_INT32);
 }
 
 /** A column whose values are 0, 1 or `third`. */

@@ -5,23 +5,6 @@
 import type { ByteReader, Extent } from './byte-reader.ts';
 import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
 
-/** Small columns share memory, because an array of their own would be larger than their content, and most topics are small. */
-const SHARED_VALUES = 16 * 1024;
-const SMALL = 512;
-let shared = new Int32Array(SHARED_VALUES);
-let taken = 0;
-
-/** A column of zeros. */
-export function int32Column(length: number): Int32Array {
-  if (length > SMALL) return new Int32Array(length);
-  if (taken + length > SHARED_VALUES) {
-    shared = new Int32Array(SHARED_VALUES);
-    taken = 0;
-  }
-  taken += length;
-  return shared.subarray(taken - length, taken);
-}
-
 /** Writes `values` as differences to the value `stride` positions before, or to 0 for the first `stride` values. */
 export function writeDeltas(writer: ByteWriter, field: number, values: Int32Array | Uint16Array, stride = 1): void {
   writer.tag(field, LENGTH_DELIMITED);

@@ -1,4 +1,5 @@
 /** Encodes and decodes the payload of a batch (message `Records` of records.proto), for one set of record kinds. */
+import { SHORT_LIVED } from '../../base/bytes.ts';
 import { ByteReader } from './byte-reader.ts';
 import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
 import type { RecordCodec } from './record-fields.ts';
@@ -40,7 +41,7 @@ export class RecordsCodec<T extends Named> {
       this.write(writer, record);
       writer.end(start);
     }
-    return writer.finish();
+    return SHORT_LIVED.copy(writer.bytes.subarray(0, writer.length));
   }
 
   /**

@@ -13,7 +13,7 @@ export function givenBy(command: Command, principal: string | null): Command {
     case 'CreateTopics':
     case 'DeleteTopics':
     case 'CreatePartitions':
-      return { ...command, client: mutationClient(principal, null, true) };
+      return Object.assign({}, command, { client: mutationClient(principal, null, true) });
     default:
       return command;
   }

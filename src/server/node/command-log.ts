@@ -98,15 +98,16 @@ class ChangeLines {
 
   tell(
     command: Command['kind'],
-    { event = 'command-done', items, isCounted = false, more = {} }: Changes,
+    { event = 'command-done', items, isCounted = false, more }: Changes,
     origin: Origin,
   ): void {
-    const names = items.flatMap(({ name, failure }) => (failure === null && name !== null ? [name] : []));
+    const names: string[] = [];
+    for (const { name, failure } of items) if (failure === null && name !== null) names.push(name);
     if (names.length === 0) return;
-    const detail = { ...(event === 'command-done' ? { command } : {}), ...more, ...origin };
-    const key = JSON.stringify([event, detail]);
+    const key = `${command} ${event} ${origin.address} ${origin.principal} ${more && JSON.stringify(more)}`;
     const line = this.#open.get(key);
     if (line === undefined) {
+      const detail = { ...(event === 'command-done' ? { command } : {}), ...more, ...origin };
       this.#write({ event, detail, isCounted, names, count: names.length });
       this.#open.set(key, { event, detail, isCounted, names: [], count: 0 });
       this.#timer ??= setTimeout(() => this.finish(), SHARED_MS).unref();

@@ -30,8 +30,7 @@ test('all have fetched: it is raised', () => {
 
 test('what fetches say counts in their epoch, from members alone; a release that says nothing reads 21', () => {
   const raft = raftOf(1, restored([1, 2, 3]));
-  const status = { ...raft.status(), role: 'leader' as const, epoch: fetchRequest(2).epoch };
-  const told = { status: () => status, describe: (nowMs: number) => raft.describe(nowMs) };
+  const told = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const levels = new ControllerLevels({
     raftOptions: { self: { id: 1, directoryId: directoryOf(1) }, clusterId: 'c' },
@@ -46,7 +45,7 @@ test('what fetches say counts in their epoch, from members alone; a release that
     [2, 33],
     [3, 21],
   ]);
-  status.epoch++;
+  told.ledEpoch++;
   expect(newest()).toEqual([
     [2, null],
     [3, null],
