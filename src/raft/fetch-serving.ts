@@ -5,7 +5,9 @@
  * 1. What a voter acknowledges counts only after its position was found in our log.
  * 2. Every fetch gets one answer: at once if it is rejected or the follower's log must change; otherwise when there is
  *    something to send, and at the latest at its deadline.
+ * 3. Records wait only for a spare voter, and at most `lingerMs`. The voters that made the last commit get them at once.
  */
+
 import { sometimes } from '../base/coverage.ts';
 import type { Core } from './core.ts';
 import type { ReplyTo } from './events.ts';
@@ -13,7 +15,8 @@ import { isUnheardOf, refuseAnotherLog } from './formed-apart.ts';
 import { isSecondProcess } from './incarnations.ts';
 import { advanceHighWatermark, confirmReads, maybeRecordVoter, noteVoterHeard } from './leadership.ts';
 import type { FetchContent, FetchRequest, FetchResponse, FetchSnapshotRequest, ReadOffsetRequest } from './messages.ts';
-import { noteProgress, replicaName } from './replica-progress.ts';
+import type { ParkedFetch } from './parked-fetches.ts';
+import { noteProgress, type ReplicaProgress, replicaName } from './replica-progress.ts';
 import type { Leader } from './roles.ts';
 import { maybeAdmit } from './voter-changes.ts';
 
@@ -77,17 +80,28 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
     core.respond(replyTo, answer(core, leader, verdict));
     return;
   }
+  const recordsAtMs = isVoter && isSpare(leader, replica, request) ? nowMs + core.options.lingerMs : nowMs;
   noteProgress(replica, request.fetchOffset, core.log.end, nowMs);
   if (isVoter) {
     advanceHighWatermark(core, leader);
     maybeRecordVoter(core, leader, request);
   } else if (request.joins) maybeAdmit(core, leader, replica);
   const deadlineMs = nowMs + Math.min(request.maxWaitMs, core.options.fetchTimeoutMs);
-  const older = leader.parked.park({ replica: name, replyTo, request, deadlineMs });
+  const older = leader.parked.park({ replica: name, replyTo, request, recordsAtMs, deadlineMs });
   if (older !== undefined && older.replyTo !== replyTo) {
     sometimes('raft: parked fetch displaced by a newer one');
     core.respond(older.replyTo, answer(core, leader, NOTHING));
   }
+}
+
+/**
+ * Whether a voter keeps up, but acknowledges records that faster voters have already committed. It then gets the next records in one
+ * answer, which saves a round trip and a flush for each commit in between.
+ */
+function isSpare(leader: Leader, replica: ReplicaProgress, { fetchOffset }: FetchRequest): boolean {
+  const { endOffset, leaderEndAtLastFetch } = replica;
+  if (endOffset === null || leaderEndAtLastFetch === null || leader.highWatermark === null) return false;
+  return fetchOffset > endOffset && fetchOffset >= leaderEndAtLastFetch && fetchOffset <= leader.highWatermark;
 }
 
 /** Answers parked fetches: all for which there is something to send, or only those whose time is up. */
@@ -95,14 +109,18 @@ export function answerParked(core: Core, leader: Leader, which: 'all' | 'expired
   const due = leader.parked.takeIf((fetch) => {
     if (fetch.deadlineMs <= core.nowMs) return true;
     if (which === 'expired') return false;
-    if (core.log.end > fetch.request.fetchOffset) return true;
     if (leader.reads.isAsking(fetch.request)) return true;
-    if (!hasNewHighWatermark(leader, fetch.request)) return false;
-    // The high watermark can wait for the next records. Alone, it would cost each commit a second round to every replica.
-    fetch.deadlineMs = Math.min(fetch.deadlineMs, core.nowMs + core.options.highWatermarkLingerMs);
+    fetch.deadlineMs = Math.min(fetch.deadlineMs, newsAtMs(core, leader, fetch));
     return fetch.deadlineMs <= core.nowMs;
   });
   for (const { replyTo, request } of due) core.respond(replyTo, answer(core, leader, contentFor(core, request)));
+}
+
+/** When to send what is new for a parked fetch; infinite: nothing is. */
+function newsAtMs(core: Core, leader: Leader, { request, recordsAtMs }: ParkedFetch): number {
+  if (core.log.end > request.fetchOffset) return recordsAtMs;
+  // The high watermark can wait for the next records. Alone, it would cost each commit a second round to every replica.
+  return hasNewHighWatermark(leader, request) ? core.nowMs + core.options.lingerMs : Number.POSITIVE_INFINITY;
 }
 
 function hasNewHighWatermark(leader: Leader, request: FetchRequest): boolean {

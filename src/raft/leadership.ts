@@ -222,7 +222,7 @@ export function pollLeader(core: Core, leader: Leader): void {
     return;
   }
   if (leader.handOver !== null) {
-    const isDone = leader.highWatermark === core.log.end;
+    const isDone = leader.highWatermark === core.log.end && !isBehind(core, leader, leader.handOver.to);
     if (isDone || leader.handOver.deadlineMs <= core.nowMs) {
       sometimes(isDone ? 'raft: stopping leader has committed all' : 'raft: stopping leader gives up on its tail');
       const when = isDone ? 'all is committed' : 'waited long enough';
@@ -240,6 +240,12 @@ export function pollLeader(core: Core, leader: Leader): void {
     return;
   }
   if (leader.announceAtMs <= core.nowMs) announce(core, leader);
+}
+
+/** A chosen successor that lacks records would lose the election to another voter. */
+function isBehind(core: Core, leader: Leader, successor: NodeId | null): boolean {
+  const voter = successor === null ? undefined : voterWithId(core.voters, successor);
+  return voter !== undefined && flushedEndOf(core, leader, voter) < core.log.end;
 }
 
 export function deadlineOfLeader(core: Core, leader: Leader): number {

@@ -34,8 +34,8 @@ export interface RaftOptions {
   readonly fetchTimeoutMs: number;
   /** How long the leader may hold a fetch while it has nothing to send. Default and maximum: a quarter of fetchTimeoutMs. */
   readonly fetchMaxWaitMs: number;
-  /** How long a new high watermark may wait to be sent with records. Default 0: it is sent at once. */
-  readonly highWatermarkLingerMs: number;
+  /** How long a leader may delay what no commit waits for: a new high watermark, and records for a spare voter. Default 0. */
+  readonly lingerMs: number;
   /** An election round ends after this plus a random time up to the jitter. Default 150 ms. */
   readonly electionTimeoutMs: number;
   /** Random extra time, so that candidates do not collide for ever. Default: electionTimeoutMs. */
@@ -49,7 +49,7 @@ export interface RaftOptions {
   /** Pause before a failed request is repeated. Default 20 ms: short compared to the timeouts, long compared to a round trip. */
   readonly retryBackoffMs: number;
 
-  /** A follower that lost its connection to the leader pre-votes within this random time, so that one wins. Default 30 ms. */
+  /** A follower that lost its connection to the leader pre-votes within this time, each at another moment. Default 30 ms. */
   readonly lostLeaderDelayMs: number;
   /** The shortest and longest pause after a lost election round. Default 30 and 100 ms. */
   readonly lostRoundDelayMinMs: number;
@@ -87,7 +87,7 @@ export function resolveRaftOptions(input: RaftOptionsInput): RaftOptions {
     autoJoin: false,
     fetchTimeoutMs,
     fetchMaxWaitMs: fetchTimeoutMs / 4,
-    highWatermarkLingerMs: 0,
+    lingerMs: 0,
     electionTimeoutMs: 150,
     electionJitterMs: input.electionTimeoutMs ?? 150,
     checkQuorumTimeoutMs: fetchTimeoutMs * 1.5,
@@ -116,7 +116,7 @@ const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   'lostLeaderDelayMs',
   'lostRoundDelayMinMs',
   'startDelayMs',
-  'highWatermarkLingerMs',
+  'lingerMs',
 ]);
 
 function check(options: RaftOptions): void {

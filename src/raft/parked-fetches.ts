@@ -13,6 +13,8 @@ export interface ParkedFetch {
   readonly replica: string;
   readonly replyTo: ReplyTo;
   readonly request: FetchRequest;
+  /** New records are sent from this time on. */
+  readonly recordsAtMs: number;
   /** When to answer at the latest, with whatever there is. */
   deadlineMs: number;
 }

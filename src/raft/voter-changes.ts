@@ -189,7 +189,7 @@ export type TransferResult =
   | { readonly kind: 'transfer'; readonly to: NodeId }
   | { readonly kind: 'refused'; readonly failure: Failure };
 
-/** Transfers leadership to a voter (null: the one with the longest log), once everything accepted is committed or time is up. */
+/** Transfers leadership to a voter (null: the one with the longest log), once it has all records and they are committed, or time is up. */
 export function transferLeadership(core: Core, to: NodeId | null, dryRun: boolean): TransferResult {
   const leader = core.role;
   const { self, fetchTimeoutMs } = core.options;

@@ -148,7 +148,7 @@ export class Script {
     this.#cluster = new Cluster({
       voters: Number(words[0]),
       observers: observers === undefined ? 0 : Number(observers.slice('observers='.length)),
-      raft: { autoJoin: words.includes('autojoin') },
+      raft: { autoJoin: words.includes('autojoin'), lingerMs: words.includes('lingers') ? 5 : 0 },
       seed: 7,
       knownDirectories: !words.includes('unknown-directories'),
       onEffect: (node, effect) => this.#note(node, effect),

@@ -24,11 +24,8 @@ import { applyAll } from './state-loading.ts';
 const STEP_OFFSETS = 4_000;
 const STEP_SCAN_ROWS = 250_000;
 
-/**
- * How long a leader delays the news of a commit. A standby loses nothing, and a busy leader sends half as many
- * messages, since the next records carry the news.
- */
-const HIGH_WATERMARK_LINGER_MS = 5;
+/** See {@link RaftOptions.lingerMs}. A commit takes at most this much longer when the fastest follower stalls. */
+const LINGER_MS = 5;
 
 /** Bytes of a snapshot that are read at once. Small pieces keep the cost of garbage collection low. */
 const PIECE_BYTES = 64 * 1024;
@@ -164,7 +161,7 @@ function raftOptions(options: DriverOptions, clusterId: string, directoryId: Uui
     autoJoin: options.autoJoin,
     fetchTimeoutMs: timers.fetchTimeoutMs,
     fetchMaxWaitMs: timers.fetchMaxWaitMs,
-    highWatermarkLingerMs: HIGH_WATERMARK_LINGER_MS,
+    lingerMs: LINGER_MS,
     electionTimeoutMs: timers.electionTimeoutMs,
     electionJitterMs: timers.electionJitterMs,
     ...(timers.firstLeaderWaitMs === undefined ? {} : { firstLeaderWaitMs: timers.firstLeaderWaitMs }),
