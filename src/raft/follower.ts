@@ -11,7 +11,7 @@
 
 import { assertNever, must } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
-import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import { tellOfAnswer } from './claims.ts';
 import type { Core } from './core.ts';
 import { fetchRequest } from './discovery.ts';
@@ -59,14 +59,30 @@ function isReadyToFetch(core: Core, role: Follower): boolean {
 /** The connection to the leader broke: cancels the requests sent over it, so that a new fetch goes out at once. */
 export function onConnectionLost(core: Core, role: Follower): void {
   core.voidRequests();
-  doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`));
+  const { self, lostLeaderDelayMs } = core.options;
+  const rival = onlyRival(core, role);
+  // Two candidates need no luck to stay apart. The first one only leaves the other time to notice the loss as well.
+  const share = rival !== null && self.id < rival ? 0.1 : 1;
+  const delayMs = rival === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
+  doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
+}
+
+/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
+export function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
+  if (role.standReason?.cause === 'connection-lost' && candidate === onlyRival(core, role)) role.standAtMs = core.nowMs;
+}
+
+/** The only other voter that could succeed the leader; null: there are several, or none. */
+function onlyRival(core: Core, role: Follower): NodeId | null {
+  const [first, second] = core.otherVoters.filter(({ id }) => id !== role.leaderId);
+  return first !== undefined && second === undefined ? first.id : null;
 }
 
 /** Notes a sign that the leader is gone. A second sign does not postpone the election. */
-function doubtLeader(core: Core, role: Follower, reason: RoleChangeReason, soonestMs = 0): void {
+function doubtLeader(core: Core, role: Follower, reason: RoleChangeReason, delayMs: number): void {
   role.leaderLost = true;
   if (role.standAtMs === Number.POSITIVE_INFINITY) {
-    role.standAtMs = core.nowMs + soonestMs + core.randomMs(0, core.options.lostLeaderDelayMs);
+    role.standAtMs = core.nowMs + delayMs;
     role.standReason = reason;
   }
 }
@@ -134,7 +150,7 @@ export function refusedByLeader(core: Core, role: Follower, response: ResponseHe
     core,
     role,
     because('leader-resigned', `leader ${role.leaderId} says that it leads no more`),
-    lostLeaderDelayMs,
+    core.randomMs(lostLeaderDelayMs, 2 * lostLeaderDelayMs),
   );
 }
 

@@ -4,14 +4,16 @@
  * Invariants:
  * 1. A node grants at most one vote per epoch, after writing it down (outbox 1). No other process of the same replica gets that vote.
  * 2. It does not vote for a node whose log is behind its own.
- * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes nothing here, except that a higher epoch is adopted.
+ * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no ballot, except that a higher epoch is adopted.
  *    Another process of the living leader is told that it is one.
  */
+
 import { sometimes } from '../base/coverage.ts';
 import { compareOffsetAndEpoch, type NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import type { ReplyTo } from './events.ts';
 import { wouldForget } from './first-leader.ts';
+import { notePreVoteDenied } from './follower.ts';
 import { refusesVoterRequest } from './gates.ts';
 import type { VoteRequest } from './messages.ts';
 import { because } from './role-change-reason.ts';
@@ -36,6 +38,7 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
   }
   const voteGranted = preVote ? wouldVote(core, request) : vote(core, request);
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'Vote', preVote, voteGranted });
+  if (preVote && !voteGranted && core.role.kind === 'follower') notePreVoteDenied(core, core.role, replica.id);
 }
 
 function vote(core: Core, request: VoteRequest): boolean {
