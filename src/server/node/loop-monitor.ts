@@ -1,12 +1,13 @@
 /** Measures how long this process's event loop is blocked, and its use of memory and CPU. */
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
 import type { Histogram } from '../metrics/histogram.ts';
 
-/**
- * The sampling interval. Stalls are measured up to this much too short. Each sample wakes the process: at 5 ms, that was a third of the CPU
- * time of an idle controller.
- */
-const RESOLUTION_MS = 20;
+/** The sampling intervals. Stalls are measured up to this much too short. Each sample wakes the process, so an idle one takes few. */
+const BUSY_INTERVAL_MS = 10;
+const IDLE_INTERVAL_MS = 100;
+/** The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. */
+const BUSY_SHARE = 0.1;
+const BUSY_FOR_MS = 1_000;
 
 /** How long the event loop has been busy since the process started. */
 export function busyMs(): number {
@@ -25,51 +26,101 @@ export interface Diagnostics {
   readonly cpuSystemMs: number;
 }
 
+/** Samples the event loop with one timer, for warnings, diagnostics and metrics. */
 export class LoopMonitor {
-  readonly #delays: IntervalHistogram;
+  readonly #metric: Histogram;
+  /** Stalls since the last `take`, in microseconds. */
+  readonly #stalls: RecordableHistogram = createHistogram();
+  #longestMs = 0;
   #cpu: NodeJS.CpuUsage = process.cpuUsage();
+  #timer: NodeJS.Timeout | undefined;
+  readonly #chores: { readonly everyMs: number; readonly run: () => void; atMs: number }[] = [];
+  #intervalMs = 0;
+  #dueMs = 0;
+  /** The start of the period for which the load is measured. */
+  #since = { atMs: performance.now(), busyMs: busyMs() };
+  #busyUntilMs = 0;
 
-  constructor() {
-    this.#delays = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
-    this.#delays.enable();
+  constructor(metric: Histogram) {
+    this.#metric = metric;
   }
 
-  /** Returns the figures since the last call, and resets them. */
+  start(): void {
+    this.#schedule(performance.now());
+  }
+
+  /** Repeats `run` on the timer of the samples, because a timer of its own would wake the process again. */
+  every(everyMs: number, run: () => void): void {
+    this.#chores.push({ everyMs, run, atMs: performance.now() + everyMs });
+  }
+
+  /** Returns the figures since the last call. */
   take(): Diagnostics {
+    // Whoever asks for figures probably measures what comes next.
+    this.#busyUntilMs = performance.now() + BUSY_FOR_MS;
+    if (this.#timer !== undefined) this.#sample();
     const memory = process.memoryUsage();
     const cpu = process.cpuUsage(this.#cpu);
     this.#cpu = process.cpuUsage();
     const diagnostics: Diagnostics = {
-      maxStallMs: stallMs(this.#delays.max),
-      p99StallMs: stallMs(this.#delays.percentile(99)),
+      maxStallMs: Math.round(this.#stalls.max / 100) / 10,
+      p99StallMs: Math.round(this.#stalls.percentile(99) / 100) / 10,
       rssBytes: memory.rss,
       heapUsedBytes: memory.heapUsed,
       arrayBuffersBytes: memory.arrayBuffers,
       cpuUserMs: Math.round(cpu.user / 1000),
       cpuSystemMs: Math.round(cpu.system / 1000),
     };
-    this.#delays.reset();
+    this.#stalls.reset();
     return diagnostics;
   }
 
-  /** Adds the delays since the last call, and resets them. Node's histogram groups similar delays; each counts as the longest of its group. */
-  addTo(histogram: Histogram): void {
-    const { count } = this.#delays;
-    let before = 0;
-    for (const [percentile, nanoseconds] of this.#delays.percentiles) {
-      const upTo = Math.round((count * percentile) / 100);
-      if (upTo > before) histogram.observe(stallMs(nanoseconds), upTo - before);
-      before = upTo;
-    }
-    this.#delays.reset();
+  /** Returns the longest stall since the last call. */
+  takeLongestMs(): number {
+    const longestMs = this.#longestMs;
+    this.#longestMs = 0;
+    return longestMs;
   }
 
   stop(): void {
-    this.#delays.disable();
+    clearInterval(this.#timer);
+    this.#timer = undefined;
   }
-}
 
-/** The histogram contains whole intervals in nanoseconds. The stall is the part beyond the sampling interval. */
-function stallMs(nanoseconds: number): number {
-  return Math.max(0, Math.round((nanoseconds / 1e6 - RESOLUTION_MS) * 10) / 10);
+  #sample(): void {
+    const nowMs = performance.now();
+    const stallMs = Math.max(0, Math.round((nowMs - this.#dueMs) * 10) / 10);
+    this.#metric.observe(stallMs);
+    this.#longestMs = Math.max(this.#longestMs, stallMs);
+    this.#stalls.record(Math.max(1, Math.round(stallMs * 1000)));
+    const before = this.#since;
+    if (nowMs - before.atMs >= IDLE_INTERVAL_MS) {
+      this.#since = { atMs: nowMs, busyMs: busyMs() };
+      const share = (this.#since.busyMs - before.busyMs) / (nowMs - before.atMs);
+      if (share > BUSY_SHARE) this.#busyUntilMs = nowMs + BUSY_FOR_MS;
+    }
+    this.#schedule(nowMs);
+  }
+
+  #tick(): void {
+    this.#sample();
+    const nowMs = performance.now();
+    for (const chore of this.#chores) {
+      if (chore.atMs > nowMs) continue;
+      // Keeps the rhythm, but does not make up for runs that a stall has prevented.
+      chore.atMs = nowMs + chore.everyMs - ((nowMs - chore.atMs) % chore.everyMs);
+      chore.run();
+    }
+  }
+
+  #schedule(nowMs: number): void {
+    const intervalMs = nowMs < this.#busyUntilMs ? BUSY_INTERVAL_MS : IDLE_INTERVAL_MS;
+    this.#dueMs = nowMs + intervalMs;
+    if (intervalMs === this.#intervalMs) this.#timer?.refresh();
+    else {
+      clearInterval(this.#timer);
+      this.#intervalMs = intervalMs;
+      this.#timer = setInterval(() => this.#tick(), intervalMs).unref();
+    }
+  }
 }

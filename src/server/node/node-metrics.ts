@@ -20,7 +20,7 @@ import { RecentAverages } from '../metrics/recent-averages.ts';
 import { RecentSamples } from '../metrics/recent-samples.ts';
 import { STRIMZI_METRICS } from '../metrics/strimzi-metrics.ts';
 import type { ControllerPorts } from './controller-ports.ts';
-import { busyMs, LoopMonitor } from './loop-monitor.ts';
+import { busyMs } from './loop-monitor.ts';
 import { controllerReadings } from './metric-readings.ts';
 import { DiskSpaceWatch } from './process-figures.ts';
 import { strimziReadings } from './strimzi-readings.ts';
@@ -41,7 +41,6 @@ export class NodeMetrics {
   readonly diskSpace: DiskSpaceWatch;
   readonly #parts: NodeMetricsParts;
   readonly #recent: RecentSamples;
-  readonly #loop = new LoopMonitor();
   readonly #readings: Readings<typeof CONTROLLER_METRICS>;
   readonly #strimzi: Readings<typeof STRIMZI_METRICS>;
   readonly #records = { fetchedRecords: 0, appendedRecords: 0 };
@@ -84,7 +83,6 @@ export class NodeMetrics {
   /** The text for Prometheus. With `compat` strimzi, it also has metrics with the names of Kafka's controllers. */
   async text(compat: MetricsConfig['compat'] = this.#parts.config.metrics.compat): Promise<string> {
     await this.survey.counted();
-    this.#loop.addTo(this.#parts.measures.loopDelay);
     const own = expose(CONTROLLER_METRICS, this.#readings);
     return compat === 'strimzi' ? own + expose(STRIMZI_METRICS, this.#strimzi) : own;
   }
@@ -105,10 +103,6 @@ export class NodeMetrics {
     this.survey.look();
     this.diskSpace.look();
     this.#lookAtSnapshot(driver.inspect().snapshot);
-  }
-
-  close(): void {
-    this.#loop.stop();
   }
 
   #lookAtSnapshot(file: SnapshotFile | null): void {

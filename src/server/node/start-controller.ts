@@ -119,7 +119,7 @@ async function start(
     log: (level, event, detail) => logger.log(level, event, detail),
     tls: new ChannelTls(ports.protection.tls, ownUser(config.security)),
   });
-  const ending = new Ending(logger, lock, transport, ports);
+  const ending = new Ending(logger, lock, transport, ports, new LoopMonitor(measures.loopDelay));
   // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
   const history = ElectionHistory.open(new NodeDisk(config.dir), (level, event, detail) =>
     logger.log(level, event, detail),
@@ -228,23 +228,25 @@ class Ending {
   readonly #lock: DirectoryLock;
   readonly #transport: GrpcTransport;
   readonly #ports: ControllerPorts;
-  /** For SIGUSR2 and the last log line. */
-  readonly #monitor = new LoopMonitor();
-  /** For warnings. Each stall is logged once. */
-  readonly #stalls = new LoopMonitor();
+  readonly #monitor: LoopMonitor;
   #driver: Driver | null = null;
   #logged: LoggedService | null = null;
   #server: GrpcServer | null = null;
   #kafka: KafkaListener | null = null;
   #http: HttpListener | null = null;
-  #metrics: NodeMetrics | null = null;
   #settle: (result: Stopped) => void = () => {};
   #problem: QuorateError | null = null;
-  #timers: readonly NodeJS.Timeout[] = [];
   #stopping = false;
   #ended = false;
 
-  constructor(logger: Logger, lock: DirectoryLock, transport: GrpcTransport, ports: ControllerPorts) {
+  constructor(
+    logger: Logger,
+    lock: DirectoryLock,
+    transport: GrpcTransport,
+    ports: ControllerPorts,
+    monitor: LoopMonitor,
+  ) {
+    this.#monitor = monitor;
     this.#logger = logger;
     this.#lock = lock;
     this.#transport = transport;
@@ -260,7 +262,6 @@ class Ending {
     this.#logged = logged;
     this.#kafka = kafka;
     this.#http = http;
-    this.#metrics = metrics;
     this.#server = server;
     const look = (): void => {
       if (this.#stopping) return;
@@ -272,13 +273,11 @@ class Ending {
       () => server.bounds(),
       (level, event, detail) => this.#logger.log(level, event, detail),
     );
-    this.#timers = [
-      setInterval(() => this.#noteStalls(), STALL_CHECK_MS),
-      setInterval(() => bounds.look(performance.now()), BOUND_CHECK_MS),
-      setInterval(look, READINESS_CHECK_MS),
-      setInterval(() => metrics.look(), SAMPLE_INTERVAL_MS),
-    ];
-    for (const timer of this.#timers) timer.unref();
+    this.#monitor.start();
+    this.#monitor.every(STALL_CHECK_MS, () => this.#noteStalls());
+    this.#monitor.every(BOUND_CHECK_MS, () => bounds.look(performance.now()));
+    this.#monitor.every(READINESS_CHECK_MS, look);
+    this.#monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
     // `kill -USR2` logs one line of figures.
     process.on('SIGUSR2', this.#diagnose);
   }
@@ -307,7 +306,7 @@ class Ending {
   };
 
   #noteStalls(): void {
-    const { maxStallMs } = this.#stalls.take();
+    const maxStallMs = this.#monitor.takeLongestMs();
     if (maxStallMs >= STALL_WARN_MS) this.#logger.log('warn', 'loop-stalled', { maxStallMs });
   }
 
@@ -315,12 +314,11 @@ class Ending {
     if (this.#ended) return;
     this.#ended = true;
     process.off('SIGUSR2', this.#diagnose);
-    for (const timer of this.#timers) clearInterval(timer);
+    this.#monitor.stop();
     this.#transport.close();
     this.#ports.close();
     this.#kafka?.close();
     this.#http?.close();
-    this.#metrics?.close();
     const closed = this.#server?.close() ?? Promise.resolve();
     closed
       .catch((error: unknown) =>
@@ -330,8 +328,6 @@ class Ending {
         this.#lock.release();
         this.#logged?.finishLog();
         this.#logger.log('info', 'process-stopped', { exitCode, ...this.#monitor.take() });
-        this.#monitor.stop();
-        this.#stalls.stop();
         this.#settle({ exitCode, problem: this.#problem });
       });
   }
