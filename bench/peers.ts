@@ -5,8 +5,9 @@
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { loadavg, tmpdir } from 'node:os';
+import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { freePorts } from '../test/e2e/cluster.ts';
 import {
@@ -27,47 +28,77 @@ const IN_FLIGHT = 10_000;
 const WIDTH = 64;
 const IDLE_MS = 5_000;
 /** If other processes use more processors than this, the figures are not reliable. */
-const BUSY = 0.5;
+const BUSY = 0.2;
 const ETCD = resolve('dist-test', 'etcd-peer');
 
 /** Times are in milliseconds. Processor time is the sum of all three processes, for each write or (idle) in percent. */
 const MEASURES = {
   firstWriteMs: 'three processes started → first write, ms',
-  oneClientMs: 'one client, p50 of a write, ms',
-  cpuMs: 'processor time for a write, one client, ms',
-  perSecond: `${WIDTH} in flight, writes/s`,
+  earlyMs: 'just started: one client, p50 of a write, ms',
+  earlyCpuMs: 'just started: processor time for a write, one client, ms',
+  earlyPerSecond: `just started: ${WIDTH} in flight, writes/s`,
+  warmMs: 'warm: one client, p50 of a write, ms',
+  warmCpuMs: 'warm: processor time for a write, one client, ms',
+  warmPerSecond: `warm: ${WIDTH} in flight, writes/s`,
   idlePercent: 'processor time when nothing happens, % of a core',
 } as const;
 type Measured = Readonly<Record<keyof typeof MEASURES, number>>;
 
-async function idlePercent(pids: readonly (number | undefined)[]): Promise<number> {
+/** Makes `count` writes, `width` at a time, and returns how long each took. */
+type Load = (count: number, width: number) => Promise<readonly number[]>;
+type Pids = readonly (number | undefined)[];
+
+/** Runs the same loads three times. V8 compiles during the first pass, so both that and the last one are reported. */
+async function measure(firstWriteMs: number, load: Load, pids: Pids): Promise<Measured> {
+  await load(1_000, WIDTH);
+  const [earlyMs, earlyCpuMs, earlyPerSecond] = await pass(load, pids);
+  await pass(load, pids);
+  const [warmMs, warmCpuMs, warmPerSecond] = await pass(load, pids);
+  // Background work that the writes have caused is no idle time.
+  await sleep(IDLE_MS);
   const before = processorMs(pids);
-  await new Promise((done) => setTimeout(done, IDLE_MS));
-  return (100 * (processorMs(pids) - before)) / IDLE_MS;
+  await sleep(IDLE_MS);
+  const idlePercent = (100 * (processorMs(pids) - before)) / IDLE_MS;
+  return { firstWriteMs, earlyMs, earlyCpuMs, earlyPerSecond, warmMs, warmCpuMs, warmPerSecond, idlePercent };
+}
+
+async function pass(load: Load, pids: Pids): Promise<[p50Ms: number, cpuMs: number, perSecond: number]> {
+  const before = processorMs(pids);
+  const p50Ms = quantile(await load(ONE_CLIENT, 1), 0.5);
+  const cpuMs = (processorMs(pids) - before) / ONE_CLIENT;
+  // Computed from the times of the writes, so that the start of etcd's client does not count.
+  const elapsedMs = (await load(IN_FLIGHT, WIDTH)).reduce((sum, ms) => sum + ms, 0) / WIDTH;
+  return [p50Ms, cpuMs, (1000 * IN_FLIGHT) / elapsedMs];
+}
+
+/** How many processors other programs use now. */
+async function othersLoad(): Promise<number> {
+  const usedMs = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
+  const before = usedMs();
+  await sleep(1_000);
+  return (usedMs() - before) / 1_000;
 }
 
 async function quorate(): Promise<Measured> {
   const cluster = await startCluster(BENCH_YAML);
   const started = performance.now();
   const admin = cluster.admin(120_000);
+  let topics = 0;
+  const load: Load = async (count, width) => {
+    const took: number[] = [];
+    await inFlight(count, width, async () => {
+      const began = performance.now();
+      await createTopic(admin, `topic-${topics++}`, 10);
+      took.push(performance.now() - began);
+    });
+    return took;
+  };
   try {
     await firstAnswer(admin);
-    const firstWriteMs = performance.now() - started;
+    // These are the first writes.
     await registerPaperBrokers(cluster, admin, 3);
-    await inFlight(1_000, WIDTH, (i) => createTopic(admin, `warm-${i}`, 10));
     const pids = cluster.ids.map((id) => cluster.pid(id));
-    const took: number[] = [];
-    const before = processorMs(pids);
-    for (let i = 0; i < ONE_CLIENT; i++) {
-      const began = performance.now();
-      await createTopic(admin, `one-${i}`, 10);
-      took.push(performance.now() - began);
-    }
-    const cpuMs = (processorMs(pids) - before) / ONE_CLIENT;
-    const began = performance.now();
-    await inFlight(IN_FLIGHT, WIDTH, (i) => createTopic(admin, `many-${i}`, 10));
-    const perSecond = (1000 * IN_FLIGHT) / (performance.now() - began);
-    return { firstWriteMs, oneClientMs: quantile(took, 0.5), cpuMs, perSecond, idlePercent: await idlePercent(pids) };
+    return await measure(performance.now() - started, load, pids);
   } finally {
     await admin.close();
     await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
@@ -96,22 +127,14 @@ async function etcd(): Promise<Measured> {
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
     return spawn(ETCD, ['serve', ...args], { stdio: 'ignore' });
   });
-  const load = async (count: number, width: number): Promise<readonly number[]> => {
+  const load: Load = async (count, width) => {
     const { stdout } = await run(ETCD, ['load', endpoints.join(','), `${count}`, `${width}`], { maxBuffer: 2 ** 26 });
     return JSON.parse(stdout) as number[];
   };
   try {
     await load(1, 1);
-    const firstWriteMs = performance.now() - started;
-    await load(1_000, WIDTH);
     const pids = processes.map(({ pid }) => pid);
-    const before = processorMs(pids);
-    const took = await load(ONE_CLIENT, 1);
-    const cpuMs = (processorMs(pids) - before) / ONE_CLIENT;
-    const began = performance.now();
-    await load(IN_FLIGHT, WIDTH);
-    const perSecond = (1000 * IN_FLIGHT) / (performance.now() - began);
-    return { firstWriteMs, oneClientMs: quantile(took, 0.5), cpuMs, perSecond, idlePercent: await idlePercent(pids) };
+    return await measure(performance.now() - started, load, pids);
   } finally {
     const gone = processes.map((one) => new Promise((done) => one.once('exit', done)));
     for (const one of processes) one.kill('SIGKILL');
@@ -121,9 +144,10 @@ async function etcd(): Promise<Measured> {
 }
 
 if (!existsSync(ETCD)) execFileSync('go', ['build', '-o', ETCD, '.'], { cwd: join('bench', 'etcd'), stdio: 'inherit' });
-const [othersLoad = 0] = loadavg();
+let busiest = 0;
 const rounds: { readonly quorate: Measured; readonly etcd: Measured }[] = [];
 for (let round = 1; round <= ROUNDS; round++) {
+  busiest = Math.max(busiest, await othersLoad());
   rounds.push({ quorate: await quorate(), etcd: await etcd() });
   console.error(`round ${round} of ${ROUNDS}: ${JSON.stringify(rounds.at(-1))}`);
 }
@@ -139,5 +163,5 @@ for (const [name, what] of Object.entries(MEASURES) as [keyof Measured, string][
   const ratio = quantile(own, 0.5) / quantile(peer, 0.5);
   console.log(`| ${what} | ${shown(own)} | ${shown(peer)} | ${ratio.toFixed(2)} |`);
 }
-if (othersLoad > BUSY)
-  console.log(`\nThe machine was busy before (load ${othersLoad.toFixed(1)}): run it again when it is quiet.`);
+if (busiest > BUSY)
+  console.log(`\nOther programs used ${busiest.toFixed(1)} processors: run this again when the machine is quiet.`);
