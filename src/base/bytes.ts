@@ -1,10 +1,14 @@
 /** Joins and allocates bytes. */
 
+export function totalLength(pieces: readonly Uint8Array[]): number {
+  return pieces.reduce((length, piece) => length + piece.length, 0);
+}
+
 /** Joins the pieces. A single piece is returned as it is. */
 export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
   const [only] = pieces;
   if (only !== undefined && pieces.length === 1) return only;
-  const whole = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
+  const whole = new Uint8Array(totalLength(pieces));
   let at = 0;
   for (const piece of pieces) {
     whole.set(piece, at);

@@ -20,5 +20,5 @@ class BoundedReader extends protobuf.BufferReader {
 
 /** The reader for `decode` of a message. It throws MESSAGE_TOO_LARGE if there are too many fields. */
 export function boundedReader(bytes: Uint8Array): protobuf.Reader {
-  return new BoundedReader(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+  return new BoundedReader(Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
 }

@@ -2,9 +2,10 @@
 import { ERROR_NUMBERS, type ErrorCode, errorCodeOf, type Failure, failure as failureOf } from '../base/error.ts';
 import { type Epoch, epoch as epochOf, type Offset, offset as offsetOf } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
-import { type Uuid, uuidFromBytes, uuidToBytes } from '../base/uuid.ts';
+import { type Uuid, uuidFromBytes, writeUuid } from '../base/uuid.ts';
 import { MAX_ITEMS } from './bounded-reader.ts';
 import {
+  creatorOf,
   type Fields,
   type Item,
   inWords,
@@ -154,10 +155,16 @@ function plainBytes({ buffer, byteOffset, length }: Uint8Array): Uint8Array {
   return new Uint8Array(buffer, byteOffset, length);
 }
 
+/** Reused, because the writer copies bytes at once. */
+const UUID_BYTES = new Uint8Array(16);
+
 /** 16 bytes. */
 export const uuid: Item<Uuid> = item({
   wireType: LENGTH,
-  put: (writer, value) => writer.bytes(uuidToBytes(value)),
+  put: (writer, value) => {
+    writeUuid(value, UUID_BYTES, 0);
+    writer.bytes(UUID_BYTES);
+  },
   take: (reader, what) => {
     const size = reader.size();
     const at = reader.pos;
@@ -397,6 +404,12 @@ export function selector<T extends object>(
   problem: string,
 ): Item<T> {
   const entries = Object.entries(choices) as unknown as readonly [string, readonly [number, Item<unknown>]][];
+  const byTag = new Map(
+    entries.map(([name, [field, inner]]) => [
+      (field << 3) | inner.wireType,
+      { inner, what: inWords(name), create: creatorOf([name]) },
+    ]),
+  );
   return item<T>({
     wireType: LENGTH,
     put: (writer, value, what) => {
@@ -411,9 +424,9 @@ export function selector<T extends object>(
       let found: object | null = null;
       while (reader.pos < end) {
         const tag = reader.tag();
-        const choice = entries.find(([, [field]]) => field === tag >>> 3);
-        if (choice === undefined || choice[1][1].wireType !== (tag & 7)) skip(reader, tag, null);
-        else found = { [choice[0]]: choice[1][1].take(reader, inWords(choice[0])) };
+        const choice = byTag.get(tag);
+        if (choice === undefined) skip(reader, tag, null);
+        else found = choice.create([choice.inner.take(reader, choice.what)]);
       }
       return (found ?? refuse(problem)) as T;
     },

@@ -191,7 +191,7 @@ export class Properties<T extends object> {
   }
 
   begin(): Found {
-    return new Array(this.#inOrder.length).fill(undefined);
+    return new Array(this.#inOrder.length);
   }
 
   read(reader: Reader, tag: number, found: Found): void {

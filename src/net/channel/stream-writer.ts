@@ -2,10 +2,13 @@
  * Writes frames to one gRPC stream and counts the bytes that the other side has not read yet, so that the sender can
  * stop in time. gRPC's own back pressure counts messages, not bytes.
  */
+import { concatenated, totalLength } from '../../base/bytes.ts';
 
 /** The writing side of a gRPC stream. */
 export interface FrameStream {
   write(chunk: Buffer, callback: (error?: Error | null) => void): boolean;
+  /** Writes one frame without joining its pieces, which gRPC cannot do. */
+  writePieces?(pieces: readonly Uint8Array[], callback: () => void): void;
 }
 
 export class StreamWriter {
@@ -35,11 +38,18 @@ export class StreamWriter {
 
   /** Writes one frame; false: the limit is reached, wait for `onDrain`. One frame may exceed the limit. */
   write(frame: Uint8Array): boolean {
+    return this.writePieces([frame]);
+  }
+
+  /** Like {@link write}, for one frame in pieces. */
+  writePieces(pieces: readonly Uint8Array[]): boolean {
     if (this.#closed) return false;
-    const size = frame.length;
+    const size = totalLength(pieces);
     this.#pendingBytes += size;
     if (this.#pendingBytes > this.#maxPendingBytes) this.#full = true;
-    this.#stream.write(asBuffer(frame), () => this.#written(size));
+    const written = (): void => this.#written(size);
+    if (this.#stream.writePieces === undefined) this.#stream.write(asBuffer(concatenated(pieces)), written);
+    else this.#stream.writePieces(pieces, written);
     return !this.#full;
   }
 

@@ -105,6 +105,10 @@ export class FramedCall extends EventEmitter {
     return !this.#frames.isBehind;
   }
 
+  writePieces(pieces: readonly Uint8Array[], written: () => void): void {
+    this.#frames.sendPieces(this.#name, pieces, written);
+  }
+
   get hasEnded(): boolean {
     return this.#hasEnded;
   }

@@ -2,7 +2,9 @@
  * Frames on a connection between two controllers, or from a client to a controller: four bytes of length, one byte for
  * the kind, then the message. They cost less than messages on a gRPC stream. This class owns its socket.
  */
+
 import type { Socket } from 'node:net';
+import { totalLength } from '../../base/bytes.ts';
 import { MAX_PEER_MESSAGE_BYTES } from '../channel/options.ts';
 import { clientOf } from '../port/port.ts';
 
@@ -61,18 +63,28 @@ export class PeerFrames {
 
   /** `written` is called once the system has accepted the message. */
   send(kind: FrameKind, message: Uint8Array, written?: () => void): void {
-    const isCopied = message.length <= COPIED_BYTES;
-    const bytes = Buffer.allocUnsafe(HEADER_BYTES + (isCopied ? message.length : 0));
-    bytes.writeUInt32BE(message.length);
+    this.sendPieces(kind, [message], written);
+  }
+
+  /** Like {@link send}, for one message in pieces. */
+  sendPieces(kind: FrameKind, pieces: readonly Uint8Array[], written?: () => void): void {
+    const size = totalLength(pieces);
+    const isCopied = size <= COPIED_BYTES;
+    const bytes = Buffer.allocUnsafe(HEADER_BYTES + (isCopied ? size : 0));
+    bytes.writeUInt32BE(size);
     bytes[HEADER_BYTES - 1] = KINDS.indexOf(kind);
     if (isCopied) {
-      bytes.set(message, HEADER_BYTES);
+      let at = HEADER_BYTES;
+      for (const piece of pieces) {
+        bytes.set(piece, at);
+        at += piece.length;
+      }
       this.#socket.write(bytes, written);
       return;
     }
     this.#socket.cork();
     this.#socket.write(bytes);
-    this.#socket.write(message, written);
+    for (const [n, piece] of pieces.entries()) this.#socket.write(piece, n === pieces.length - 1 ? written : undefined);
     this.#socket.uncork();
   }
 
@@ -120,8 +132,9 @@ export class PeerFrames {
         this.#needed = end - at;
         break;
       }
-      // Copied, so that a stored message does not keep the whole receive buffer in memory.
-      this.#events.frame(kind, Buffer.from(bytes.subarray(at + HEADER_BYTES, end)));
+      const message = bytes.subarray(at + HEADER_BYTES, end);
+      // One of many messages is copied, so that it does not keep the others in memory.
+      this.#events.frame(kind, 2 * size < bytes.length ? Buffer.from(message) : message);
       if (this.#isOver || this.#socket.destroyed) return;
       at = end;
     }

@@ -1,5 +1,7 @@
 /** Encodes a long answer part by part while it is made, so that no step encodes all of it. The bytes take less memory than the objects. */
+
 import protobuf from 'protobufjs/minimal.js';
+import { concatenated, totalLength } from '../../base/bytes.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isContinued } from '../../controller/answer-steps.ts';
 import type { AnswerParts } from '../../engine/driver/ports.ts';
@@ -49,7 +51,10 @@ export class EncodedParts implements AnswerParts {
  * messages around an item that was split are written again.
  */
 export function joinedReply(parts: readonly EncodedPart[]): Uint8Array {
-  if (parts.length === 1 && parts[0] !== undefined) return parts[0].bytes;
+  return concatenated(piecesOfReply(parts));
+}
+
+function piecesOfReply(parts: readonly EncodedPart[]): readonly Uint8Array[] {
   const joined: Uint8Array[] = [];
   for (let at = 0; at < parts.length; ) {
     let end = at + 1;
@@ -58,7 +63,7 @@ export function joinedReply(parts: readonly EncodedPart[]): Uint8Array {
     joined.push(...(pieces.length === 1 ? pieces : joinedItem(pieces)));
     at = end;
   }
-  return Buffer.concat(joined);
+  return joined;
 }
 
 /** Joins an item that was split: a message with one field, which is the split message. Everything after the item is kept. */
@@ -72,10 +77,10 @@ function joinedItem(pieces: readonly Uint8Array[]): readonly Uint8Array[] {
   return [...head, ...bodies.map(({ body }) => body), ...items.map(({ rest }) => rest)];
 }
 
-/** Joins the frames of one answer that came in parts. */
-export function joinedFrame(frames: readonly EncodedPart[]): Uint8Array {
+/** Joins the frames of one answer that came in parts. The result stays in pieces: copying megabytes would block the event loop. */
+export function joinedFrame(frames: readonly EncodedPart[]): readonly Uint8Array[] {
   const [first] = frames;
-  if (first === undefined || frames.length === 1) return first?.bytes ?? new Uint8Array();
+  if (first === undefined || frames.length === 1) return frames.map(({ bytes }) => bytes);
   const answers = frames.map(({ bytes, isContinued: continued }) => {
     const { body } = opened(bytes, 0);
     // An answer begins with its number, unless that is 0, followed by the reply.
@@ -86,9 +91,10 @@ export function joinedFrame(frames: readonly EncodedPart[]): Uint8Array {
     const reply = opened(body, start);
     return { head: body.subarray(0, reply.tagEnd), bytes: reply.body, isContinued: continued };
   });
-  const reply = joinedReply(answers);
-  const head = Buffer.concat([answers[0]?.head ?? new Uint8Array(), varint(reply.length)]);
-  return Buffer.concat([first.bytes.subarray(0, 1), varint(head.length + reply.length), head, reply]);
+  const reply = piecesOfReply(answers);
+  const size = totalLength(reply);
+  const head = Buffer.concat([answers[0]?.head ?? new Uint8Array(), varint(size)]);
+  return [first.bytes.subarray(0, 1), varint(head.length + size), head, ...reply];
 }
 
 /** Reads the length-delimited field at `start`. */

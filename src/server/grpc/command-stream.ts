@@ -9,7 +9,9 @@
  *    their requests, and are never replaced by a false error. An answer that is too large to be sent at all, such as
  *    for elections in a whole cluster, is replaced by an error that says so.
  */
+
 import type { Bound } from '../../base/bound.ts';
+import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
@@ -63,7 +65,8 @@ export class CommandStream {
   readonly #origin: Origin;
   readonly #shared: SharedByStreams;
   readonly #writer: StreamWriter;
-  #answers: Uint8Array[] = [];
+  /** Each in one or more pieces. */
+  #answers: (readonly Uint8Array[])[] = [];
   #answerBytes = 0;
   #inFlight = 0;
   #flushScheduled = false;
@@ -149,12 +152,12 @@ export class CommandStream {
     let frame =
       result.kind === 'reply' && parts !== null
         ? joinedFrame(parts.end(result.reply))
-        : encodeAnswerFrame(number, result);
-    const problem = this.#problemWith(result, frame.length);
+        : [encodeAnswerFrame(number, result)];
+    const problem = this.#problemWith(result, totalLength(frame));
     if (problem !== null) {
-      frame = encodeAnswerFrame(number, { kind: 'failed', failure: problem, leader: null });
+      frame = [encodeAnswerFrame(number, { kind: 'failed', failure: problem, leader: null })];
     }
-    this.#answerBytes += frame.length;
+    this.#answerBytes += totalLength(frame);
     this.#answers.push(frame);
     if (this.#flushScheduled) return;
     this.#flushScheduled = true;
@@ -181,15 +184,15 @@ export class CommandStream {
     let from = 0;
     while (from < this.#answers.length && !this.#writer.full) {
       let size = 0;
-      let to = from;
-      while (to < this.#answers.length && (to === from || size < ANSWER_FRAME_BYTES)) {
-        size += this.#answers[to]?.length ?? 0;
-        to++;
+      const pieces: Uint8Array[] = [];
+      while (from < this.#answers.length && size < ANSWER_FRAME_BYTES) {
+        for (const piece of this.#answers[from++] ?? []) {
+          pieces.push(piece);
+          size += piece.length;
+        }
       }
-      const frames = this.#answers.slice(from, to);
       this.#answerBytes -= size;
-      this.#writer.write(frames.length === 1 && frames[0] !== undefined ? frames[0] : Buffer.concat(frames, size));
-      from = to;
+      this.#writer.writePieces(pieces);
     }
     this.#answers = from === this.#answers.length ? [] : this.#answers.slice(from);
     if (this.#answers.length > 0) this.#call.pause();

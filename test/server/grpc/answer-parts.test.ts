@@ -32,7 +32,7 @@ test('an answer in parts: any: read as the answer in one piece', () => {
       if (isAgain) parts.add(first);
       parts.begin();
       parts.add(first);
-      expect(decodeAnswerFrame('commands', joinedFrame(parts.end(last)))).toEqual([{ number, result }]);
+      expect(decodeAnswerFrame('commands', Buffer.concat(joinedFrame(parts.end(last))))).toEqual([{ number, result }]);
     }),
     { numRuns: 400 },
   );
@@ -84,7 +84,7 @@ test('a large topic between small ones and refused ones: comes in pieces, and is
     return encoded.end(last);
   };
   const expected = { ...whole, readFrom };
-  const frame = joinedFrame(through((reply) => encodeAnswerFrame(0, { kind: 'reply', reply })));
+  const frame = Buffer.concat(joinedFrame(through((reply) => encodeAnswerFrame(0, { kind: 'reply', reply }))));
   expect(decodeAnswerFrame('commands', frame)).toEqual([{ number: 0, result: { kind: 'reply', reply: expected } }]);
   const { reply: message } = COMMANDS.DescribeTopics;
   const unary = through((reply) => message.encode(reply as DescribeTopicsReply));
