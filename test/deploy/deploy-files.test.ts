@@ -31,6 +31,11 @@ test('docs/deploy.md: the commands in it exist', async () => {
   expect(await wrongCommands('`quorate controller --wrong`, quorate nothing')).toHaveLength(2);
 });
 
+test('the package excludes source maps and the state of the compiler', () => {
+  const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly files: readonly string[] };
+  expect(files).toEqual(expect.arrayContaining(['!**/*.map', '!**/.tsbuildinfo']));
+});
+
 /** One line of a stage of the Dockerfile. */
 function instruction(name: string, stage = 'controller'): string {
   const stages = read('docker/Dockerfile').split(/^FROM /m);
@@ -173,6 +178,10 @@ describe('deploy/compose/nodes.yaml', () => {
 
 describe('deploy/systemd/quorate.service', () => {
   const unit = read('systemd/quorate.service');
+
+  test('systemd waits until the controller is ready, and watches it', () => {
+    for (const line of [/^Type=notify$/m, /^NotifyAccess=all$/m, /^WatchdogSec=[1-9]/m]) expect(unit).toMatch(line);
+  });
 
   test('what it starts exists, and it may write where controllers keep their data', async () => {
     const command = /^ExecStart=(.*)$/m.exec(unit)?.[1] ?? '';

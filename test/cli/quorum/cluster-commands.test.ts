@@ -14,6 +14,7 @@ describe('--consistency', () => {
     new FakeAdmin({
       ListTopics: () => ({ kind: 'ListTopics', topics: [], readFrom: { ...readFrom, ...from } }),
       DescribeTopics: () => ({ kind: 'DescribeTopics', topics: [], readFrom: { ...readFrom, ...from } }),
+      DescribeDelegationToken: () => ({ kind: 'DescribeDelegationToken', tokens: [], readFrom }),
       DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [BROKER], readFrom: { ...readFrom, ...from } }),
     });
   const NOTE = 'note: state of controller 3 at offset 118; it last heard from the leader 40 ms ago\n';
@@ -21,6 +22,7 @@ describe('--consistency', () => {
   test.each([
     ['topics list', { kind: 'ListTopics', consistency: 'local' }],
     ['topics describe', { kind: 'DescribeTopics', topics: null, consistency: 'local' }],
+    ['tokens list', { kind: 'DescribeDelegationToken', owners: null, consistency: 'local' }],
     ['brokers list', { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }],
     ['brokers describe --id 101', { kind: 'DescribeBrokers', brokerIds: [101], consistency: 'local' }],
   ] as const)('local: %s: is asked as such, and the answer says whose it is', async (line, command) => {

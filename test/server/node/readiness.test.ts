@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { NodeStatus } from '../../../src/schema/descriptions.ts';
+import { probeRoutes } from '../../../src/server/http/probe-routes.ts';
 import { Readiness } from '../../../src/server/node/readiness.ts';
 import { controllerDescription } from '../../fixtures/descriptions.ts';
 
@@ -57,4 +58,15 @@ test('readiness: the checks of /readyz?verbose: up to the first that fails', () 
   expect(shown()).toEqual(['+ knows a leader', '- hears from the leader']);
   for (let i = 0; i < 2; i++) readiness.look(status({}), 0);
   expect(shown()).toEqual(['+ knows a leader', '+ hears from the leader', '+ has applied what is committed']);
+});
+
+test('/readyz: has a line for each check only with ?verbose', async () => {
+  const readiness = new Readiness(800);
+  readiness.look(status({}), 900);
+  const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
+  const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
+  const get = async (query: string) => route?.handle({ ...request, query: new URLSearchParams(query) });
+  const verdict = 'not ready: leader 2 has not answered for 0.9 s\n';
+  expect(await get('')).toMatchObject({ status: 503, body: verdict });
+  expect(await get('verbose')).toMatchObject({ body: `[+] knows a leader\n[-] hears from the leader\n${verdict}` });
 });
