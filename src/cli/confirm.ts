@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
 import type { Command } from 'commander';
 import type { CliIo } from './cli-io.ts';
-import { usageError } from './global-options.ts';
+import { type GlobalOptions, usageError } from './global-options.ts';
 
 export interface ConfirmOptions {
   readonly yes?: true;
@@ -21,8 +21,19 @@ export function addYesOption(command: Command): Command {
  * Shows `what` will happen, and asks whether to continue. Throws INVALID_ARGUMENT if the answer is no, or if a confirmation is required and
  * there is no terminal. `isNamed`: the user typed the exact name, so only QUORATE_CONFIRM requires a confirmation.
  */
-export async function confirm(io: CliIo, { yes }: ConfirmOptions, what: string, isNamed = false): Promise<void> {
-  if (yes === true || (isNamed && !io.mustConfirm)) return;
+export async function confirm(
+  io: CliIo,
+  options: ConfirmOptions & Pick<GlobalOptions, 'json' | 'output'>,
+  what: string,
+  isNamed = false,
+): Promise<void> {
+  if (options.yes === true) return;
+  if (isNamed && !io.mustConfirm) {
+    // Scripts that ask for JSON parse the standard error of these commands when they fail.
+    const isJson = options.json === true || options.output === 'json';
+    if (io.ask === null && !isJson) io.err(`${what}\n`);
+    return;
+  }
   if (io.ask === null) {
     if (io.mustConfirm) {
       const todo = 'QUORATE_CONFIRM=always requires a confirmation, and there is no terminal: add --yes';

@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { QuorateError } from '../../src/base/error.ts';
 import { brokerDescription } from '../fixtures/descriptions.ts';
-import { FakeAdmin, TOPIC_ID } from './fake-admin.ts';
-import { run } from './run-in-process.ts';
+import { FakeAdmin, QUORUM, TOPIC_ID } from './fake-admin.ts';
+import { madeUpCluster } from './made-up-cluster.ts';
+import { run, type Surroundings } from './run-in-process.ts';
 
 const ON = ['--bootstrap-server', '127.0.0.1:19091'];
 const LIVING_BROKER = brokerDescription({ leaderCount: 4, isrCount: 4, msSinceLastContact: 10 });
@@ -51,4 +53,60 @@ test('brokers unregister: one that lives, at a terminal: what it means is said, 
   expect(err).toMatch(/^broker 101 is active and leads \d+ partitions/);
   expect(exitCode).not.toBe(0);
   expect(admin.asked.map(({ kind }) => kind)).toEqual(['DescribeBrokers']);
+});
+
+/** Runs a command, and counts the changes that reach the cluster. */
+async function typed(line: string, surroundings: Surroundings = {}) {
+  const admin = madeUpCluster();
+  admin.quorum = { ...QUORUM, observers: QUORUM.voters.slice(0, 1).map((voter) => ({ ...voter, id: 4 })) };
+  const outcome = await run([...line.split(' '), ...ON], { ...surroundings, openAdmin: async () => admin });
+  const changes = admin.asked.filter(
+    (command) => !/^(Describe|List)/.test(command.kind) && !('validateOnly' in command && command.validateOnly),
+  );
+  return { ...outcome, changes: changes.length + admin.changes.length };
+}
+
+describe.each([
+  ['topics delete --topic a1', 'Topic a1 will be deleted', false],
+  ['topics delete --topic a.*', 'a1, a2', true],
+  ['brokers unregister --id 101', 'broker 101 is fenced, and will be unregistered', false],
+  ['acls remove --topic orders', 'ALLOW User:alice READ', true],
+  ['tokens expire --hmac AAECAwQFBgc=', `Token ${TOPIC_ID} will be removed`, true],
+  [`tokens expire ${TOPIC_ID} --expiry-time-period 0`, `Token ${TOPIC_ID} will expire`, false],
+  ['features downgrade --feature metadata.version=20 --unsafe', 'metadata.version=20', true],
+  ['quorum remove-controller --controller-id 1', 'Controller 1 with directory', false],
+  ['quorum replace-controller --controller-id 1 --new-controller-id 4', 'the place of Controller 1', false],
+])('%s', (line, named, asks) => {
+  test('without a terminal: names what it hits, and acts', async () => {
+    const { exitCode, err, changes } = await typed(line);
+    expect([exitCode, err, changes > 0]).toEqual([0, expect.stringContaining(named), true]);
+  });
+
+  test('QUORATE_CONFIRM=always: needs --yes, except for a dry run', async () => {
+    const always = { mustConfirm: true } as const;
+    expect(await typed(line, always)).toMatchObject({ exitCode: 2, err: expect.stringContaining(named), changes: 0 });
+    expect((await typed(`${line} --yes`, always)).changes).toBeGreaterThan(0);
+    expect((await typed(`${line} --dry-run`, always)).exitCode).toBe(0);
+  });
+
+  test(`at a terminal: ${asks ? 'asks' : 'does not ask'}`, async () => {
+    expect((await typed(line, { answers: 'n' })).changes === 0).toBe(asks);
+  });
+});
+
+test.each(['--json', '-o json'])('a name typed in full, with %s: standard error has only the error', async (flag) => {
+  const { err } = await typed(`topics delete --topic nil ${flag}`);
+  expect(JSON.parse(err)).toMatchObject({ error: { code: 'UNKNOWN_TOPIC_OR_PARTITION' } });
+});
+
+test('unclean election of all partitions: is held although they cannot be listed', async () => {
+  const admin = new FakeAdmin({
+    DescribeTopics: () => {
+      throw new QuorateError('INVALID_REQUEST', 'too many');
+    },
+    ElectLeaders: () => ({ kind: 'ElectLeaders', partitions: [] }),
+  });
+  const args = ['partitions', 'elect', '--type', 'unclean', '--all', ...ON];
+  const { exitCode, err } = await run(args, { openAdmin: async () => admin });
+  expect([exitCode, err]).toEqual([0, expect.stringContaining('cannot be listed: too many')]);
 });

@@ -88,7 +88,7 @@ async function unregister({ io, print }: CliContext, options: UnregisterOptions)
       print({ id: options.id, lives, dryRun: true }, () => [what]);
       return;
     }
-    await confirm(io, options, what, !lives);
+    await confirm(io, options, lives ? what : `${what}, and will be unregistered`, !lives);
   }
   await withAdmin(io, options, (admin) => admin.execute({ kind: 'UnregisterBroker', brokerId: options.id }));
   print({ id: options.id }, () => [`Broker ${options.id} is no longer registered.`]);

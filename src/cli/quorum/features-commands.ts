@@ -78,8 +78,10 @@ async function update(
   const levels = [...wantedLevels(options, upgradeType)].sort(([a], [b]) => (a < b ? -1 : 1));
   const updates = levels.map(([feature, maxVersionLevel]) => ({ feature, maxVersionLevel, upgradeType }));
   const validateOnly = options.dryRun === true;
-  if (upgradeType === 'UNSAFE_DOWNGRADE' && !validateOnly)
-    await confirm(io, options, 'metadata that the lower levels cannot hold is deleted');
+  if (upgradeType === 'UNSAFE_DOWNGRADE' && !validateOnly) {
+    const named = levels.map(([feature, level]) => `${feature}=${level}`).join(', ');
+    await confirm(io, options, `metadata that the lower levels cannot hold is deleted (${named})`);
+  }
   const asked = options.minInsyncReplicas ?? null;
   const mayTurnOnElr = updates.some(({ feature, maxVersionLevel }) => feature === ELR_FEATURE && maxVersionLevel > 0);
   if (asked !== null && !mayTurnOnElr)

@@ -9,10 +9,11 @@ import type { QuorumDescription, ReplicaDescription } from '../../schema/descrip
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
+import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
 
 const MAX_ID = 2_147_483_647;
-interface ChangeOptions extends GlobalOptions {
+interface ChangeOptions extends GlobalOptions, ConfirmOptions {
   readonly controllerId: number;
   readonly controllerDirectoryId?: Uuid;
   readonly newControllerId?: number;
@@ -30,8 +31,10 @@ export function addQuorumChangeCommands(quorum: Command, context: CliContext): v
     'its directory id, if several controllers have that id',
   ).argParser(directoryId);
   change('add-controller', 'make an observer a voter').addOption(directory).action(runs(context, add));
-  change('remove-controller', 'remove a voter, running or not').addOption(directory).action(runs(context, remove));
-  change('replace-controller', 'replace a voter by another controller, or by itself on a new disk')
+  addYesOption(change('remove-controller', 'remove a voter, running or not'))
+    .addOption(directory)
+    .action(runs(context, remove));
+  addYesOption(change('replace-controller', 'replace a voter by another controller, or by itself on a new disk'))
     .addOption(idOption('--new-controller-id <id>', 'id of the new voter (default: the same id)'))
     .action(runs(context, replace));
   trial('transfer-leader', 'hand leadership to another voter')
@@ -63,6 +66,7 @@ async function add(context: CliContext, options: ChangeOptions): Promise<void> {
 async function remove(context: CliContext, options: ChangeOptions): Promise<void> {
   const done = await withAdmin(context.io, options, async (admin) => {
     const voter = voterNamed(await admin.describeQuorum(), options.controllerId, options.controllerDirectoryId);
+    if (options.dryRun !== true) await confirm(context.io, options, `${nameOf(voter)} will lose its vote`, true);
     await admin.changeVoters(removal(voter), { dryRun: options.dryRun === true });
     return voter;
   });
@@ -82,6 +86,8 @@ async function replace(context: CliContext, options: ChangeOptions): Promise<voi
     const voter = voterNamed(quorum, controllerId, undefined);
     const observer = observerNamed(quorum, newControllerId, undefined);
     refuseIfGone(voter, observer);
+    if (options.dryRun !== true)
+      await confirm(context.io, options, `${nameOf(observer)} will take the place of ${nameOf(voter)}`, true);
     const steps = [addition(observer), removal(voter)];
     if (newControllerId === controllerId) steps.reverse();
     await carryOut(admin, steps, options.dryRun === true);

@@ -10,24 +10,22 @@ import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
+import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkIdentity, namingDirectory, readIdentity } from '../storage/format-node.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
-interface RecoverOptions extends GlobalOptions {
+interface RecoverOptions extends GlobalOptions, ConfirmOptions {
   readonly nodeId?: number;
   readonly dryRun?: true;
   readonly acceptDataLoss?: true;
 }
 
 export function addQuorumRecoverCommand(quorum: Command, context: CliContext): void {
-  subcommand(
-    quorum,
-    'recover',
-    'create a new quorum from the directory of one controller, after a majority is lost for good',
-  )
+  const description = 'create a new quorum from the directory of one controller, after a majority is lost for good';
+  addYesOption(subcommand(quorum, 'recover', description))
     .option('--node-id <id>', 'the controller that survived; it must be stopped', wholeNumber(0, 2_147_483_647))
     .option('--dry-run', 'show what the directory holds, what may be lost and what would be done')
     .option('--accept-data-loss', 'do it, and lose what only the lost controllers had')
@@ -55,8 +53,12 @@ async function recover({ io, print }: CliContext, options: RecoverOptions): Prom
       ...(await shownToControllers(options, config)),
       todo: 'start this controller and let it catch up',
     });
-    if (options.acceptDataLoss === true) recoverQuorum(disk, plan, io.wallMs());
     const done = options.acceptDataLoss === true;
+    if (done) {
+      const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;
+      await confirm(io, options, `${what}. Changes after offset ${plan.found.end.offset} will be lost`, true);
+      recoverQuorum(disk, plan, io.wallMs());
+    }
     print(planData(node, plan, done), () => [
       ...foundText(node, plan),
       ...lossText(plan),

@@ -110,11 +110,18 @@ async function expire(context: CliContext, options: ChangeOptions & ConfirmOptio
   const validateOnly = options.dryRun === true;
   const period = options.expiryTimePeriod ?? -1;
   const periodMs = period < 0 ? null : period;
-  if (!validateOnly && periodMs === null)
-    await confirm(context.io, options, 'Programs that use this token cannot log in any more');
-  const reply = await withAdmin(context.io, options, (admin) =>
-    admin.execute({ kind: 'ExpireDelegationToken', token, periodMs, validateOnly }),
-  );
+  const command = { kind: 'ExpireDelegationToken', token, periodMs } as const;
+  const reply = await withAdmin(context.io, options, async (admin) => {
+    if (!validateOnly && options.yes !== true) {
+      const trial = await admin.execute({ ...command, validateOnly: true });
+      if ('code' in trial.result) return trial;
+      const { tokenId } = trial.result;
+      const change = periodMs === null ? 'be removed' : `expire within ${periodMs} ms`;
+      const what = `Token ${tokenId} will ${change}. Programs that use this token cannot log in any more`;
+      await confirm(context.io, options, what, periodMs !== null);
+    }
+    return admin.execute({ ...command, validateOnly });
+  });
   printChanged(context, options, reply.result, ({ tokenId, expires }) => {
     if (periodMs === null) return `Token ${tokenId} ${validateOnly ? 'can be' : 'is'} removed.`;
     return `Token ${tokenId} ${validateOnly ? 'can expire' : 'expires'} at ${expires}.`;

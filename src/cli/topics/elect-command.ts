@@ -1,6 +1,7 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
 import { type Command, Option } from 'commander';
 import { z } from 'zod';
+import { QuorateError } from '../../base/error.ts';
 import type { ElectedPartition, ElectionType, ElectLeadersReply } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -71,7 +72,12 @@ async function elect(context: CliContext, options: ElectOptions): Promise<void> 
 /** The consequences, shown before the prompt for confirmation. */
 async function costOf(admin: Admin, partitions: readonly ElectedPartition[] | null): Promise<string> {
   if (partitions === null) {
-    return 'every partition without a leader gets one, and loses all records that this leader lacks';
+    const lines = await forecastsOf(admin, 'UNCLEAN', null).then(forecastLines, (thrown: unknown) => {
+      // The election must stay possible if the list is too large, or the user may not read it.
+      if (!(thrown instanceof QuorateError)) throw thrown;
+      return [`The partitions cannot be listed: ${thrown.message}`];
+    });
+    return `${lines.join('\n')}\nevery partition without a leader gets one, and loses all records that this leader lacks`;
   }
   const lines = forecastLines(await forecastsOf(admin, 'UNCLEAN', partitions));
   return `${lines.join('\n')}\nThis cannot be undone`;

@@ -248,7 +248,8 @@ async function remove({ io, print }: CliContext, options: DeleteOptions): Promis
       print({ deleted: [], wouldBeDeleted: names }, () => []);
       return;
     }
-    const what = isPattern ? `${matched}. They will be` : `Topic ${names[0]} will be`;
+    const named = `Topic ${names[0]}${options.ifExists === true ? ', if it exists,' : ''}`;
+    const what = isPattern ? `${matched}. They will be` : `${named} will be`;
     if (names.length > 0) await confirm(io, options, `${what} deleted with all messages`, !isPattern);
     const topics = names.length === 0 ? [] : await deleteTopics(admin, names);
     const { done, refused } = sortOut(names, topics, options.ifExists === true);

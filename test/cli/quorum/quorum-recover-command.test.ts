@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { writeLogDirectory } from '../log-directory.ts';
-import { type Outcome, run } from '../run-in-process.ts';
+import { type Outcome, run, type Surroundings } from '../run-in-process.ts';
 
 let dir = '';
 let own = '';
@@ -19,7 +19,11 @@ beforeEach(() => {
 afterEach(() => rmSync(dir, { recursive: true }));
 
 /** The directory is that of controller 1 of the cluster `log-cluster`. */
-function recover(how: string, { nodeId = 1, clusterId = 'log-cluster' } = {}): Promise<Outcome> {
+function recover(
+  how: string,
+  { nodeId = 1, clusterId = 'log-cluster' } = {},
+  more: Surroundings = {},
+): Promise<Outcome> {
   const controllers = [1, 2, 3].map((id) => {
     const of = id === nodeId ? 'survivor' : `c${id}`;
     return `  - {id: ${id}, dir: ${of}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`;
@@ -29,7 +33,7 @@ function recover(how: string, { nodeId = 1, clusterId = 'log-cluster' } = {}): P
   const admin = new FakeAdmin();
   admin.describeQuorum = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
   const openAdmin = () => Promise.resolve(admin);
-  return run(['quorum', 'recover', '-c', file, '--node-id', String(nodeId), how], { openAdmin });
+  return run(['quorum', 'recover', '-c', file, '--node-id', String(nodeId), ...how.split(' ')], { openAdmin, ...more });
 }
 
 /** Names and content of all files but the lock's. */
@@ -70,10 +74,17 @@ test('its own directory: looked at without a change, then recovered', async () =
   expect(looked.out).toContain('Nothing was changed.');
   expect(content()).toEqual(before);
   const done = await recover('--accept-data-loss');
-  expect(done.err).toBe('');
+  expect(done.err).toContain(`Controller 1 will be the only voter, with the log in ${own}`);
   expect(done.out).toContain('controller 1 is the only voter');
   const written = /written .+/.exec(looked.out)?.[0];
   expect(written).toMatch(/^written 20/);
   // Nothing but a snapshot is left, and that says it too.
   expect((await recover('--dry-run')).out).toContain(written);
+});
+
+test('QUORATE_CONFIRM=always: nothing is changed without --yes', async () => {
+  const before = content();
+  expect((await recover('--accept-data-loss', {}, { mustConfirm: true })).exitCode).toBe(2);
+  expect(content()).toEqual(before);
+  expect((await recover('--accept-data-loss --yes', {}, { mustConfirm: true })).exitCode).toBe(0);
 });

@@ -1,8 +1,9 @@
 /** `brokers explain`, `partitions explain` and elections that say first what they cost, on the real decisions. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { heartbeat, newIsr } from '../../controller/requests.ts';
+import { heartbeat, newIsr, topic } from '../../controller/requests.ts';
 import type { World } from '../../controller/world.ts';
+import { runOn } from '../fake-admin.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { run } from '../run-in-process.ts';
 import { createTopic, WorldAdmin, worldWith } from '../world-admin.ts';
@@ -42,4 +43,19 @@ test('unclean election at a terminal: the cost is told, and a no changes nothing
   expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');
   expect(err).toContain('This cannot be undone. Go on? [y/N]');
   expect(world.endOffset).toBe(before);
+});
+
+test('unclean election of all partitions without a terminal: names those that lose records', async () => {
+  const { err } = await runOn(new WorldAdmin(world), 'partitions elect --type unclean --all');
+  expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');
+  expect(err).not.toContain('orders-1');
+});
+
+test('min.insync.replicas above the number of replicas: explain names the setting', async () => {
+  const assignments = [{ partition: 0, replicas: [3, 4] }];
+  const configs = [{ name: 'min.insync.replicas', value: '9' }];
+  world.run({ kind: 'CreateTopics', topics: [topic('strict', { assignments, configs })], validateOnly: false });
+  const { out } = await runOn(new WorldAdmin(world), 'partitions explain strict-0');
+  expect(out).toContain('min.insync.replicas is 9');
+  expect(out).toContain('Give it more replicas, or lower min.insync.replicas.');
 });
