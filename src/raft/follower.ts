@@ -11,7 +11,7 @@
 
 import { assertNever, must } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
-import type { NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
 import { tellOfAnswer } from './claims.ts';
 import type { Core } from './core.ts';
 import { fetchRequest } from './discovery.ts';
@@ -22,6 +22,7 @@ import type { FetchResponse, ResponseHead, StoredBatch } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Follower } from './roles.ts';
 import { enterProspective, enterUnattached } from './transitions.ts';
+import { onlyRival } from './voting.ts';
 
 const FETCH_TIMEOUT: RoleChangeReason = because('fetch-timeout', 'the leader did not answer in time');
 
@@ -65,17 +66,6 @@ export function onConnectionLost(core: Core, role: Follower): void {
   const share = rival !== null && self.id < rival ? 0.1 : 1;
   const delayMs = rival === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
   doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
-}
-
-/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
-export function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
-  if (role.standReason?.cause === 'connection-lost' && candidate === onlyRival(core, role)) role.standAtMs = core.nowMs;
-}
-
-/** The only other voter that could succeed the leader; null: there are several, or none. */
-function onlyRival(core: Core, role: Follower): NodeId | null {
-  const [first, second] = core.otherVoters.filter(({ id }) => id !== role.leaderId);
-  return first !== undefined && second === undefined ? first.id : null;
 }
 
 /** Notes a sign that the leader is gone. A second sign does not postpone the election. */

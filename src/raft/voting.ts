@@ -13,7 +13,6 @@ import { compareOffsetAndEpoch, type NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import type { ReplyTo } from './events.ts';
 import { wouldForget } from './first-leader.ts';
-import { notePreVoteDenied } from './follower.ts';
 import { refusesVoterRequest } from './gates.ts';
 import type { VoteRequest } from './messages.ts';
 import { because } from './role-change-reason.ts';
@@ -39,6 +38,17 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
   const voteGranted = preVote ? wouldVote(core, request) : vote(core, request);
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'Vote', preVote, voteGranted });
   if (preVote && !voteGranted && core.role.kind === 'follower') notePreVoteDenied(core, core.role, replica.id);
+}
+
+/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
+function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
+  if (role.standReason?.cause === 'connection-lost' && candidate === onlyRival(core, role)) role.standAtMs = core.nowMs;
+}
+
+/** The only other voter that could succeed the leader; null: there are several, or none. */
+export function onlyRival(core: Core, role: Follower): NodeId | null {
+  const [first, second] = core.otherVoters.filter(({ id }) => id !== role.leaderId);
+  return first !== undefined && second === undefined ? first.id : null;
 }
 
 function vote(core: Core, request: VoteRequest): boolean {
