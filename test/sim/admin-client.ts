@@ -4,54 +4,27 @@
  */
 
 import { type Failure, failure } from '../../src/base/error.ts';
-import type { Random } from '../../src/base/random.ts';
-import { type Uuid, ZERO_UUID } from '../../src/base/uuid.ts';
+import { ZERO_UUID } from '../../src/base/uuid.ts';
 import type { QuorumChangeDone } from '../../src/engine/driver/ports.ts';
-import type { MetadataState } from '../../src/metadata/metadata-state.ts';
-import type { Endpoint } from '../../src/raft/voters.ts';
 import type { Command, CreatedTopic, Reply } from '../../src/schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress } from '../../src/schema/descriptions.ts';
 import type { Asker } from '../../src/server/access/requester.ts';
 import { type AdminOp, commandOf, isShared, largeTopics, type PassingOp } from './admin-commands.ts';
 import { choreCommand, isChore } from './chores.ts';
-import type { Counters } from './counters.ts';
-import type { LibraryClient } from './library-client.ts';
-import type { ClientLedger } from './oracles/client-ledger.ts';
-import type { Expectations, StrongReads } from './oracles/strong-reads.ts';
-import type { ClientOp } from './scenario.ts';
+import { LibraryClient, PATIENCE_MS } from './library-client.ts';
+import type { Expectations, StrongReads } from './oracles/read-laws.ts';
+import { CLIENT_ID, type ClientOp } from './scenario.ts';
+import { Client } from './world/actor.ts';
 import { simEndpoint } from './world/network.ts';
-import type { SimProcess } from './world/process.ts';
 import { pick, uniform } from './world/random-streams.ts';
-import { CONNECTION_REFUSED, type RpcConnection, type RpcLinks } from './world/rpc.ts';
-import type { Timeline } from './world/timeline.ts';
+import { CONNECTION_REFUSED, type RpcConnection } from './world/rpc.ts';
 import { isRecovering, type WrongIsr, wrongIsrCommand } from './wrong-isr.ts';
 
-/** Time limit for an operation. */
-export const PATIENCE_MS = 10_000;
 /** Time limit for an attempt. After it, the outcome is unknown. */
 const ATTEMPT_MS = 6_000;
 const RETRY_MS = 60;
 /** The pause before a retry doubles at most this often. Otherwise, most of a run would be requests to controllers that cannot answer. */
 const MOST_DOUBLINGS = 4;
-
-export interface AdminParts {
-  readonly timeline: Timeline;
-  readonly process: SimProcess;
-  readonly rpc: RpcLinks;
-  readonly random: Random;
-  readonly ledger: ClientLedger;
-  readonly reads: StrongReads;
-  readonly counters: Counters;
-  readonly controllers: readonly number[];
-  /** The directory id of each controller. */
-  readonly directories: ReadonlyMap<number, Uuid>;
-  /** The present address of a controller. */
-  readonly endpointOf: (controller: number) => Endpoint;
-  /** The committed state. */
-  readonly state: MetadataState;
-  /** Runs operations through the logic of AdminClient; null: this class sends them itself, by its own rules. */
-  readonly library: LibraryClient | null;
-}
 
 /** The result of an attempt. */
 type Attempt =
@@ -71,8 +44,15 @@ interface Running {
   readonly expected: Expectations;
 }
 
-export class AdminClient {
-  readonly #parts: AdminParts;
+export class AdminClient extends Client {
+  readonly #ledger = this.world.bench.clientLedger;
+  readonly #reads = this.world.bench.strongReads;
+  /** The committed state. */
+  readonly #state = this.world.bench.fold.state;
+  /** Runs operations through the logic of AdminClient; null: this class sends them itself, by its own rules. */
+  readonly #library = this.world.scenario.config.throughAdminClient
+    ? new LibraryClient(this.world, CLIENT_ID, 'client library')
+    : null;
   readonly #connections = new Map<number, RpcConnection>();
   readonly #lost = new Map<number, Set<(reason: string) => void>>();
   /** Invalid ISR changes for recovering partitions. They wait because no partition was recovering when they were due. */
@@ -82,10 +62,6 @@ export class AdminClient {
   /** The newest known epoch. */
   #leaderEpoch = 0;
   #running = 0;
-
-  constructor(parts: AdminParts) {
-    this.#parts = parts;
-  }
 
   /** From now on, send operations to this controller, without the library, which would have to find it first. */
   turnTo(controller: number): void {
@@ -103,7 +79,7 @@ export class AdminClient {
   }
 
   start(op: AdminOp): void {
-    const { ledger, timeline, counters } = this.#parts;
+    const { timeline, counters } = this.world;
     counters.add(`op.${op.kind}`);
     if (op.kind === 'describeQuorum') {
       this.#connection(this.#target()).describeQuorum((result) =>
@@ -121,7 +97,7 @@ export class AdminClient {
     }
     if (op.kind === 'wrongIsr') {
       if (op.flaw === 'recovering' && this.#askRecovering(op)) return;
-      const command = wrongIsrCommand(op, this.#parts.state);
+      const command = wrongIsrCommand(op, this.#state);
       if (command === null) counters.add('op.wrongIsr.nowhere');
       else this.sendOnce(op.kind, command);
       if (op.flaw === 'recovering') this.#forRecovering.push(op);
@@ -132,7 +108,7 @@ export class AdminClient {
       return;
     }
     if (isChore(op)) {
-      const command = choreCommand(op, this.#parts.state);
+      const command = choreCommand(op, this.#state);
       const who = op.kind === 'token' ? { name: op.who, isAnonymous: false, isSuper: false } : undefined;
       if (command !== null) this.sendOnce(op.kind, command, who);
       return;
@@ -142,31 +118,31 @@ export class AdminClient {
     this.#running++;
     const running: Running = {
       op: begun,
-      command: commandOf(begun, this.#parts.state),
+      command: commandOf(begun, this.#state),
       giveUpMs: timeline.nowMs + PATIENCE_MS,
       inDoubt: false,
       tries: 0,
-      expected: ledger.expectations(),
+      expected: this.#ledger.expectations(),
     };
     this.#attempt(running);
   }
 
   /** Asks each controller once. If one says that another one leads, its answer is accepted. */
   #listEverywhere(): void {
-    const { controllers, ledger, reads, counters } = this.#parts;
-    const expected = ledger.expectations();
+    const { controllers, counters } = this.world;
+    const expected = this.#ledger.expectations();
     for (const target of controllers) {
       this.#connection(target).call({ kind: 'ListTopics' }, (result) => {
         const attempt = this.#read(result);
         counters.add(`op.listEverywhere.${attempt.kind}`);
-        if (attempt.kind === 'reply') checkListed(reads, expected, attempt.reply);
+        if (attempt.kind === 'reply') checkListed(this.#reads, expected, attempt.reply);
       });
     }
   }
 
   /** Sends the change once. The voters show whether it was made. */
   #changeQuorum(op: Extract<PassingOp, { kind: 'changeVoters' | 'transferLeader' }>): void {
-    const { counters, directories } = this.#parts;
+    const { counters, directories } = this.world;
     const count = (outcome: string): void => counters.add(`op.${op.kind}.${outcome}`);
     const connection = this.#connection(this.#target());
     if (op.kind === 'transferLeader') {
@@ -176,7 +152,7 @@ export class AdminClient {
     const { node: id, change, isUnheardOf } = op;
     const directoryId = directories.get(id);
     if (directoryId === undefined) return;
-    const voter = { id, directoryId, endpoints: [this.#parts.endpointOf(id)], kraftVersion: { min: 0, max: 1 } };
+    const voter = { id, directoryId, endpoints: [this.world.addresses.of(id)], kraftVersion: { min: 0, max: 1 } };
     const done: QuorumChangeDone = (problem) => count(problem === null ? 'ok' : problem.code);
     const named = isUnheardOf ? ZERO_UUID : directoryId;
     connection.changeVoters(
@@ -193,36 +169,35 @@ export class AdminClient {
 
   /** Returns false if there is no recovering partition for which the change can be requested. */
   #askRecovering(op: WrongIsr): boolean {
-    const command = wrongIsrCommand(op, this.#parts.state, isRecovering);
+    const command = wrongIsrCommand(op, this.#state, isRecovering);
     if (command === null) return false;
-    this.#parts.counters.add('op.wrongIsr.whileRecovering');
+    this.world.counters.add('op.wrongIsr.whileRecovering');
     this.sendOnce(op.kind, command);
     return true;
   }
 
   /** Sends a command once. Oracles check its effect. */
   sendOnce(name: ClientOp['kind'], command: Command, who?: Asker): void {
-    const count = ({ kind }: CommandResult): void => this.#parts.counters.add(`op.${name}.${kind}`);
+    const count = ({ kind }: CommandResult): void => this.world.counters.add(`op.${name}.${kind}`);
     this.#connection(this.#target()).call(command, count, who);
   }
 
   /** Records the start in the ledger. Returns the parts that do not break the ledger's rules; null: none. */
   #begin(op: Running['op']): Running['op'] | null {
-    const { ledger } = this.#parts;
     switch (op.kind) {
       case 'createTopic':
-        for (const { name, partitions } of own([op, ...op.also])) ledger.creating(name, partitions);
+        for (const { name, partitions } of own([op, ...op.also])) this.#ledger.creating(name, partitions);
         return op;
       case 'deleteTopic': {
         const [name, ...also] = [op.name, ...op.also].filter((each) => isShared(each) || this.#canDelete(each));
         if (name === undefined) return null;
-        for (const each of [name, ...also]) if (!isShared(each)) ledger.deleting(each);
+        for (const each of [name, ...also]) if (!isShared(each)) this.#ledger.deleting(each);
         return { ...op, name, also };
       }
       case 'createPartitions': {
         const [first, ...also] = [op, ...op.also].filter((growth) => isShared(growth.name) || this.#canGrow(growth));
         if (first === undefined) return null;
-        for (const { name } of own([first, ...also])) ledger.growing(name);
+        for (const { name } of own([first, ...also])) this.#ledger.growing(name);
         return { ...op, name: first.name, count: first.count, also };
       }
       default:
@@ -231,24 +206,23 @@ export class AdminClient {
   }
 
   #canDelete(name: string): boolean {
-    const story = this.#parts.ledger.topics.get(name);
+    const story = this.#ledger.topics.get(name);
     return story?.created === 'done' && story.deleted === 'none';
   }
 
   #canGrow({ name, count }: { readonly name: string; readonly count: number }): boolean {
-    const story = this.#parts.ledger.topics.get(name);
+    const story = this.#ledger.topics.get(name);
     return story?.created === 'done' && !story.growthInDoubt && count > story.partitions;
   }
 
   #attempt(running: Running): void {
-    const { timeline, process } = this.#parts;
+    const { timeline } = this.world;
     const anywhere = 'anywhere' in running.op && running.op.anywhere && running.tries === 0;
-    const target = anywhere ? pick(this.#parts.random, this.#parts.controllers) : this.#target();
+    const target = anywhere ? pick(this.random, this.world.controllers) : this.#target();
     running.tries++;
-    const { library } = this.#parts;
     const isLocal = 'local' in running.op && running.op.local;
-    if (library !== null && !anywhere && !isLocal && !this.#isToldWhom) {
-      library.submit(running.command, (result) => this.#ended(running, result));
+    if (this.#library !== null && !anywhere && !isLocal && !this.#isToldWhom) {
+      this.#library.submit(running.command, (result) => this.#ended(running, result));
       return;
     }
     const connection = this.#connection(target);
@@ -271,7 +245,9 @@ export class AdminClient {
       );
     const losses = this.#lost.get(target);
     losses?.add(onLoss);
-    const patience = timeline.after(ATTEMPT_MS, 'client.patience', process.nodeId, () => settle({ kind: 'unknown' }));
+    const patience = timeline.after(ATTEMPT_MS, 'client.patience', this.process.nodeId, () =>
+      settle({ kind: 'unknown' }),
+    );
     connection.call(running.command, (result) => settle(this.#read(result)));
   }
 
@@ -281,19 +257,19 @@ export class AdminClient {
       this.#done(running, result);
       return;
     }
-    this.#parts.counters.add(`client.${result.code}`);
+    this.world.counters.add(`client.${result.code}`);
     if (result.code === 'OUTCOME_UNKNOWN') running.inDoubt = true;
     if (result.code !== 'BROKER_ID_NOT_REGISTERED') this.#gaveUp(running);
     else {
       this.#running--;
-      this.#parts.counters.add(`op.refused.${result.code}`);
+      this.world.counters.add(`op.refused.${result.code}`);
     }
   }
 
   #read(result: CommandResult): Attempt {
     if (result.kind === 'reply') return { kind: 'reply', reply: result.reply };
     const { failure, leader } = result;
-    this.#parts.counters.add(`client.${failure.code}`);
+    this.world.counters.add(`client.${failure.code}`);
     if (failure.code === 'OUTCOME_UNKNOWN') return { kind: 'unknown' };
     if (failure.code === 'NOT_CONTROLLER') this.#redirected(leader);
     return { kind: 'notApplied', failure };
@@ -302,12 +278,12 @@ export class AdminClient {
   /** Ignores redirections from controllers with an older epoch. */
   #redirected(leader: LeaderAddress | null): void {
     if (leader !== null && leader.epoch < this.#leaderEpoch) return;
-    this.#leader = idOf(leader, this.#parts.controllers);
+    this.#leader = idOf(leader, this.world.controllers);
     this.#leaderEpoch = leader?.epoch ?? this.#leaderEpoch;
   }
 
   #settled(running: Running, attempt: Attempt): void {
-    const { timeline, process, random, counters } = this.#parts;
+    const { timeline, counters } = this.world;
     if (attempt.kind === 'reply') {
       this.#done(running, attempt.reply);
       return;
@@ -324,18 +300,19 @@ export class AdminClient {
       return;
     }
     const pauseMs = RETRY_MS * 2 ** Math.min(running.tries - 1, MOST_DOUBLINGS);
-    timeline.after(uniform(random, 0.5, 1.5) * pauseMs, 'client.retry', process.nodeId, () => this.#attempt(running));
+    timeline.after(uniform(this.random, 0.5, 1.5) * pauseMs, 'client.retry', this.process.nodeId, () =>
+      this.#attempt(running),
+    );
   }
 
   #done(running: Running, reply: Reply): void {
     this.#learn(running, reply);
     this.#running--;
-    this.#parts.counters.add('op.ok');
+    this.world.counters.add('op.ok');
   }
 
   /** Passes a reply to the ledger. */
   #learn({ op, expected, inDoubt }: Running, reply: Reply): void {
-    const { reads } = this.#parts;
     switch (reply.kind) {
       case 'CreateTopics':
         if (op.kind !== 'createTopic') break;
@@ -353,15 +330,15 @@ export class AdminClient {
         }
         break;
       case 'ListTopics':
-        if (op.kind === 'listTopics' && op.local) this.#parts.counters.add('op.listTopics.local');
-        else checkListed(reads, expected, reply);
+        if (op.kind === 'listTopics' && op.local) this.world.counters.add('op.listTopics.local');
+        else checkListed(this.#reads, expected, reply);
         break;
       case 'DescribeTopics': {
         if (op.kind !== 'describeTopic') break;
         const found = new Set(reply.topics.flatMap((topic) => ('code' in topic ? [] : [topic.name])));
         const asked = [op.name, ...op.also];
         const only = (names: readonly string[]): string[] => names.filter((name) => asked.includes(name));
-        reads.checkRead({ present: only(expected.present), absent: only(expected.absent) }, found);
+        this.#reads.checkRead({ present: only(expected.present), absent: only(expected.absent) }, found);
         break;
       }
       default:
@@ -370,62 +347,62 @@ export class AdminClient {
   }
 
   #learnCreation(name: string, result: CreatedTopic | Failure, inDoubt: boolean): void {
-    const { ledger, counters } = this.#parts;
-    if (!('code' in result)) ledger.created(name, result.topicId);
+    const { counters } = this.world;
+    if (!('code' in result)) this.#ledger.created(name, result.topicId);
     else if (result.code === 'TOPIC_ALREADY_EXISTS') {
-      if (!inDoubt) ledger.foundTaken(name);
-      ledger.created(name, null);
+      if (!inDoubt) this.#ledger.foundTaken(name);
+      this.#ledger.created(name, null);
     } else {
       counters.add(`op.refused.${result.code}`);
-      if (!inDoubt) ledger.createRefused(name);
+      if (!inDoubt) this.#ledger.createRefused(name);
     }
   }
 
   #learnDeletion(name: string, why: Failure | null, inDoubt: boolean): void {
-    const { ledger, reads, counters } = this.#parts;
+    const { counters } = this.world;
     if (why === null) {
-      ledger.deleted(name);
+      this.#ledger.deleted(name);
       return;
     }
     counters.add(`op.refused.${why.code}`);
     if (!why.code.startsWith('UNKNOWN_TOPIC')) {
-      if (!inDoubt) ledger.deleteRefused(name);
-    } else if (inDoubt) ledger.deleted(name);
+      if (!inDoubt) this.#ledger.deleteRefused(name);
+    } else if (inDoubt) this.#ledger.deleted(name);
     else {
-      ledger.deleteRefused(name);
-      reads.foundMissing(name);
+      this.#ledger.deleteRefused(name);
+      this.#reads.foundMissing(name);
     }
   }
 
   #learnGrowth(name: string, count: number, why: Failure | null): void {
-    const { ledger, reads, counters } = this.#parts;
+    const { counters } = this.world;
     if (why === null) {
-      ledger.grown(name, count);
+      this.#ledger.grown(name, count);
       return;
     }
     counters.add(`op.refused.${why.code}`);
-    if (why.code.startsWith('UNKNOWN_TOPIC')) reads.foundMissing(name);
+    if (why.code.startsWith('UNKNOWN_TOPIC')) this.#reads.foundMissing(name);
   }
 
   #gaveUp({ op, inDoubt }: Running): void {
-    const { ledger, counters } = this.#parts;
+    const { counters } = this.world;
     this.#running--;
     counters.add(inDoubt ? 'op.unknown' : 'op.failed');
     if (inDoubt) return;
-    if (op.kind === 'createTopic') for (const { name } of own([op, ...op.also])) ledger.createRefused(name);
+    if (op.kind === 'createTopic') for (const { name } of own([op, ...op.also])) this.#ledger.createRefused(name);
     if (op.kind === 'deleteTopic')
-      for (const name of [op.name, ...op.also]) if (!isShared(name)) ledger.deleteRefused(name);
+      for (const name of [op.name, ...op.also]) if (!isShared(name)) this.#ledger.deleteRefused(name);
   }
 
   #target(): number {
-    return this.#leader ?? pick(this.#parts.random, this.#parts.controllers);
+    return this.#leader ?? pick(this.random, this.world.controllers);
   }
 
   #connection(to: number): RpcConnection {
     const open = this.#connections.get(to);
     if (open !== undefined) return open;
     const waiting = new Set<(reason: string) => void>();
-    const connection = this.#parts.rpc.connect(this.#parts.process, to, (reason) => {
+    const connection = this.world.rpc.connect(this.process, to, (reason) => {
       this.#connections.delete(to);
       if (this.#leader === to) this.#leader = null;
       for (const onLoss of [...waiting]) onLoss(reason);

@@ -4,12 +4,7 @@
  */
 import { z } from 'zod';
 import { ACL_OPERATIONS, QUOTA_ENTITY_TYPES, SCRAM_MECHANISMS } from '../../src/metadata/security-records.ts';
-
-const ms = z.number().min(0);
-const whole = z.number().int().min(0);
-const node = whole;
-/** A position in a list or a file, as a fraction of its length. */
-const place = z.number().min(0).lt(1);
+import { node, place, timed, whole } from './schema-parts.ts';
 
 function namesOf<T extends object>(values: T): (keyof T & string)[] {
   return Object.keys(values) as (keyof T & string)[];
@@ -33,17 +28,13 @@ export const ASKED = [
 
 export const choreSchemas = [
   /** Sets a setting, or removes it if the value is null. `topic` null: the default for all brokers. */
-  z.strictObject({
-    kind: z.literal('alterSetting'),
-    atMs: ms,
+  timed('alterSetting', {
     topic: z.string().nullable(),
     setting: z.enum(['min.insync.replicas', 'unclean.leader.election.enable']),
     value: z.string().nullable(),
   }),
   /** The same for all kinds of resources. REPLACE: removes all other settings of the resource. */
-  z.strictObject({
-    kind: z.literal('alterOtherSetting'),
-    atMs: ms,
+  timed('alterOtherSetting', {
     resourceType: z.enum(['TOPIC', 'BROKER', 'GROUP', 'CLIENT_METRICS']),
     resourceName: z.string(),
     setting: z.string(),
@@ -53,9 +44,7 @@ export const choreSchemas = [
     isTried: z.boolean(),
   }),
   /** Adds an ACL that allows or denies an operation, or removes ACLs. */
-  z.strictObject({
-    kind: z.literal('alterAcl'),
-    atMs: ms,
+  timed('alterAcl', {
     principal: z.string(),
     topic: z.string(),
     isPrefix: z.boolean(),
@@ -69,9 +58,7 @@ export const choreSchemas = [
     isTried: z.boolean().default(false),
   }),
   /** Sets a quota, or removes it if the value is null. */
-  z.strictObject({
-    kind: z.literal('alterQuota'),
-    atMs: ms,
+  timed('alterQuota', {
     /** `name` null: the default for entities without a quota of their own. */
     entity: z.array(z.strictObject({ type: z.enum(QUOTA_ENTITY_TYPES), name: z.string().nullable() })),
     limit: z.string(),
@@ -79,18 +66,14 @@ export const choreSchemas = [
     isTried: z.boolean(),
   }),
   /** Sets or removes a user's password. */
-  z.strictObject({
-    kind: z.literal('alterPassword'),
-    atMs: ms,
+  timed('alterPassword', {
     user: z.string(),
     mechanism: z.enum(namesOf(SCRAM_MECHANISMS)),
     /** null: remove the password. */
     iterations: whole.nullable(),
   }),
   /** Creates a delegation token, or renews or expires the one at `place` among all. */
-  z.strictObject({
-    kind: z.literal('token'),
-    atMs: ms,
+  timed('token', {
     what: z.enum(['create', 'renew', 'expire']),
     who: z.string(),
     place,
@@ -98,9 +81,7 @@ export const choreSchemas = [
     periodMs: whole.nullable(),
   }),
   /** Raises or lowers feature levels, with force if requested. */
-  z.strictObject({
-    kind: z.literal('setLevels'),
-    atMs: ms,
+  timed('setLevels', {
     metadataVersion: whole,
     /** Turn on eligible leader replicas. */
     elr: z.boolean(),
@@ -110,25 +91,13 @@ export const choreSchemas = [
     isTried: z.boolean().default(false),
   }),
   /** Changes a feature that only brokers use. */
-  z.strictObject({
-    kind: z.literal('setFeature'),
-    atMs: ms,
-    feature: z.string(),
-    level: whole,
-    isDowngrade: z.boolean(),
-  }),
+  timed('setFeature', { feature: z.string(), level: whole, isDowngrade: z.boolean() }),
   /** Moves the partition at `place` among all to other replicas, or cancels such a move. */
-  z.strictObject({
-    kind: z.literal('movePartition'),
-    atMs: ms,
-    place,
-    replicas: z.array(node).min(1),
-    isCancelled: z.boolean(),
-  }),
+  timed('movePartition', { place, replicas: z.array(node).min(1), isCancelled: z.boolean() }),
   /**
    * Makes the replica at `leader` the leader of a partition, even if records are lost. The partition is the one at `place` among those
    * without a leader, or among all if each has a leader.
    */
-  z.strictObject({ kind: z.literal('designateLeader'), atMs: ms, place, leader: place }),
-  z.strictObject({ kind: z.literal('ask'), atMs: ms, about: z.enum(ASKED) }),
+  timed('designateLeader', { place, leader: place }),
+  timed('ask', { about: z.enum(ASKED) }),
 ] as const;

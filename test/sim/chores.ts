@@ -4,30 +4,17 @@ import { ELR_FEATURE, METADATA_VERSION } from '../../src/metadata/features.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { partitionOf, type Topic } from '../../src/metadata/topics.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
-import { type ASKED, TRIED } from './chore-schema.ts';
-import { tokenCommand } from './generate-tokens.ts';
+import { type ASKED, choreSchemas, TRIED } from './chore-schema.ts';
+import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
+import { TOKENS } from './world/driver-options.ts';
 
-const CHORES = [
-  'alterSetting',
-  'alterOtherSetting',
-  'alterAcl',
-  'alterQuota',
-  'alterPassword',
-  'token',
-  'setLevels',
-  'setFeature',
-  'movePartition',
-  'designateLeader',
-  'ask',
-] as const;
-
-export type ChoreKind = (typeof CHORES)[number];
+export type ChoreKind = (typeof choreSchemas)[number]['shape']['kind']['value'];
 export type Chore = Extract<ClientOp, { kind: ChoreKind }>;
 type ChoreOf<K extends ChoreKind> = Extract<ClientOp, { kind: K }>;
 
 export function isChore(op: ClientOp): op is Chore {
-  return (CHORES as readonly string[]).includes(op.kind);
+  return choreSchemas.some(({ shape }) => shape.kind.value === op.kind);
 }
 
 /** `state` is the committed state. null: there is nothing to which the operation applies. */
@@ -152,12 +139,6 @@ function designation({ place, leader }: ChoreOf<'designateLeader'>, state: Metad
   return { kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: [partition] };
 }
 
-function allRows(state: MetadataState): number[] {
-  return [...state.topics.all()].flatMap((topic) =>
-    Array.from({ length: topic.partitionCount }, (_, partition) => topic.rowOf(partition)),
-  );
-}
-
 function at(place: number, rows: readonly number[], state: MetadataState): { topic: Topic; row: number } | null {
   const row = rows[Math.floor(place * rows.length)];
   const topic = row === undefined ? undefined : state.topics.byNumber(state.partitions.topicNumberOf(row));
@@ -193,4 +174,21 @@ function question(about: (typeof ASKED)[number]): Command {
     case 'DescribeFeatures':
       return { kind: about };
   }
+}
+
+function allRows(state: MetadataState): number[] {
+  return allPartitions(state).map(({ row }) => row);
+}
+
+/** `state` is the committed state. Eve has no right to renew tokens, and must be rejected. */
+function tokenCommand({ what, who, place, byHmac, periodMs }: ChoreOf<'token'>, state: MetadataState): Command {
+  if (what === 'create') {
+    const [owner, renewers] = [who, ['User:bob']];
+    return { kind: 'CreateDelegationToken', owner, renewers, maxLifetimeMs: periodMs, validateOnly: false };
+  }
+  const tokens = [...state.delegationTokens.values()];
+  const tokenId = tokens[Math.floor(place * tokens.length)]?.tokenId ?? 'nowhere';
+  const token = byHmac && TOKENS.signToken !== null ? { hmac: TOKENS.signToken(tokenId) } : { tokenId };
+  const kind = what === 'renew' ? 'RenewDelegationToken' : 'ExpireDelegationToken';
+  return { kind, token, periodMs, validateOnly: false };
 }

@@ -1,20 +1,21 @@
 /** Injects faults after which a node must reject its disk. */
+
 import { isLost, rot, rotSnapshot, wipe } from './disk-damage.ts';
 import type { Fault } from './scenario.ts';
+import { Actor } from './world/actor.ts';
 import type { SimNode } from './world/node.ts';
 import type { World } from './world/world.ts';
 
 type DamageFault = Extract<Fault, { kind: 'rot' | 'wipe' | 'swapDisks' }>;
 
-export class DamageInjector {
-  readonly #world: World;
+export class DamageInjector extends Actor {
   readonly #after: (delayMs: number, run: () => void) => void;
   /** Each function gives two nodes their own disks back. */
   readonly #swaps = new Set<() => void>();
 
   /** `after` runs a function after a delay, unless faults have ended by then. */
   constructor(world: World, after: (delayMs: number, run: () => void) => void) {
-    this.#world = world;
+    super(world);
     this.#after = after;
   }
 
@@ -42,15 +43,15 @@ export class DamageInjector {
     if (fault.file === 'snapshot') {
       const damage = rotSnapshot(node.disk.names, fault.place);
       if (damage === null) return false;
-      this.#world.counters.add(damage === 'spare' ? 'rot.snapshot' : 'rot.snapshot.needed');
-      if (damage !== 'spare') this.#world.atlas.damaged(node.id, damage);
+      this.world.counters.add(damage === 'spare' ? 'rot.snapshot' : 'rot.snapshot.needed');
+      if (damage !== 'spare') this.world.atlas.damaged(node.id, damage);
       return true;
     }
     const damage = rot(node.disk.names, fault);
     if (damage === null) return false;
     const counted = isLost(fault) ? 'ballot.lost' : fault.file;
-    this.#world.counters.add(fault.file === 'log' ? `rot.log.${fault.how}` : `rot.${counted}`);
-    this.#world.atlas.damaged(node.id, damage);
+    this.world.counters.add(fault.file === 'log' ? `rot.log.${fault.how}` : `rot.${counted}`);
+    this.world.atlas.damaged(node.id, damage);
     return true;
   }
 
@@ -58,14 +59,14 @@ export class DamageInjector {
     const node = this.#sound(fault.node);
     if (node === null) return false;
     this.#restart(node, fault.downMs);
-    this.#world.atlas.damaged(node.id, wipe(node.disk.names));
+    this.world.atlas.damaged(node.id, wipe(node.disk.names));
     return true;
   }
 
   #swap(fault: Extract<Fault, { kind: 'swapDisks' }>): boolean {
     const [a, b] = [this.#sound(fault.a), this.#sound(fault.b)];
     if (a === null || b === null || a === b) return false;
-    const { atlas } = this.#world;
+    const { atlas } = this.world;
     const ids = [a.id, b.id];
     const exchange = (): void => {
       for (const node of [a, b]) node.kill(null, false);
@@ -95,7 +96,7 @@ export class DamageInjector {
 
   /** The controller, if it has its own disk without damage. */
   #sound(id: number): SimNode | null {
-    const { atlas, nodes } = this.#world;
+    const { atlas, nodes } = this.world;
     const node = nodes.get(id);
     return node === undefined || atlas.isDamaged(node.id) || atlas.isAstray(node.id) ? null : node;
   }

@@ -65,13 +65,7 @@ export function rotSnapshot(names: SimDirectory, place: number): Damage | 'spare
   const bytes = flipped(file, at, place);
   overwrite(file, at, bytes);
   if (isSpare) return 'spare';
-  names.damaged = true;
-  return {
-    code: 'CORRUPT',
-    path,
-    isThere: () => stands(names, names.file(path) === file && file.volatile.holds(at, bytes)),
-    isProvable: () => true,
-  };
+  return damage(names, 'CORRUPT', path, () => names.file(path) === file && file.volatile.holds(at, bytes));
 }
 
 /** The offset in the file name of a segment or a snapshot. */
@@ -94,25 +88,13 @@ function zeroFile(names: SimDirectory, path: string, code: Damage['code']): Dama
   const file = names.file(path);
   if (file === undefined || names.durableFile(path) !== file || file.durable.size === 0) return null;
   overwrite(file, 0, new Uint8Array(file.volatile.size));
-  names.damaged = true;
-  return {
-    code,
-    path,
-    isThere: () => stands(names, names.file(path) === file && file.volatile.read(0, 1)[0] === 0),
-    isProvable: () => true,
-  };
+  return damage(names, code, path, () => names.file(path) === file && file.volatile.read(0, 1)[0] === 0);
 }
 
 function loseFile(names: SimDirectory, path: string): Damage | null {
   if (names.file(path) === undefined) return null;
   names.lose(path);
-  names.damaged = true;
-  return {
-    code: 'CORRUPT',
-    path,
-    isThere: () => stands(names, names.file(path) === undefined),
-    isProvable: () => true,
-  };
+  return damage(names, 'CORRUPT', path, () => names.file(path) === undefined);
 }
 
 function rotLog(names: SimDirectory, { how, place }: Rot): Damage | null {
@@ -134,11 +116,8 @@ function rotLog(names: SimDirectory, { how, place }: Rot): Damage | null {
   } else overwrite(file, position, file.volatile.read(0, Math.min(SECTOR, length)));
   const after = file.volatile.read(position, length);
   if (before.every((byte, index) => byte === after[index])) return null;
-  names.damaged = true;
   return {
-    code: 'CORRUPT',
-    path,
-    isThere: () => stands(names, names.file(path) === file && file.volatile.holds(position, after)),
+    ...damage(names, 'CORRUPT', path, () => names.file(path) === file && file.volatile.holds(position, after)),
     isProvable: () =>
       names.file(CLEAN_MARKER) !== undefined ||
       names.files().some(([other]) => other.endsWith('.log') && other > path) ||
@@ -146,10 +125,14 @@ function rotLog(names: SimDirectory, { how, place }: Rot): Damage | null {
   };
 }
 
-/** Updates the directory's own flag. */
-function stands(names: SimDirectory, isThere: boolean): boolean {
-  names.damaged = isThere;
-  return isThere;
+/** Damage that the disk always proves. The directory counts as damaged as long as it `remains`. */
+function damage(names: SimDirectory, code: Damage['code'], path: string, remains: () => boolean): Damage {
+  names.damaged = true;
+  const isThere = (): boolean => {
+    names.damaged = remains();
+    return names.damaged;
+  };
+  return { code, path, isThere, isProvable: () => true };
 }
 
 /** The batches that would survive a power loss, in order. */

@@ -1,5 +1,3 @@
-/** Injects the faults of a scenario, and counts those that have an effect. */
-import { assertNever } from '../../src/base/assert.ts';
 import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { DamageInjector } from './damage-injector.ts';
 import { migrate } from './migration.ts';
@@ -13,26 +11,20 @@ import {
   LEADER,
   OBSERVER_ID,
 } from './scenario.ts';
+import { Actor } from './world/actor.ts';
 import type { SimNode } from './world/node.ts';
-import type { World } from './world/world.ts';
 
-export class FaultInjector {
-  readonly #world: World;
+export class FaultInjector extends Actor {
   /** The faults that had an effect, in a form that can be repeated: with the leader's id instead of {@link LEADER}. */
   readonly struck: Fault[] = [];
   #over = false;
-  readonly #damage: DamageInjector;
-
-  constructor(world: World) {
-    this.#world = world;
-    this.#damage = new DamageInjector(world, (delayMs, run) => this.#after(delayMs, 'start', run));
-  }
+  readonly #damage = new DamageInjector(this.world, (delayMs, run) => this.#after(delayMs, 'start', run));
 
   /** Schedules all faults. */
   plan(faults: readonly Fault[]): void {
     for (const fault of faults) {
       const node = 'node' in fault ? fault.node : CLIENT_ID;
-      this.#world.timeline.at(
+      this.world.timeline.at(
         fault.atMs,
         `fault.${fault.kind}`,
         node,
@@ -46,180 +38,135 @@ export class FaultInjector {
   stop(): void {
     this.#over = true;
     this.#damage.stop();
-    for (const node of this.#world.nodes.values()) node.disarm();
+    for (const node of this.world.nodes.values()) node.disarm();
   }
 
   #strike(drawn: Fault): void {
     if (drawn.kind === 'cutLeader' && drawn.moment !== 'now') {
-      const { timeline } = this.#world;
+      const { timeline } = this.world;
       const strike = (): void => this.#strike({ ...drawn, moment: 'now', atMs: timeline.nowMs });
-      this.#world.onceLed(drawn.moment, () => this.#over || strike());
+      this.world.onceLed(drawn.moment, () => this.#over || strike());
       return;
     }
     const fault = this.#named(drawn);
     this.struck.push(fault);
-    const { timeline, links } = this.#world;
+    const hadEffect = this.#carryOut(fault);
+    this.world.counters.add(hadEffect ? `fault.${drawn.kind}` : `fault.${drawn.kind}.missed`);
+  }
+
+  /** Returns whether the fault had an effect. */
+  #carryOut(fault: Fault): boolean {
+    const { timeline, links } = this.world;
     switch (fault.kind) {
       case 'crash':
-        this.#crash(fault);
-        break;
+        return this.#crash(fault);
       case 'allDown':
-        for (const node of this.#world.nodes.values()) {
+        for (const node of this.world.nodes.values()) {
           this.#kill(node, fault.power, false, fault.downMs);
         }
-        this.#count(fault, true);
-        break;
+        return true;
       case 'shutdown':
         this.#shutdown(fault.node, fault.downMs);
-        this.#count(fault, true);
-        break;
+        return true;
       case 'pause': {
-        const process = this.#node(fault.node)?.process ?? this.#world.brokers.get(fault.node)?.process ?? null;
+        const process = this.#node(fault.node)?.process ?? this.world.brokers.get(fault.node)?.process ?? null;
         process?.pauseFor(fault.durationMs);
-        this.#count(fault, process !== null);
-        break;
+        return process !== null;
       }
       case 'cut':
         this.#cut(fault.links, fault.durationMs);
-        this.#count(drawn, fault.links.length > 0);
-        break;
+        return fault.links.length > 0;
       case 'cutLeader':
-        this.#count(fault, false); // there is no leader
-        break;
+        return false; // there is no leader
       case 'slowLink':
         links.slow(fault.from, fault.to, fault.factor);
         this.#after(fault.durationMs, 'heal', () => links.slow(fault.from, fault.to, 1));
-        this.#count(fault, fault.from !== fault.to);
-        break;
+        return fault.from !== fault.to;
       case 'nameHang':
         links.hangingNames.add(fault.node);
         this.#after(fault.durationMs, 'heal', () => links.hangingNames.delete(fault.node));
-        this.#count(fault, true);
-        break;
+        return true;
       case 'message':
         links.disturbNext(fault.from, fault.to, fault.delayMs);
-        this.#count(fault, true);
-        break;
+        return true;
       case 'reset':
-        this.#world.resetConnections(fault.a, fault.b);
-        this.#count(fault, fault.a !== fault.b);
-        break;
-      case 'diskSlow':
-        this.#onDisk(
-          fault,
-          fault.durationMs,
-          (node) => node.disk.slow(fault.factor),
-          (node) => node.disk.slow(1),
-        );
-        break;
-      case 'diskHang':
-        this.#onDisk(
-          fault,
-          0,
-          (node) => node.disk.hangUntil(timeline.nowMs + fault.durationMs),
-          () => {},
-        );
-        break;
-      case 'diskFull':
-        this.#onDisk(
-          fault,
-          fault.durationMs,
-          (node) => node.disk.limitSpace(fault.freeBytes),
-          (node) => node.disk.limitSpace(Number.POSITIVE_INFINITY),
-        );
-        break;
-      case 'flushError':
-        this.#onDisk(
-          fault,
-          0,
-          (node) => node.disk.failNextFlush({ ...fault, path: fault.file === 'ballot' ? QUORUM_STATE : null }),
-          () => {},
-        );
-        break;
-      case 'writeError':
-        this.#onDisk(
-          fault,
-          0,
-          (node) => node.disk.failNextWrite(fault),
-          () => {},
-        );
-        break;
-      case 'readError':
-        this.#onDisk(
-          fault,
-          0,
-          (node) => node.disk.failNextRead(),
-          () => {},
-        );
-        break;
-      case 'slowCpu':
-        this.#onDisk(
-          fault,
-          fault.durationMs,
-          (node) => node.slowTurns(fault.turnMs),
-          (node) => node.slowTurns(null),
-        );
-        break;
-      case 'restartStorm': {
-        const node = this.#node(fault.node);
-        this.#count(fault, node?.isUp === true);
-        if (node?.isUp === true) this.#storm(node, fault, 0);
-        break;
-      }
+        this.world.resetConnections(fault.a, fault.b);
+        return fault.a !== fault.b;
       case 'rot':
       case 'wipe':
       case 'swapDisks':
-        this.#count(fault, this.#damage.strike(fault));
-        break;
+        return this.#damage.strike(fault);
       case 'copyDirectory':
-        this.#count(fault, this.#copy(fault));
-        break;
+        return this.#copy(fault);
       case 'move':
         this.#move(fault);
-        this.#count(fault, true);
-        break;
+        return true;
       case 'migrate': {
-        const moved = migrate(this.#world);
-        for (const node of this.#world.nodes.values()) this.#after(fault.downMs, 'start', () => node.start());
-        this.#count(fault, moved);
-        break;
+        const moved = migrate(this.world);
+        for (const node of this.world.nodes.values()) this.#after(fault.downMs, 'start', () => node.start());
+        return moved;
       }
       case 'loseDirectory':
-        this.#count(fault, this.#world.brokers.get(fault.node)?.loseDirectory(fault.directory) === true);
-        break;
+        return this.world.brokers.get(fault.node)?.loseDirectory(fault.directory) === true;
       case 'clockJump':
         this.#node(fault.node)?.clock.jumpWall(fault.byMs);
-        this.#count(fault, true);
-        break;
+        return true;
       case 'clockStrobe':
         for (let k = 0; k < fault.times; k++) {
           const byMs = k % 2 === 0 ? fault.byMs : -fault.byMs;
           this.#after(k * fault.everyMs, 'strobe', () => this.#node(fault.node)?.clock.jumpWall(byMs));
         }
-        this.#count(fault, true);
-        break;
+        return true;
       case 'clog':
         for (const { node, afterMs, durationMs } of fault.windows) {
           this.#after(afterMs, 'clog', () => links.clog(node, timeline.nowMs + durationMs));
         }
-        this.#count(fault, fault.windows.length > 0);
-        break;
+        return fault.windows.length > 0;
       case 'corruptFrame':
       case 'cutFrame':
         links.mangleNext(fault.from, fault.to, { how: fault.kind === 'cutFrame' ? 'cut' : 'flip', place: fault.place });
-        this.#count(fault, fault.from !== fault.to);
-        break;
+        return fault.from !== fault.to;
       case 'wrongEpoch':
         links.wire(fault.from, fault.to).wrongEpochs.push(fault.epoch);
-        this.#count(fault, fault.from !== fault.to);
-        break;
+        return fault.from !== fault.to;
       case 'narrowLink':
         links.narrow(fault.from, fault.to, fault);
         this.#after(fault.durationMs, 'heal', () => links.narrow(fault.from, fault.to, null));
-        this.#count(fault, fault.from !== fault.to);
-        break;
-      default:
-        assertNever(fault);
+        return fault.from !== fault.to;
+    }
+    // The other faults affect the machine of one controller.
+    const node = this.#node(fault.node);
+    if (node === null) return false;
+    const endAfter = (durationMs: number, end: () => void): true => {
+      if (durationMs > 0) this.#after(durationMs, 'heal', end);
+      return true;
+    };
+    switch (fault.kind) {
+      case 'diskSlow':
+        node.disk.slow(fault.factor);
+        return endAfter(fault.durationMs, () => node.disk.slow(1));
+      case 'diskHang':
+        node.disk.hangUntil(timeline.nowMs + fault.durationMs);
+        return true;
+      case 'diskFull':
+        node.disk.limitSpace(fault.freeBytes);
+        return endAfter(fault.durationMs, () => node.disk.limitSpace(Number.POSITIVE_INFINITY));
+      case 'flushError':
+        node.disk.failNextFlush({ ...fault, path: fault.file === 'ballot' ? QUORUM_STATE : null });
+        return true;
+      case 'writeError':
+        node.disk.failNextWrite(fault);
+        return true;
+      case 'readError':
+        node.disk.failNextRead();
+        return true;
+      case 'slowCpu':
+        node.slowTurns(fault.turnMs);
+        return endAfter(fault.durationMs, () => node.slowTurns(null));
+      case 'restartStorm':
+        if (!node.isUp) return false;
+        this.#storm(node, fault, 0);
+        return true;
     }
   }
 
@@ -234,7 +181,7 @@ export class FaultInjector {
   }
 
   #cut(cut: readonly (readonly [from: number, to: number])[], durationMs: number): void {
-    const { links } = this.#world;
+    const { links } = this.world;
     for (const [from, to] of cut) links.cut(from, to);
     this.#after(durationMs, 'heal', () => {
       for (const [from, to] of cut) links.heal(from, to);
@@ -242,7 +189,7 @@ export class FaultInjector {
   }
 
   #linksOfLeader(leader: number, fault: Extract<Fault, { kind: 'cutLeader' }>): [from: number, to: number][] {
-    const { config } = this.#world.scenario;
+    const { config } = this.world.scenario;
     const brokers = fault.brokersToo ? brokerIds(config) : [];
     const controllers = fault.shape === 'fromVoters' ? firstVoters(config) : controllerIds(config);
     const others = [...controllers, ...brokers].filter((id) => id !== leader);
@@ -252,30 +199,29 @@ export class FaultInjector {
     return fault.shape === 'mute' ? outgoing : [...incoming, ...outgoing];
   }
 
-  #crash(fault: Extract<Fault, { kind: 'crash' }>): void {
+  #crash(fault: Extract<Fault, { kind: 'crash' }>): boolean {
     if (fault.node === OBSERVER_ID) {
-      this.#count(fault, true);
-      this.#world.observer.startAnew();
-      return;
+      this.world.observer.startAnew();
+      return true;
     }
     if (!isController(fault.node)) {
-      this.#count(fault, this.#world.brokers.has(fault.node));
-      this.#world.brokers.kill(fault.node, fault.silent);
-      this.#after(fault.downMs, 'start', () => this.#world.brokers.start(fault.node));
-      return;
+      const wasUp = this.world.brokers.has(fault.node);
+      this.world.brokers.kill(fault.node, fault.silent);
+      this.#after(fault.downMs, 'start', () => this.world.brokers.start(fault.node));
+      return wasUp;
     }
     const node = this.#node(fault.node);
-    this.#count(fault, node?.isUp === true);
-    if (node === null || !node.isUp) return;
+    if (node === null || !node.isUp) return false;
     const { trigger } = fault;
     const strike = (): void => this.#kill(node, fault.power, fault.silent, fault.downMs);
     if (trigger.kind === 'now') strike();
     else node.arm(trigger, strike);
+    return true;
   }
 
   #shutdown(id: number, downMs: number): void {
     if (!isController(id)) {
-      this.#world.brokers.shutDown(id);
+      this.world.brokers.shutDown(id);
       return;
     }
     const node = this.#node(id);
@@ -292,7 +238,7 @@ export class FaultInjector {
   /** Returns false without a copy if the disk is damaged or belongs to another node. */
   #copy({ node: id, startsAfterMs, downMs }: Extract<Fault, { kind: 'copyDirectory' }>): boolean {
     const node = this.#node(id);
-    const { atlas, copies } = this.#world;
+    const { atlas, copies } = this.world;
     if (node === null || atlas.isDamaged(node.id) || atlas.isAstray(node.id)) return false;
     const second = copies.copy(node);
     if (downMs !== null) this.#kill(node, null, false, downMs);
@@ -301,7 +247,7 @@ export class FaultInjector {
   }
 
   #move({ mover, vanishes, downMs }: Extract<Fault, { kind: 'move' }>): void {
-    const { addresses, network, nodes } = this.#world;
+    const { addresses, network, nodes } = this.world;
     const moved = mover === null ? [...nodes.keys()] : [mover];
     addresses.move(moved, moved);
     network.leavesNothing = vanishes;
@@ -326,42 +272,25 @@ export class FaultInjector {
     this.#after(downMs, 'start', () => node.start());
   }
 
-  #onDisk(
-    fault: Fault & { readonly node: number },
-    durationMs: number,
-    begin: (node: SimNode) => void,
-    end: (node: SimNode) => void,
-  ): void {
-    const node = this.#node(fault.node);
-    if (node === null) return;
-    this.#count(fault, true);
-    begin(node);
-    if (durationMs > 0) this.#after(durationMs, 'heal', () => end(node));
-  }
-
   #after(delayMs: number, kind: string, run: () => void): void {
-    this.#world.timeline.after(delayMs, kind, CLIENT_ID, () => this.#over || run());
+    this.world.timeline.after(delayMs, kind, CLIENT_ID, () => this.#over || run());
   }
 
   #node(id: number): SimNode | null {
     if (id === LEADER) return this.#leader();
-    return this.#world.nodes.get(id) ?? null;
+    return this.world.nodes.get(id) ?? null;
   }
 
   /** The leader of the newest epoch. */
   #leader(): SimNode | null {
     let leader: SimNode | null = null;
     let newest = -1;
-    for (const node of this.#world.nodes.values()) {
+    for (const node of this.world.nodes.values()) {
       const raft = node.view()?.raft;
       if (raft?.role !== 'leader' || raft.epoch <= newest) continue;
       leader = node;
       newest = raft.epoch;
     }
     return leader;
-  }
-
-  #count(fault: Fault, bites: boolean): void {
-    this.#world.counters.add(bites ? `fault.${fault.kind}` : `fault.${fault.kind}.missed`);
   }
 }

@@ -3,13 +3,9 @@
  * added later has a default with the previous behaviour.
  */
 import { z } from 'zod';
+import { ms, node, place, timed, whole } from './schema-parts.ts';
 import { CRASH_MODES } from './world/sim-file.ts';
 
-const ms = z.number().min(0);
-const whole = z.number().int().min(0);
-const node = whole;
-/** A position in a file or a message, as a fraction of its length. */
-const place = z.number().min(0).lt(1);
 const crashMode = z.enum(CRASH_MODES);
 
 /** What triggers a crash after its time has come. */
@@ -28,9 +24,7 @@ const crashTriggerSchema = z.discriminatedUnion('kind', [
 ]);
 
 export const faultSchema = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('crash'),
-    atMs: ms,
+  timed('crash', {
     /** 0: the present leader. */
     node,
     trigger: crashTriggerSchema,
@@ -40,12 +34,10 @@ export const faultSchema = z.discriminatedUnion('kind', [
     silent: z.boolean(),
     downMs: ms,
   }),
-  z.strictObject({ kind: z.literal('allDown'), atMs: ms, power: crashMode.nullable(), downMs: ms }),
-  z.strictObject({ kind: z.literal('shutdown'), atMs: ms, node, downMs: ms }),
-  z.strictObject({ kind: z.literal('pause'), atMs: ms, node, durationMs: ms }),
-  z.strictObject({
-    kind: z.literal('cut'),
-    atMs: ms,
+  timed('allDown', { power: crashMode.nullable(), downMs: ms }),
+  timed('shutdown', { node, downMs: ms }),
+  timed('pause', { node, durationMs: ms }),
+  timed('cut', {
     durationMs: ms,
     /** For people: 'isolate 2', 'split', … */
     shape: z.string(),
@@ -56,102 +48,66 @@ export const faultSchema = z.discriminatedUnion('kind', [
    * Disconnects the present leader, or the next controller that is elected or becomes the active controller, from the other controllers.
    * `brokersToo` also disconnects it from the brokers. The client can still reach it.
    */
-  z.strictObject({
-    kind: z.literal('cutLeader'),
-    atMs: ms,
+  timed('cutLeader', {
     durationMs: ms,
     /** `fromVoters`: observers can still reach it. */
     shape: z.enum(['isolate', 'deafen', 'mute', 'fromVoters']),
     brokersToo: z.boolean(),
     moment: z.enum(['now', 'elected', 'active']).default('now'),
   }),
-  z.strictObject({
-    kind: z.literal('slowLink'),
-    atMs: ms,
-    durationMs: ms,
-    from: node,
-    to: node,
-    factor: z.number().positive(),
-  }),
+  timed('slowLink', { durationMs: ms, from: node, to: node, factor: z.number().positive() }),
   /**
    * Delays the next message on a link, and those behind it on the connection. null: the message and its connection are lost. Not generated:
    * coarser faults are shrunk to this one.
    */
-  z.strictObject({ kind: z.literal('message'), atMs: ms, from: node, to: node, delayMs: ms.nullable() }),
-  z.strictObject({ kind: z.literal('reset'), atMs: ms, a: node, b: node }),
-  z.strictObject({ kind: z.literal('diskSlow'), atMs: ms, durationMs: ms, node, factor: z.number().positive() }),
-  z.strictObject({ kind: z.literal('diskHang'), atMs: ms, durationMs: ms, node }),
-  z.strictObject({ kind: z.literal('diskFull'), atMs: ms, durationMs: ms, node, freeBytes: whole }),
+  timed('message', { from: node, to: node, delayMs: ms.nullable() }),
+  timed('reset', { a: node, b: node }),
+  timed('diskSlow', { durationMs: ms, node, factor: z.number().positive() }),
+  timed('diskHang', { durationMs: ms, node }),
+  timed('diskFull', { durationMs: ms, node, freeBytes: whole }),
   /**
    * `reboots`: the whole machine restarts, not only the process. `code` NO_SPACE: thin volumes and network file systems report this only at
    * a flush.
    */
-  z.strictObject({
-    kind: z.literal('flushError'),
-    atMs: ms,
+  timed('flushError', {
     node,
     file: z.enum(['any', 'ballot']).default('any'),
     reboots: z.boolean().default(true),
     code: z.enum(['IO', 'NO_SPACE']).default('IO'),
   }),
-  z.strictObject({ kind: z.literal('clockJump'), atMs: ms, node, byMs: z.number() }),
+  timed('clockJump', { node, byMs: z.number() }),
   /** The wall clock jumps back and forth. */
-  z.strictObject({
-    kind: z.literal('clockStrobe'),
-    atMs: ms,
-    node,
-    byMs: z.number(),
-    everyMs: z.number().positive(),
-    times: whole,
-  }),
+  timed('clockStrobe', { node, byMs: z.number(), everyMs: z.number().positive(), times: whole }),
   /**
    * DNS does not answer for this controller: there are no new connections to it, but existing ones continue. This may last longer than all
    * other faults. Progress is still required, because this controller is not needed.
    */
-  z.strictObject({ kind: z.literal('nameHang'), atMs: ms, durationMs: ms, node }),
+  timed('nameHang', { durationMs: ms, node }),
   /** Everything that these hosts send or receive during this time arrives after it. No connection breaks. */
-  z.strictObject({
-    kind: z.literal('clog'),
-    atMs: ms,
+  timed('clog', {
     /** For people: 'clog', 'swizzle'. */
     shape: z.string(),
     windows: z.array(z.strictObject({ node, afterMs: ms, durationMs: ms })),
   }),
   /** A bit of the next message between two controllers is flipped. Then the connection is reset. */
-  z.strictObject({ kind: z.literal('corruptFrame'), atMs: ms, from: node, to: node, place }),
+  timed('corruptFrame', { from: node, to: node, place }),
   /** The next message between two controllers arrives with this epoch. */
-  z.strictObject({ kind: z.literal('wrongEpoch'), atMs: ms, from: node, to: node, epoch: whole }),
+  timed('wrongEpoch', { from: node, to: node, epoch: whole }),
   /** The next message between two controllers arrives only up to `place`. Then the connection is reset. */
-  z.strictObject({ kind: z.literal('cutFrame'), atMs: ms, from: node, to: node, place }),
+  timed('cutFrame', { from: node, to: node, place }),
   /** The link has a limited bandwidth per millisecond. It breaks connections with more than `queueBytes` waiting. */
-  z.strictObject({
-    kind: z.literal('narrowLink'),
-    atMs: ms,
-    durationMs: ms,
-    from: node,
-    to: node,
-    bytesPerMs: z.number().positive(),
-    queueBytes: whole,
-  }),
+  timed('narrowLink', { durationMs: ms, from: node, to: node, bytesPerMs: z.number().positive(), queueBytes: whole }),
   /** The node's next write is carried out only up to `place`, and fails. */
-  z.strictObject({
-    kind: z.literal('writeError'),
-    atMs: ms,
-    node,
-    code: z.enum(['IO', 'NO_SPACE']),
-    place,
-  }),
-  z.strictObject({ kind: z.literal('readError'), atMs: ms, node }),
+  timed('writeError', { node, code: z.enum(['IO', 'NO_SPACE']), place }),
+  timed('readError', { node }),
   /** Turns of the node's driver take up to `turnMs`. */
-  z.strictObject({ kind: z.literal('slowCpu'), atMs: ms, durationMs: ms, node, turnMs: ms }),
+  timed('slowCpu', { durationMs: ms, node, turnMs: ms }),
   /**
    * Durable data changes unnoticed, in a way that the node must detect: a bit flips, a sector is zeroed, or a misdirected write lands
    * there. In the log, only data that is provably durable is damaged (see fault-atlas.ts). The quorum state and the properties are zeroed
    * completely. In a snapshot, a bit flips while the node is down. If the quorum state is written elsewhere (`misdirect`), it is missing.
    */
-  z.strictObject({
-    kind: z.literal('rot'),
-    atMs: ms,
+  timed('rot', {
     node,
     file: z.enum(['log', 'ballot', 'properties', 'snapshot']),
     how: z.enum(['flip', 'zero', 'misdirect']),
@@ -161,25 +117,16 @@ export const faultSchema = z.discriminatedUnion('kind', [
     downMs: ms,
   }),
   /** Replaces the disk by an empty one. */
-  z.strictObject({ kind: z.literal('wipe'), atMs: ms, node, downMs: ms }),
+  timed('wipe', { node, downMs: ms }),
   /** Starts two nodes on each other's disks, and later on their own. */
-  z.strictObject({ kind: z.literal('swapDisks'), atMs: ms, a: node, b: node, downMs: ms }),
+  timed('swapDisks', { a: node, b: node, downMs: ms }),
   /** Kills the node, and each time again after a number of disk operations, mostly during recovery. */
-  z.strictObject({
-    kind: z.literal('restartStorm'),
-    atMs: ms,
-    node,
-    lives: z.array(whole.min(1)),
-    power: crashMode.nullable(),
-    downMs: ms,
-  }),
+  timed('restartStorm', { node, lives: z.array(whole.min(1)), power: crashMode.nullable(), downMs: ms }),
   /**
    * Copies the durable data of a controller, and starts a second process with the same ids on the copy after `startsAfterMs`. Others cannot
    * reach that process, because it reports the first one's address. fault-atlas.ts says how long it runs.
    */
-  z.strictObject({
-    kind: z.literal('copyDirectory'),
-    atMs: ms,
+  timed('copyDirectory', {
     /** 0: the present leader. */
     node,
     startsAfterMs: ms,
@@ -190,15 +137,9 @@ export const faultSchema = z.discriminatedUnion('kind', [
    * Stops controllers, which have other addresses when they return. null: all controllers, with correct configurations everywhere.
    * Otherwise one controller, and only its own configuration is correct. `vanishes`: the old addresses do not answer at all.
    */
-  z.strictObject({
-    kind: z.literal('move'),
-    atMs: ms,
-    mover: node.nullable(),
-    vanishes: z.boolean(),
-    downMs: ms,
-  }),
+  timed('move', { mover: node.nullable(), vanishes: z.boolean(), downMs: ms }),
   /** Moves the cluster to Kafka's own controllers and back (migration.ts). Each controller restarts after `downMs`. */
-  z.strictObject({ kind: z.literal('migrate'), atMs: ms, downMs: ms }),
+  timed('migrate', { downMs: ms }),
   /** A broker's first or second log directory is offline until the broker restarts. If there is no second one, the first. */
-  z.strictObject({ kind: z.literal('loseDirectory'), atMs: ms, node, directory: whole.max(1) }),
+  timed('loseDirectory', { node, directory: whole.max(1) }),
 ]);

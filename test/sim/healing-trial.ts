@@ -2,6 +2,7 @@
  * One more test after the first healing. Either a voter is disconnected and reconnected: a follower, or the leader, possibly together with
  * followers that are too few for a majority. Or the leader is stopped normally, and restarted.
  */
+import { CLOCK_MARGIN, TURN_SLACK_MS } from './oracles/oracle.ts';
 import { brokerIds } from './scenario.ts';
 import type { SimNode } from './world/node.ts';
 import type { World } from './world/world.ts';
@@ -16,9 +17,6 @@ export interface TrialHost {
   fail(law: 'L7' | 'L8' | 'L9' | 'L10', what: string): void;
 }
 
-/** Clocks are at most this much too slow. */
-const CLOCK_MARGIN = 1.06;
-const SLACK_MS = 50;
 /** How long a voter is disconnected, in fetch timeouts. Long enough for several election attempts. */
 const CUT_TIMEOUTS = 6;
 
@@ -85,7 +83,7 @@ export class HealingTrial {
     const elapsedMs = timeline.nowMs - trial.beganMs;
     const { fetchTimeoutMs } = this.#host.world.scenario.config.timers;
     const isLeading = trial.victim.view()?.raft.role === 'leader' && trial.victim.view()?.raft.epoch === trial.epoch;
-    if (trial.kind === 'cutLeader' && isLeading && elapsedMs > 2 * fetchTimeoutMs * CLOCK_MARGIN + SLACK_MS) {
+    if (trial.kind === 'cutLeader' && isLeading && elapsedMs > 2 * fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS) {
       this.#host.fail('L8', `node ${trial.victim.id} still leads, ${elapsedMs.toFixed(0)} ms after it was cut off`);
     }
     if (trial.kind === 'stopLeader') {

@@ -4,13 +4,12 @@
  * unfenced, dead ones fenced, leaders and full ISRs wherever possible. Then comes one more trial, with the same checks. Then L9: preferred
  * leaders after a request. At last, if there are observers, the same checks once more without the leader.
  */
+
 import { hasExpired } from '../../src/metadata/delegation-tokens.ts';
 import { formatImageHash, imageHash } from '../../src/metadata/image-hash.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
-import { HealingElection } from './healing-election.ts';
-import { HealingLoss } from './healing-loss.ts';
 import { HealingTrial, type TrialHost } from './healing-trial.ts';
-import { Violation } from './oracles/oracle.ts';
+import { allPartitions, CLOCK_MARGIN, Violation } from './oracles/oracle.ts';
 import { brokerIds, CLIENT_ID } from './scenario.ts';
 import type { SimNode } from './world/node.ts';
 import type { World } from './world/world.ts';
@@ -32,8 +31,9 @@ export class Healing implements TrialHost {
   /** A broker that stays dead; null: none. */
   readonly #deadBroker: number | null;
   readonly #trial: HealingTrial;
-  readonly #election: HealingElection;
-  readonly #loss: HealingLoss;
+  #elections = 0;
+  #isElectionDue = false;
+  #mayLoseLeader: boolean;
   healedMs = 0;
   #deadlineMs = 0;
   #leaderDueMs = 0;
@@ -52,8 +52,7 @@ export class Healing implements TrialHost {
     const brokers = brokerIds(config);
     this.#deadBroker = brokers.length > 1 && seed % 2 === 0 ? (brokers.at(-1) ?? null) : null;
     this.#trial = new HealingTrial(this);
-    this.#election = new HealingElection(this);
-    this.#loss = new HealingLoss(this);
+    this.#mayLoseLeader = config.joiners > 0 && seed % 3 > 0;
   }
 
   get core(): readonly SimNode[] {
@@ -124,17 +123,46 @@ export class Healing implements TrialHost {
     const missing = this.#missing();
     // On a network that is slower than followers wait, a leader may be lost without a fault. Then another one is required.
     if (missing?.[0] !== 'L1') this.#leaderDueMs = nowMs + leaderBoundMs(this.world);
-    if (missing === null) return !this.#trial.beginNext() && this.#election.isOver() && !this.#loseLeader();
+    if (missing === null) return !this.#trial.beginNext() && this.#havePreferredLeaders() && !this.#loseLeader();
     const [law, what] = missing;
-    if (law === 'L1' && nowMs > this.#leaderDueMs) this.#fail(law, what);
-    else if (nowMs > this.#deadlineMs) this.#fail(law, what);
+    if (law === 'L1' && nowMs > this.#leaderDueMs) this.fail(law, what);
+    else if (nowMs > this.#deadlineMs) this.fail(law, what);
     return false;
   }
 
-  /** Stops the leader for good, if there are observers to test. Returns whether it did. */
+  /** Whether all partitions have their preferred leaders. If not, requests an election. */
+  #havePreferredLeaders(): boolean {
+    if (this.#isElectionDue) return false;
+    const passedOver = preferredButNotLeading(this.core[0]?.view()?.state);
+    if (passedOver === null) return true;
+    if (this.#elections++ === MOST_TRIES) this.fail('L9', passedOver);
+    else this.#requestElection();
+    return false;
+  }
+
+  #requestElection(): void {
+    const { timeline, admin } = this.world;
+    this.#isElectionDue = true;
+    timeline.after(0, 'op', CLIENT_ID, () => {
+      this.#isElectionDue = false;
+      // Ask the active controller: a frozen one would not answer, and the attempts would be used up.
+      const leader = this.core.find((node) => node.view()?.active === true);
+      if (leader !== undefined) admin.turnTo(leader.id);
+      admin.start({ kind: 'electLeaders', atMs: timeline.nowMs, unclean: false, place: null });
+    });
+    this.expectProgress();
+  }
+
+  /** Stops the leader for good, if there are observers: nobody notifies them, but they must find the next one. Returns whether it did. */
   #loseLeader(): boolean {
-    const victim = this.#loss.takeVictim();
-    if (victim === null) return false;
+    if (!this.#mayLoseLeader) return false;
+    this.#mayLoseLeader = false;
+    const voters = this.world.bench.voterChanges.committed;
+    const living = this.core.filter(({ id }) => voters.includes(id));
+    const victim = this.core.find((node) => node.view()?.active === true);
+    const isObserved = living.length < this.core.length;
+    if (victim === undefined || !isObserved || (living.length - 1) * 2 <= voters.length) return false;
+    this.world.counters.add('trial.loseLeader');
     this.#core = this.#core.filter((node) => node !== victim);
     this.world.timeline.after(0, 'crash', victim.id, () => {
       victim.kill(null, this.world.scenario.seed % 2 === 0);
@@ -160,20 +188,16 @@ export class Healing implements TrialHost {
     const ids = this.core.map((node) => node.id);
     const unansweredMs = network.longestUnansweredMs(ids);
     if (unansweredMs > 4 * this.world.scenario.config.timers.fetchTimeoutMs + 1000) {
-      this.#fail('L2', `a request between controllers has had no answer for ${unansweredMs.toFixed(0)} ms`);
+      this.fail('L2', `a request between controllers has had no answer for ${unansweredMs.toFixed(0)} ms`);
     }
     if (this.#excuse === null) bench.guard(() => this.world.kafkaObserver?.checkFully());
     this.world.counters.add('kafka.compared', bench.kafkaBrokers.compared);
-    bench.atEnd();
+    bench.tell('atEnd');
     this.world.counters.add('history.operations', bench.clientHistories.operations);
     this.world.counters.add('history.undecided', bench.clientHistories.undecided);
   }
 
   fail(law: Owed, what: string): void {
-    this.#fail(law, what);
-  }
-
-  #fail(law: Owed, what: string): void {
     if (this.#excuse !== null) return;
     const { timeline } = this.world;
     this.world.bench.report(
@@ -249,17 +273,14 @@ export class Healing implements TrialHost {
       }
     }
     const { partitions } = state;
-    for (const topic of state.topics.all()) {
-      for (let partition = 0; partition < topic.partitionCount; partition++) {
-        const row = topic.rowOf(partition);
-        const isr = partitions.isrOf(row);
-        const leader = partitions.leaderOf(row);
-        const able = isr.filter((broker) => state.brokers.isActive(broker));
-        if (leader < 0 && able.length > 0) return `${topic.name}-${partition} has no leader; [${able.join()}] could`;
-        const missing = partitions.replicasOf(row).filter((id) => state.brokers.isActive(id) && !isr.includes(id));
-        if (leader >= 0 && missing.length > 0)
-          return `[${missing.join()}] are not in the ISR of ${topic.name}-${partition}`;
-      }
+    for (const { topic, partition, row } of allPartitions(state)) {
+      const isr = partitions.isrOf(row);
+      const leader = partitions.leaderOf(row);
+      const able = isr.filter((broker) => state.brokers.isActive(broker));
+      if (leader < 0 && able.length > 0) return `${topic.name}-${partition} has no leader; [${able.join()}] could`;
+      const missing = partitions.replicasOf(row).filter((id) => state.brokers.isActive(id) && !isr.includes(id));
+      if (leader >= 0 && missing.length > 0)
+        return `[${missing.join()}] are not in the ISR of ${topic.name}-${partition}`;
     }
     return null;
   }
@@ -270,7 +291,7 @@ function leaderBoundMs({ scenario }: World): number {
   const { timers, network } = scenario.config;
   const noticedMs = timers.fetchTimeoutMs + network.keepAliveMs + network.connectTimeoutMs;
   const roundMs = 2 * timers.electionTimeoutMs + 4 * network.longestDelayMs;
-  return 1.06 * (noticedMs + 10 * roundMs) + RECOVERY_MS;
+  return CLOCK_MARGIN * (noticedMs + 10 * roundMs) + RECOVERY_MS;
 }
 
 /** Time to read a log, and to become the active controller. */
@@ -290,3 +311,20 @@ const LAWS = {
   L13: 'a delegation token that has expired is removed',
   L9: 'when preferred leaders are asked for, each that is active and in the ISR leads',
 } as const;
+
+/** A broker may briefly be considered lost just during the election. */
+const MOST_TRIES = 3;
+
+function preferredButNotLeading(state: MetadataState | undefined): string | null {
+  if (state === undefined) return null;
+  const { partitions, brokers } = state;
+  for (const { topic, partition, row } of allPartitions(state)) {
+    const [preferred] = partitions.replicasOf(row);
+    const leader = partitions.leaderOf(row);
+    if (preferred === undefined || leader === preferred || !brokers.isActive(preferred)) continue;
+    const isr = partitions.isrOf(row);
+    if (isr.includes(preferred))
+      return `${leader} leads ${topic.name}-${partition}, and ${preferred}, the first of its replicas, is in the ISR [${isr.join()}]`;
+  }
+  return null;
+}

@@ -2,42 +2,31 @@
  * The logic of AdminClient over simulated connections. Each submitted command ends once: with a reply, or with a failure that says whether
  * it may have been applied.
  */
+
 import type { Failure } from '../../src/base/error.ts';
-import type { Random } from '../../src/base/random.ts';
 import { AdminCore } from '../../src/client/core/admin-core.ts';
 import type { AdminEffect, AdminEvent } from '../../src/client/core/admin-events.ts';
 import type { LinkNumber } from '../../src/client/core/controller-link.ts';
 import type { Command, Reply } from '../../src/schema/commands/commands.ts';
+import { Client } from './world/actor.ts';
 import type { SimEvent } from './world/event-heap.ts';
-import { simEndpoint } from './world/network.ts';
-import type { SimProcess } from './world/process.ts';
-import type { RpcConnection, RpcLinks } from './world/rpc.ts';
-import type { Timeline } from './world/timeline.ts';
+import { addressOf } from './world/network.ts';
+import type { RpcConnection } from './world/rpc.ts';
 
-export interface LibraryParts {
-  readonly timeline: Timeline;
-  readonly process: SimProcess;
-  readonly rpc: RpcLinks;
-  readonly random: Random;
-  readonly controllers: readonly number[];
-  readonly timeoutMs: number;
-}
+/** Time limit for an operation. */
+export const PATIENCE_MS = 10_000;
 
-export class LibraryClient {
-  readonly #parts: LibraryParts;
-  readonly #core: AdminCore;
+export class LibraryClient extends Client {
+  readonly #core = new AdminCore(
+    { bootstrap: this.world.controllers.map(addressOf), timeoutMs: PATIENCE_MS },
+    this.random,
+  );
   readonly #links = new Map<LinkNumber, RpcConnection>();
   readonly #waiting = new Map<number, (result: Reply | Failure) => void>();
   readonly #events: AdminEvent[] = [];
   #stepping = false;
   #lastNumber = 0;
   #tick: SimEvent | null = null;
-
-  constructor(parts: LibraryParts) {
-    this.#parts = parts;
-    const { controllers, timeoutMs, random } = parts;
-    this.#core = new AdminCore({ bootstrap: controllers.map(addressOf), timeoutMs }, random);
-  }
 
   submit(command: Command, done: (result: Reply | Failure) => void): void {
     const number = ++this.#lastNumber;
@@ -51,7 +40,7 @@ export class LibraryClient {
     if (this.#stepping) return;
     this.#stepping = true;
     for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift())
-      for (const effect of this.#core.step(next, this.#parts.timeline.nowMs)) this.#carryOut(effect);
+      for (const effect of this.#core.step(next, this.world.timeline.nowMs)) this.#carryOut(effect);
     this.#stepping = false;
     this.#schedule();
   }
@@ -82,7 +71,7 @@ export class LibraryClient {
   }
 
   #open(link: LinkNumber, address: string): void {
-    const { controllers, rpc, process } = this.#parts;
+    const { controllers, rpc } = this.world;
     const controller = controllers.find((id) => addressOf(id) === address) ?? 0;
     const onLost = (reason: string): void => {
       this.#links.delete(link);
@@ -90,24 +79,19 @@ export class LibraryClient {
     };
     this.#links.set(
       link,
-      rpc.connect(process, controller, onLost, () => this.#post({ kind: 'linkOpen', link })),
+      rpc.connect(this.process, controller, onLost, () => this.#post({ kind: 'linkOpen', link })),
     );
   }
 
   #schedule(): void {
-    const { timeline, process } = this.#parts;
+    const { timeline } = this.world;
     const at = this.#core.nextDeadlineMs;
     if (this.#tick !== null) this.#tick.cancelled = true;
     this.#tick = null;
     if (at === Number.POSITIVE_INFINITY) return;
-    this.#tick = timeline.at(Math.max(at, timeline.nowMs), 'client.tick', process.nodeId, () => {
+    this.#tick = timeline.at(Math.max(at, timeline.nowMs), 'client.tick', this.process.nodeId, () => {
       this.#tick = null;
       this.#post({ kind: 'tick' });
     });
   }
-}
-
-function addressOf(controller: number): string {
-  const { host, port } = simEndpoint(controller);
-  return `${host}:${port}`;
 }

@@ -27,9 +27,7 @@ export function migrate(world: World): boolean {
   if (copies.areAny || nodes.some(({ id }) => atlas.isDamaged(id) || atlas.isAstray(id))) return false;
   for (const node of nodes) node.kill(null, false);
   const portTo = (disk: SimDisk): SimDiskPort => {
-    const operator = new SimProcess(timeline, FIRST_NEW_DISK, 0, (error) => {
-      throw error;
-    });
+    const operator = new SimProcess(timeline, FIRST_NEW_DISK, 0);
     return new SimDiskPort(timeline, operator, disk);
   };
   const found = nodes.map((node) => ({ node, directory: foldDirectory(portTo(node.disk)) }));

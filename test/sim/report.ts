@@ -1,8 +1,7 @@
 /** Prints results: for a failure everything that is needed to understand and repeat it, for the rest only totals. */
 import type { Counters } from './counters.ts';
 import { Violation } from './oracles/oracle.ts';
-import { formatCauses } from './report/causes.ts';
-import { investigate, type Mark } from './report/investigation.ts';
+import { type Cause, investigate, type Mark } from './report/investigation.ts';
 import { formatLanes } from './report/lanes.ts';
 import { nodeTable } from './report/node-table.ts';
 import type { RunOutcome } from './run.ts';
@@ -89,4 +88,15 @@ function section(title: string, lines: readonly string[]): string[] {
 function formatFaults(faults: readonly Fault[]): string[] {
   const shown = faults.slice(-20).map(formatFault);
   return faults.length > shown.length ? [`(${faults.length - shown.length} more)`, ...shown] : shown;
+}
+
+/** One line for each event of a causal chain, oldest first, with the time since the previous event. */
+export function formatCauses(causes: readonly Cause[]): string[] {
+  return causes.map(({ number, timeMs, node, from, kind, detail }, index) => {
+    const before = causes[index - 1];
+    const passed = before === undefined ? '' : `+${(timeMs - before.timeMs).toFixed(3)}`;
+    const place = from >= 0 ? `${from}→${node}` : node < 0 ? '' : String(node);
+    const text = detail === '' ? kind : `${kind}  ${detail}`;
+    return `${String(number).padStart(7)} ${timeMs.toFixed(3).padStart(11)} ${passed.padStart(10)}  ${place.padEnd(8)} ${text}`;
+  });
 }

@@ -1,9 +1,8 @@
 /** One run: a scenario from its first event to its outcome. */
 import { listenToMarks } from '../../src/base/coverage.ts';
-import { isCanarySeed, sing } from './canary.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { Healing } from './healing.ts';
-import type { Violation } from './oracles/oracle.ts';
+import { Violation } from './oracles/oracle.ts';
 import { checkScenario, type Fault, type Scenario } from './scenario.ts';
 import type { LogLine } from './world/operator.ts';
 import { World } from './world/world.ts';
@@ -92,4 +91,18 @@ function play(world: World, options: RunOptions, isOver: () => boolean): boolean
     }
   }
   return bench.violation !== null;
+}
+
+const ONE_IN = 100;
+const SINGS_AT_MS = 1000;
+
+/** A law that fails on purpose for one seed in a hundred, if requested. If the simulator does not report it, the simulator is broken. */
+export function isCanarySeed(seed: number): boolean {
+  return seed % ONE_IN === 0;
+}
+
+export function sing(world: World): void {
+  world.timeline.at(SINGS_AT_MS, 'canary', -1, () =>
+    world.bench.report(new Violation('CANARY', 'one seed in a hundred fails when the canary is asked for', 'it sang')),
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { generate } from './generate.ts';
+import { generate } from './generate/generate.ts';
 import { DEFAULT_CONFIG, type Fault } from './scenario.ts';
 import { formatScenarioFile, parseScenarioFile } from './scenario-file.ts';
 

@@ -8,6 +8,7 @@
 import { z } from 'zod';
 import { choreSchemas } from './chore-schema.ts';
 import { faultSchema } from './fault-schema.ts';
+import { ms, node, place, timed, whole } from './schema-parts.ts';
 
 /** Node ids of the simulated world. */
 export const FIRST_BROKER_ID = 101;
@@ -24,10 +25,6 @@ export const FIRST_COPY_ID = 301;
 export const SHARED_NAME = 'shared-';
 /** In faults, this stands for the leader at that time. */
 export const LEADER = 0;
-
-const ms = z.number().min(0);
-const whole = z.number().int().min(0);
-const node = whole;
 
 const configSchema = z.strictObject({
   /** The number of voters. Their ids are 1, 2, …. */
@@ -132,9 +129,7 @@ const topicShape = {
 
 /** The operations of the operator's client, with their times. */
 const opSchema = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('createTopic'),
-    atMs: ms,
+  timed('createTopic', {
     name: z.string(),
     ...topicShape,
     anywhere: z.boolean().default(false),
@@ -142,61 +137,42 @@ const opSchema = z.discriminatedUnion('kind', [
     also: z.array(z.strictObject({ name: z.string(), ...topicShape })).default([]),
   }),
   /** Only a dry run. */
-  z.strictObject({ kind: z.literal('tryTopic'), atMs: ms, name: z.string(), ...topicShape }),
-  z.strictObject({ kind: z.literal('tryPartitions'), atMs: ms, name: z.string(), count: whole }),
-  z.strictObject({
-    kind: z.literal('deleteTopic'),
-    atMs: ms,
+  timed('tryTopic', { name: z.string(), ...topicShape }),
+  timed('tryPartitions', { name: z.string(), count: whole }),
+  timed('deleteTopic', {
     name: z.string(),
     anywhere: z.boolean().default(false),
     also: z.array(z.string()).default([]),
   }),
-  z.strictObject({
-    kind: z.literal('createPartitions'),
-    atMs: ms,
+  timed('createPartitions', {
     name: z.string(),
     count: whole,
     anywhere: z.boolean().default(false),
     also: z.array(z.strictObject({ name: z.string(), count: whole })).default([]),
   }),
   /** `anywhere`: ask any controller; it may believe that it still leads. `local`: accept the state that the controller has applied. */
-  z.strictObject({ kind: z.literal('listTopics'), atMs: ms, anywhere: z.boolean(), local: z.boolean().default(false) }),
+  timed('listTopics', { anywhere: z.boolean(), local: z.boolean().default(false) }),
   /** Asks every controller once for the topics. A former leader must not answer from its old state. */
-  z.strictObject({ kind: z.literal('listEverywhere'), atMs: ms }),
-  z.strictObject({
-    kind: z.literal('describeTopic'),
-    atMs: ms,
-    name: z.string(),
-    anywhere: z.boolean(),
-    also: z.array(z.string()).default([]),
-  }),
+  timed('listEverywhere', {}),
+  timed('describeTopic', { name: z.string(), anywhere: z.boolean(), also: z.array(z.string()).default([]) }),
   /** `place`: elect leaders only for a few partitions, starting there among all; null: for all partitions. */
-  z.strictObject({
-    kind: z.literal('electLeaders'),
-    atMs: ms,
-    unclean: z.boolean(),
-    place: z.number().min(0).lt(1).nullable().default(null),
-  }),
-  z.strictObject({ kind: z.literal('describeQuorum'), atMs: ms }),
+  timed('electLeaders', { unclean: z.boolean(), place: place.nullable().default(null) }),
+  timed('describeQuorum', {}),
   /** Adds or removes a voter. */
-  z.strictObject({
-    kind: z.literal('changeVoters'),
-    atMs: ms,
+  timed('changeVoters', {
     change: z.enum(['add', 'remove']),
     node,
     /** No controller has heard from it, so its directory id is unknown. */
     isUnheardOf: z.boolean().default(false),
   }),
   /** Transfers leadership to a voter; null: to the most up-to-date one. */
-  z.strictObject({ kind: z.literal('transferLeader'), atMs: ms, node: node.nullable() }),
-  z.strictObject({ kind: z.literal('describeBrokers'), atMs: ms, anywhere: z.boolean() }),
-  z.strictObject({ kind: z.literal('unregisterBroker'), atMs: ms, brokerId: node }),
+  timed('transferLeader', { node: node.nullable() }),
+  timed('describeBrokers', { anywhere: z.boolean() }),
+  timed('unregisterBroker', { brokerId: node }),
   ...choreSchemas,
   /** An invalid ISR change for the partition at `place` among all. It must be rejected. */
-  z.strictObject({
-    kind: z.literal('wrongIsr'),
-    atMs: ms,
-    place: z.number().min(0).lt(1),
+  timed('wrongIsr', {
+    place,
     flaw: z.enum([
       'oldLeaderEpoch',
       'oldPartitionEpoch',
@@ -210,9 +186,7 @@ const opSchema = z.discriminatedUnion('kind', [
     ]),
   }),
   /** A client that does not belong to the cluster sends a message to a controller. */
-  z.strictObject({
-    kind: z.literal('stranger'),
-    atMs: ms,
+  timed('stranger', {
     node,
     guise: z.enum(['otherCluster', 'otherVoter', 'broker', 'withoutVote']),
     message: z.enum(['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch', 'Fetch']),
@@ -222,31 +196,19 @@ const opSchema = z.discriminatedUnion('kind', [
    * A process with the id of a voter, but on another disk, asks for the vote that this voter already has. It asks the first controller,
    * from `node` on, that has granted a vote.
    */
-  z.strictObject({ kind: z.literal('twin'), atMs: ms, node }),
+  timed('twin', { node }),
   /**
    * A heartbeat from the previous incarnation of a broker: the first broker, from `brokerId` on, that has registered again. If there is
    * none, the next one that does.
    */
-  z.strictObject({
-    kind: z.literal('lateHeartbeat'),
-    atMs: ms,
-    brokerId: node,
-    wantFence: z.boolean(),
-    wantShutDown: z.boolean(),
-  }),
+  timed('lateHeartbeat', { brokerId: node, wantFence: z.boolean(), wantShutDown: z.boolean() }),
   /**
    * Creates two topics, the second with a setting of `settingBytes`. If that exceeds the limit of a batch, and the first topic has enough
    * partitions, the error occurs only within the transaction, and the leader must abort it.
    */
-  z.strictObject({ kind: z.literal('largeTopics'), atMs: ms, partitions: whole, settingBytes: whole }),
+  timed('largeTopics', { partitions: whole, settingBytes: whole }),
   /** The observer connects to a controller with a false position: its own offset, or the start of that controller's log, with another epoch. */
-  z.strictObject({
-    kind: z.literal('strayFollow'),
-    atMs: ms,
-    node,
-    epochsOff: z.number().int(),
-    fromLogStart: z.boolean().default(false),
-  }),
+  timed('strayFollow', { node, epochsOff: z.number().int(), fromLogStart: z.boolean().default(false) }),
 ]);
 
 export const scenarioSchema = z.strictObject({
@@ -295,4 +257,8 @@ export function checkScenario(scenario: Scenario): void {
   const stranger = core.find((id) => !ids.includes(id));
   if (stranger !== undefined) throw new RangeError(`the core names controller ${stranger}, which is not there`);
   if (core.length * 2 <= ids.length) throw new RangeError('the core is no majority: nothing could be demanded');
+}
+
+export function allPairs(ids: readonly number[]): [number, number][] {
+  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to): [number, number] => [from, to]));
 }

@@ -1,13 +1,9 @@
 /** A few complete runs, so that `vitest` alone detects a broken simulator. Use `npm run sim` to search for bugs. */
 import { expect, test } from 'vitest';
-import { generate } from './generate.ts';
+import { generate } from './generate/generate.ts';
 import { formatFailure } from './report.ts';
 import { type RunOutcome, run } from './run.ts';
 import type { Scenario } from './scenario.ts';
-
-function play(scenario: Scenario): RunOutcome {
-  return run(scenario, { untilEvent: 0, onEvent: null, onLog: null });
-}
 
 function expectSound(outcome: RunOutcome): void {
   expect(outcome.violation === null ? null : formatFailure(outcome, 'in the test')).toBeNull();
@@ -15,7 +11,7 @@ function expectSound(outcome: RunOutcome): void {
 
 test('quiet world: no faults: every operation is answered, every layer has worked', () => {
   const scenario = { ...generate('lite', 8), faults: [] };
-  const outcome = play(scenario);
+  const outcome = run(scenario);
   expectSound(outcome);
   const { counters, bench } = outcome.world;
   expect(counters.get('op.ok')).toBeGreaterThan(15);
@@ -27,7 +23,7 @@ test('quiet world: no faults: every operation is answered, every layer has worke
 test('determinism: a scenario twice, once through JSON: the same trace; another seed: another', () => {
   const scenario = generate('lite', 5);
   const copy: Scenario = JSON.parse(JSON.stringify(scenario));
-  const hashes = [scenario, copy, generate('lite', 4)].map((each) => play(each).traceHash);
+  const hashes = [scenario, copy, generate('lite', 4)].map((each) => run(each).traceHash);
   expect(hashes[0]).toBe(hashes[1]);
   expect(hashes[0]).not.toBe(hashes[2]);
 });
@@ -36,5 +32,5 @@ test('fault taken away: the others strike as before', () => {
   const { faults } = generate('lite', 3);
   const fewer = faults.filter((_, index) => index !== 1);
   expect(fewer).toEqual([...faults.slice(0, 1), ...faults.slice(2)]);
-  expectSound(play({ ...generate('lite', 3), faults: fewer }));
+  expectSound(run({ ...generate('lite', 3), faults: fewer }));
 });

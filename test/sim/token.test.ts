@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { generate } from './generate.ts';
+import { generate } from './generate/generate.ts';
 import { formatToken, parseToken, scenarioOf } from './token.ts';
 
 test.each([

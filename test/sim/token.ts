@@ -1,5 +1,5 @@
 /** The name of a run: `sim:v1:<commit>:<profile>:<seed>[:<path>]`. The path describes the steps of shrinking. */
-import { generate } from './generate.ts';
+import { generate } from './generate/generate.ts';
 import type { Profile, Scenario } from './scenario.ts';
 import { followPath } from './shrink/scenario-arbitrary.ts';
 

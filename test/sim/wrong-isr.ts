@@ -5,6 +5,7 @@ import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { NO_LEADER, type PartitionRecord } from '../../src/metadata/records.ts';
 import { rowOf } from '../../src/metadata/topics.ts';
 import type { AlterPartitionCommand } from '../../src/schema/commands/commands.ts';
+import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
 
 export type WrongIsr = Extract<ClientOp, { kind: 'wrongIsr' }>;
@@ -32,9 +33,7 @@ export function wrongIsrCommand(
   state: MetadataState,
   eligible: (partition: Viewed) => boolean = () => true,
 ): AlterPartitionCommand | null {
-  const places = [...state.topics.all()].flatMap((topic) =>
-    Array.from({ length: topic.partitionCount }, (_, partition) => ({ topic, partition })),
-  );
+  const places = allPartitions(state);
   const start = Math.floor(op.place * places.length);
   for (const { topic, partition: index } of [...places.slice(start), ...places.slice(0, start)]) {
     const partition = partitionView(state.partitions, rowOf(topic, index), index);

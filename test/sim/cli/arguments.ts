@@ -29,38 +29,10 @@ one run; WHAT is a token, a scenario file or a seed
   --corpus             run all scenarios of test/sim/corpus
   --bench              measure the speed`;
 
-export interface Arguments {
-  readonly help: boolean;
-  readonly first: number;
-  readonly count: number;
-  readonly profile: Profile;
-  readonly swarm: number;
-  readonly keepGoing: boolean;
-  readonly shrinkFailures: boolean;
-  readonly checkDeterminism: boolean;
-  readonly counters: boolean;
-  readonly replay: string | null;
-  readonly trace: boolean;
-  readonly until: number;
-  readonly breakAt: number;
-  readonly shrink: string | null;
-  readonly withinMs: number;
-  readonly out: string | null;
-  readonly corpus: boolean;
-  readonly bench: boolean;
-  readonly jobs: number;
-  readonly nightly: boolean;
-  readonly share: number;
-  /** For internal use: this is a process of the pool, see seed-pool.ts. */
-  readonly batches: boolean;
-  /** For tests: one seed in a hundred fails on purpose. */
-  readonly canary: boolean;
-  /** For internal use: print the fingerprints of these seeds, see second-process.ts. */
-  readonly fingerprints: string | null;
-}
+export type Arguments = Readonly<ReturnType<typeof readArguments>>;
 
 /** Throws a TypeError with the problem. */
-export function readArguments(argv: readonly string[]): Arguments {
+export function readArguments(argv: readonly string[]) {
   const { values } = parseArgs({
     args: [...argv],
     options: {
@@ -95,7 +67,7 @@ export function readArguments(argv: readonly string[]): Arguments {
   return {
     first: wholeNumber('--seed', values.seed ?? '1'),
     count: wholeNumber('--seeds', values.seeds ?? (values.seed === undefined ? '100' : '1')),
-    profile,
+    profile: profile as Profile,
     swarm: wholeNumber('--swarm', values.swarm),
     help: values.help,
     keepGoing: values['keep-going'],
@@ -114,8 +86,11 @@ export function readArguments(argv: readonly string[]): Arguments {
     jobs: Math.max(1, wholeNumber('--jobs', values.jobs ?? String(availableParallelism()))),
     nightly: values.nightly,
     share: fraction('--share', values.share),
+    /** For internal use: this is a process of the pool, see seed-pool.ts. */
     batches: values.batches,
+    /** For tests: one seed in a hundred fails on purpose. */
     canary: values.canary,
+    /** For internal use: print the fingerprints of these seeds, see second-process.ts. */
     fingerprints: values.fingerprints ?? null,
   };
 }

@@ -1,5 +1,5 @@
 /** `--bench`: measures the speed of the simulator, with all oracles. It also prints the number of checks per event. */
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import { run } from '../run.ts';
 import type { Profile } from '../scenario.ts';
 import { print } from './print.ts';

@@ -1,5 +1,6 @@
 /** Runs one scenario, with the output that the options select. */
 
+import { readCorpus } from '../corpus.ts';
 import { formatWorld } from '../report/world-state.ts';
 import { formatEvent, formatFailure } from '../report.ts';
 import { type RunOptions, run } from '../run.ts';
@@ -39,4 +40,20 @@ function tracing(args: Arguments): Partial<RunOptions> {
     },
     onLog: (line) => print(`${' '.repeat(20)}  ${line.node}  | ${line.event} ${JSON.stringify(line.detail)}`),
   };
+}
+
+/** `--corpus`: runs all scenarios that are kept because they once failed. None may fail now. */
+export function runCorpus(): boolean {
+  let failures = 0;
+  const corpus = readCorpus();
+  for (const { path, file } of corpus) {
+    const outcome = run(file.scenario);
+    if (outcome.violation === null) continue;
+    failures++;
+    print(`${path}: ${file.reason}`);
+    print(formatFailure(outcome, replayLine(path)));
+    print(offerShrinking(path));
+  }
+  print(`${corpus.length} scenarios of the corpus: ${failures} failed`);
+  return failures === 0;
 }

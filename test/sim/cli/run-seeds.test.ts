@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { isCanarySeed } from '../canary.ts';
-import { generate } from '../generate.ts';
-import { run } from '../run.ts';
+import { generate } from '../generate/generate.ts';
+import { isCanarySeed, run } from '../run.ts';
 import { readArguments } from './arguments.ts';
 import { runSeeds } from './run-seeds.ts';
 import { firstDifference } from './second-process.ts';

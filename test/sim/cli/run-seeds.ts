@@ -12,26 +12,11 @@ import { print } from './print.ts';
 import { type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 
-export type SeedArguments = Pick<
-  Arguments,
-  | 'first'
-  | 'count'
-  | 'profile'
-  | 'swarm'
-  | 'keepGoing'
-  | 'shrinkFailures'
-  | 'withinMs'
-  | 'checkDeterminism'
-  | 'counters'
-  | 'canary'
-  | 'jobs'
->;
-
 /** Long enough to make the start of the second process negligible, short enough to distribute. */
 const BATCH: Readonly<Record<Profile, number>> = { lite: 750, swarm: 1 };
 
 /** Returns whether all seeds passed. */
-export async function runSeeds(args: SeedArguments): Promise<boolean> {
+export async function runSeeds(args: Arguments): Promise<boolean> {
   const { first } = args;
   const counts = { lite: 0, swarm: args.swarm };
   counts[args.profile] += args.count;

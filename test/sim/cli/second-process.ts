@@ -3,7 +3,7 @@
  * hashes of the traces must agree. If they do not, the first different event is printed.
  */
 import { spawnSync } from 'node:child_process';
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import { formatEvent } from '../report.ts';
 import { type RunOutcome, run } from '../run.ts';
 import type { Profile } from '../scenario.ts';

@@ -1,7 +1,7 @@
 /** Finds the scenario that the user names: by token, seed or file. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import type { Profile, Scenario } from '../scenario.ts';
 import { parseScenarioFile } from '../scenario-file.ts';
 import { formatToken, parseToken, scenarioOf } from '../token.ts';

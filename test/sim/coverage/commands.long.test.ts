@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import { run } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import { COMMAND_FLOORS } from './command-floors.ts';

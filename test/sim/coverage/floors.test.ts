@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
-import { FAULT_KINDS } from '../generate-faults.ts';
+import { FAULT_KINDS } from '../generate/faults.ts';
 import { COMMAND_FLOORS } from './command-floors.ts';
 import { FAULT_FLOORS } from './fault-floors.ts';
 import { shortfalls } from './floors.ts';

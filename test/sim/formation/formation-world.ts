@@ -115,9 +115,7 @@ export class FormationWorld implements NodeHost {
 
   /** Formats a directory like `storage format` for the controllers of a configuration. */
   #format(id: NodeId): void {
-    const process = new SimProcess(this.timeline, id, 0, (error) => {
-      throw error;
-    });
+    const process = new SimProcess(this.timeline, id, 0);
     const disk = this.node(id).disk;
     format(
       new SimDiskPort(this.timeline, process, disk),

@@ -1,11 +1,3 @@
-/**
- * A planted bug: a patch against `src`. The header describes the bug, the oracles that must find it, and the published bug of another
- * system that it imitates, if any.
- *
- * One bug is not planted, because the design makes it unreachable: a flush that began before a truncation counts for records appended after
- * it. A follower can only be told to truncate in the answer to a fetch, and it fetches only when all its records are flushed.
- */
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
@@ -19,8 +11,6 @@ export interface Mutant {
   readonly killers: readonly string[];
   /** A published bug, with a link; null: none. */
   readonly after: string | null;
-  /** Hash of the whole file. Results for another version of the file do not count. */
-  readonly hash: string;
 }
 
 export const MUTANTS_DIRECTORY: string = join('test', 'sim', 'mutants');
@@ -56,6 +46,5 @@ export function readMutant(path: string): Mutant {
       .split(/[\s,]+/)
       .filter((id) => id !== ''),
     after: after === '' ? null : after,
-    hash: createHash('sha256').update(text).digest('hex').slice(0, 16),
   };
 }

@@ -3,7 +3,7 @@
  * The second: was the planted code reached? That one must count from the start of its process, because V8 does not count every block of
  * code that was compiled before.
  */
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import { run } from '../run.ts';
 import type { Profile } from '../scenario.ts';
 import type { PlantedLines } from './build.ts';

@@ -3,11 +3,10 @@ import { beforeEach, test } from 'vitest';
 import { type Failure, failure } from '../../../src/base/error.ts';
 import type { ElectionType, ElectLeadersReply } from '../../../src/schema/commands/commands.ts';
 import { AnsweredElections } from './answered-elections.ts';
-import { BrokerContents } from './broker-contents.ts';
 import { answer, CommittedLog, change, partitionChange, question } from './committed-log.ts';
+import { BrokerContents, PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
-import { PartitionContents } from './partition-contents.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { type PlacedRecord, RecordLaw } from './oracle.ts';
 
 const STALE_MS = 100;
 

@@ -1,9 +1,14 @@
 import { isDirectoryOnline } from '../../../src/controller/acceptable-replicas.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../../src/schema/commands/commands.ts';
-import { type BrokerContents, type BrokersContent, during } from './broker-contents.ts';
-import type { Answer } from './oracle.ts';
-import type { PartitionContent, PartitionContents, TopicLife } from './partition-contents.ts';
-import { RecordLaw } from './record-law.ts';
+import {
+  type BrokerContents,
+  type BrokersContent,
+  during,
+  type PartitionContent,
+  type PartitionContents,
+  type TopicLife,
+} from './contents.ts';
+import { type Answer, RecordLaw } from './oracle.ts';
 
 type Brokers = BrokersContent['brokers'];
 type Verdict = ElectLeadersReply['partitions'][number];

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { type Failure, failure } from '../../../src/base/error.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
-import { BrokerLife } from './broker-life.ts';
+import { BrokerLife } from './broker-laws.ts';
 import {
   answer,
   CommittedLog,
@@ -16,11 +16,10 @@ import {
   TOPIC,
   uuid,
 } from './committed-log.ts';
+import { PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
 import { HonestAnswers } from './honest-answers.ts';
-import type { Answer, Question } from './oracle.ts';
-import { PartitionContents } from './partition-contents.ts';
-import type { RecordLaw } from './record-law.ts';
+import type { Answer, Question, RecordLaw } from './oracle.ts';
 
 describe('life of a broker', () => {
   let ledSinceMs = 0;

@@ -3,8 +3,8 @@ import { test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { breaks, fetch, vote, voteRequest } from './fixture.ts';
-import { FreshReadOffsets } from './fresh-read-offsets.ts';
-import { PatientAsking } from './patient-asking.ts';
+import { PatientAsking } from './node-laws.ts';
+import { FreshReadOffsets } from './read-laws.ts';
 
 /** Sends requests of node 1 to node 2 at this interval. Every tenth gets this answer. */
 const ask = (everyMs: number, error: 'NONE' | 'NOT_LEADER_OR_FOLLOWER'): void => {

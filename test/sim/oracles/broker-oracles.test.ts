@@ -1,10 +1,10 @@
 /** Laws on messages to and from brokers: the smallest history that breaks each one, and a valid one. */
 import { beforeEach, describe, test } from 'vitest';
 import type { LeadershipEffect } from '../../../src/client/core/broker-events.ts';
+import { HonestHeartbeats } from './broker-laws.ts';
 import { CommittedLog, heartbeat, partitionChange, TOPIC } from './committed-log.ts';
 import { PartitionEpochs } from './epoch-laws.ts';
 import { breaks } from './fixture.ts';
-import { HonestHeartbeats } from './honest-heartbeats.ts';
 import { ToldReplicas } from './told-replicas.ts';
 
 type Became = Extract<LeadershipEffect, { kind: 'becomeLeader' | 'leaderUpdated' }>;

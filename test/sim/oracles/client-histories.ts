@@ -47,7 +47,7 @@ export class ClientHistories extends Oracle {
   override answered(answer: Answer): void {
     this.#open.delete(answer.number);
     const { command, result } = answer;
-    // Local reads may be arbitrarily old. {@link ./local-answers.ts} checks them.
+    // Local reads may be arbitrarily old. `LocalAnswers` checks them.
     if ('consistency' in command && command.consistency === 'local') return;
     if (result.kind === 'reply') this.#replied(answer, command, result.reply);
     else if (result.failure.code === 'OUTCOME_UNKNOWN') this.#unknown(answer);

@@ -6,8 +6,8 @@ import type { Command } from '../../../src/schema/commands/commands.ts';
 import { ClientLedger } from './client-ledger.ts';
 import { answer, question } from './committed-log.ts';
 import { breaks, node } from './fixture.ts';
-import { OwedAnswers } from './owed-answers.ts';
-import { StrongReads } from './strong-reads.ts';
+import { OwedAnswers } from './node-laws.ts';
+import { StrongReads } from './read-laws.ts';
 
 test('R10: acknowledged and gone, refused and there, taken by nobody: fires', () => {
   const ledger = new ClientLedger();
@@ -42,7 +42,7 @@ test('L2: unanswered by who leads no more, or by who is healed: fires; answered,
   const follower = node(1, {});
   const owing = (readPatienceMs = 2_000, command: Command = { kind: 'ListTopics' }): OwedAnswers => {
     nowMs = 0;
-    const oracle = new OwedAnswers(() => nowMs, readPatienceMs);
+    const oracle = new OwedAnswers({ now: () => nowMs, readPatienceMs });
     oracle.asked(question(command));
     return oracle;
   };

@@ -3,19 +3,18 @@
  * compares the result with the states of nodes and brokers.
  */
 import { messageOf } from '../../../src/base/error.ts';
-import type { OffsetAndEpoch } from '../../../src/base/ids.ts';
+import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import { violations } from '../../../src/metadata/invariants.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { type MetadataRecord, offsetSpan } from '../../../src/metadata/records.ts';
 import { transactionMarkOf } from '../../../src/metadata/transaction-filter.ts';
 import { unfoldRecord } from '../../../src/metadata/unfold-record.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
-import type { ControlLaw } from './control-law.ts';
+import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
 import type { EqualImages } from './equal-images.ts';
 import type { History, KnownBatch } from './history.ts';
-import { type NodeView, Oracle, Violation } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
-import { isSampled } from './sampling.ts';
+import { isSampled, type NodeView, Oracle, type PlacedRecord, RecordLaw, Violation } from './oracle.ts';
+import type { VoterChanges } from './voter-laws.ts';
 
 type RecordsBatch = Extract<ReturnType<typeof decodeBatch>, { kind: 'records' }>['batch'];
 
@@ -155,4 +154,64 @@ export function invariantViolation(found: readonly string[], where: string): Vio
     'the numbered invariants of metadata hold after every batch',
     `${where}: ${found.join('; ')}`,
   );
+}
+
+/** Each epoch of the committed log begins with a LeaderChange of the node that led it. So no other node wrote its records. */
+export class ControlLaw {
+  readonly id = 'M28';
+  readonly law = 'each epoch of the log opens with the change of leader that began it, and has no other';
+  readonly #leaderOf: (epoch: number) => number | null;
+  readonly #voterChanges: VoterChanges;
+  #epoch = 0;
+
+  /** `leaderOf` returns the node that was seen as leader of an epoch; null: none. */
+  constructor(leaderOf: (epoch: number) => number | null, voterChanges: VoterChanges) {
+    this.#leaderOf = leaderOf;
+    this.#voterChanges = voterChanges;
+  }
+
+  committed(batch: KnownBatch, records: readonly AnyControlRecord[]): void {
+    this.#voterChanges.written(batch, records);
+    const isNewEpoch = batch.epoch !== this.#epoch;
+    this.#epoch = batch.epoch;
+    const changes = records.flatMap((record, index) => (record.kind === 'LeaderChange' ? [{ record, index }] : []));
+    const first = changes[0];
+    if (isNewEpoch && first?.index !== 0) this.#fail(batch, 'it opens an epoch without a change of leader');
+    if (!isNewEpoch && first !== undefined) this.#fail(batch, 'it has a change of leader within an epoch');
+    if (changes.length > 1) this.#fail(batch, 'it has two changes of leader');
+    if (first === undefined) return;
+    // A node that learns of a newer epoch in the turn that elected it is never seen as leader.
+    const leader = this.#leaderOf(batch.epoch) ?? first.record.leaderId;
+    if (first.record.leaderId !== leader) {
+      this.#fail(batch, `it names ${first.record.leaderId} as leader; ${leader} was seen to lead the epoch`);
+    }
+  }
+
+  #fail(batch: KnownBatch, what: string): never {
+    throw new Violation(this.id, this.law, `the committed batch [${batch.base}, ${batch.end})@${batch.epoch}: ${what}`);
+  }
+}
+
+/** Standbys are checked at every fourth sampled offset. M22 compares their states with the replay, but not what they derive from them. */
+const STANDBY_EVERY = 4;
+
+/** Checks states other than the replay of the committed log: uncommitted records, and data that nodes derive. */
+export class MetadataInvariants extends Oracle {
+  readonly id = 'M*';
+  readonly law = 'the numbered invariants of metadata hold after every batch, uncommitted ones included';
+  readonly #seen = new Map<NodeId, number>();
+
+  override started(node: NodeView): void {
+    this.#seen.delete(node.id);
+  }
+
+  override afterEvent(node: NodeView): void {
+    const end = node.state.appliedEndOffset;
+    if (this.#seen.get(node.id) === end) return;
+    this.#seen.set(node.id, end);
+    if (!isSampled(node.state)) return;
+    if (!node.active && (end + node.id) % STANDBY_EVERY !== 0) return;
+    const found = violations(node.state);
+    if (found.length > 0) throw invariantViolation(found, `node ${node.id} at ${end}`);
+  }
 }

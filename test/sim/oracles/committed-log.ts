@@ -13,8 +13,7 @@ import {
   registerCommand,
   registerRecord,
 } from '../../fixtures/records.ts';
-import type { Answer, Question } from './oracle.ts';
-import type { RecordLaw } from './record-law.ts';
+import type { Answer, Question, RecordLaw } from './oracle.ts';
 
 const random = new SeededRandom(1, 'record laws');
 export const uuid = (): Uuid => randomUuid(random);

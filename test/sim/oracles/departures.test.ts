@@ -2,13 +2,13 @@
 import { describe, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { Departures } from './broker-laws.ts';
 import { answer, CommittedLog, change, DIRECTORIES, partitionChange, question, TOPIC } from './committed-log.ts';
-import { Departures } from './departures.ts';
+import { PartitionContents } from './contents.ts';
 import { Elections } from './election-laws.ts';
 import { breaks } from './fixture.ts';
-import { PartitionContents } from './partition-contents.ts';
+import { ReplicaDirectories } from './placement-laws.ts';
 import { Reassignments } from './reassignment-laws.ts';
-import { ReplicaDirectories } from './replica-directories.ts';
 
 describe('departures', () => {
   test('M11: a broker is fenced and leads on, or stays in the ISR: fires; its partitions go with it: silent', () => {

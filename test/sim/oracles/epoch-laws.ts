@@ -1,8 +1,7 @@
 import { HistoryWatch } from '../../../src/metadata/history-watch.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
-import { type Answer, Violation } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { type Answer, type PlacedRecord, RecordLaw, Violation } from './oracle.ts';
 
 /** M4, M5 and the history part of M14. It uses the rules of {@link HistoryWatch}, which does not depend on how records are applied. */
 export class PartitionEpochs extends RecordLaw {

@@ -2,8 +2,7 @@ import type { NodeId } from '../../../src/base/ids.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { History } from './history.ts';
-import { type NodeView, Oracle } from './oracle.ts';
-import { isSampled } from './sampling.ts';
+import { isSampled, type NodeView, Oracle } from './oracle.ts';
 
 /** Used instead of a node id for the replay of the committed log. */
 const FOLD = -1;

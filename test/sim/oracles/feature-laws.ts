@@ -1,9 +1,8 @@
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { UpdateFeaturesCommand } from '../../../src/schema/commands/features.ts';
-import { during } from './broker-contents.ts';
-import type { Answer, Question } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { during } from './contents.ts';
+import { type Answer, type PlacedRecord, type Question, RecordLaw } from './oracle.ts';
 
 /** Levels at which the metadata format changes. A safe downgrade must not cross one of these. */
 const METADATA_CHANGES = [23, 30, 32, 33];

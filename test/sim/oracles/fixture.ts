@@ -13,7 +13,7 @@ import { sealed } from '../../fixtures/stored.ts';
 import { SimDirectory } from '../world/sim-directory.ts';
 import { History } from './history.ts';
 import { LogBook } from './log-book.ts';
-import { LogMatching } from './log-matching.ts';
+import { LogMatching } from './log-laws.ts';
 import { type NodeView, Violation, type Witness } from './oracle.ts';
 
 export const SEGMENT = segmentPath(offset(0));
@@ -105,7 +105,7 @@ export function node(id: number, raft: Partial<RaftStatus>, epochs: readonly num
     state: new MetadataState(),
     stableOffset: 0,
     active: false,
-    directoryId: null,
+    directoryId: () => null,
     isDue: false,
     pausedUntilMs: 0,
     load: () => {

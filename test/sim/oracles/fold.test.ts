@@ -8,14 +8,13 @@ import { type AnyControlRecord, encodeControlRecords } from '../../../src/schema
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
 import { SnapshotEncoder } from '../../../src/schema/bytes/snapshot.ts';
 import { sealed } from '../../fixtures/stored.ts';
-import { CommittedFold } from './committed-fold.ts';
-import { ControlLaw } from './control-law.ts';
+import { CommittedFold, ControlLaw } from './committed-fold.ts';
 import { PartitionEpochs } from './epoch-laws.ts';
 import { EqualImages } from './equal-images.ts';
 import { breaks, Fixture, node } from './fixture.ts';
 import { History } from './history.ts';
 import { SnapshotFiles, SnapshotReplay } from './snapshot-laws.ts';
-import { VoterChanges } from './voter-changes.ts';
+import { VoterChanges } from './voter-laws.ts';
 
 /** A ledger that tests write, with its replay. */
 class Ledger {

@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { type Epoch, epoch, MAX_EPOCH } from '../../../src/base/ids.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
 import { breaks, fetch, node, voteRequest } from './fixture.ts';
-import { ForeignEpochs } from './foreign-epochs.ts';
+import { ForeignEpochs } from './message-laws.ts';
 import type { NodeView } from './oracle.ts';
 
 const OUTSIDER = 9;

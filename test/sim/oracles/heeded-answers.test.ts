@@ -3,7 +3,7 @@ import { epoch, offset } from '../../../src/base/ids.ts';
 import type { RaftRequest, RaftResponse, StoredBatch, VoteRequest } from '../../../src/raft/messages.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';
 import { breaks, fetch, node, vote, voteRequest } from './fixture.ts';
-import { HeededAnswers } from './heeded-answers.ts';
+import { HeededAnswers } from './message-laws.ts';
 
 const own = node(1, { role: 'leader', epoch: epoch(4), logEndOffset: offset(9), logEndEpoch: epoch(3) });
 const law = new HeededAnswers({ view: () => own });

@@ -2,8 +2,9 @@
  * All batches that any node was ever told to write, by end offset and epoch, and the ledger of everything that was ever visible as
  * committed.
  */
+
 import type { OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { LoggedBatch, Place } from './log-book.ts';
+import { firstEndingPast, type LoggedBatch, type Place } from './log-book.ts';
 
 /** A batch and its position in the tree of all logs. */
 export interface KnownBatch {
@@ -55,14 +56,7 @@ export class History {
 
   /** The ledger's batch that ends at `end`; null: none does. */
   committedAt(end: number): KnownBatch | null {
-    let low = 0;
-    let high = this.#ledger.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#ledger[middle] as KnownBatch).end < end) low = middle + 1;
-      else high = middle;
-    }
-    const found = this.#ledger[low];
+    const found = this.#ledger[firstEndingPast(this.#ledger, end - 1)];
     return found?.end === end ? found : null;
   }
 

@@ -6,9 +6,8 @@ import type {
   NewTopic,
   Replies,
 } from '../../../src/schema/commands/commands.ts';
-import { type Answer, Violation } from './oracle.ts';
-import type { PartitionContents } from './partition-contents.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import type { PartitionContents } from './contents.ts';
+import { type Answer, type PlacedRecord, RecordLaw, Violation } from './oracle.ts';
 
 /** A successful reply means that its records are committed at that time. Rejected commands and dry runs leave no records. */
 export class HonestAnswers extends RecordLaw<PartitionContents> {

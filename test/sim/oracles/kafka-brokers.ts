@@ -2,8 +2,8 @@ import { describeState, type StateDescription } from '../../../src/metadata/desc
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { LogClient } from '../kafka/log-client.ts';
-import { RecordLaw } from './record-law.ts';
-import { isSampled } from './sampling.ts';
+import { firstEndingPast } from './log-book.ts';
+import { isSampled, RecordLaw } from './oracle.ts';
 
 interface Unit {
   readonly end: number;
@@ -41,7 +41,7 @@ export class KafkaBrokers extends RecordLaw<{ readonly isPresent: boolean }> {
   shows({ image, logEnd }: LogClient): void {
     if (image.isInTransaction || logEnd === this.#lookedAt) return;
     this.#lookedAt = logEnd;
-    const held = this.#unitAt(logEnd).image;
+    const held = this.#units[firstEndingPast(this.#units, logEnd) - 1]?.image ?? null;
     if (held === null) return;
     this.compared++;
     this.#compare(textOf(image.describe()), held, logEnd);
@@ -59,18 +59,6 @@ export class KafkaBrokers extends RecordLaw<{ readonly isPresent: boolean }> {
     while (shown[at] === held[at]) at++;
     const part = (text: string): string => text.slice(Math.max(0, at - 60), at + 60);
     this.fail(`at ${end} the broker shows …${part(shown)}…; the controllers hold …${part(held)}…`);
-  }
-
-  /** The last batch or transaction that ends at `end` or before. */
-  #unitAt(end: number): Unit {
-    let low = 0;
-    let high = this.#units.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.#units[middle] as Unit).end <= end) low = middle;
-      else high = middle - 1;
-    }
-    return this.#units[low] as Unit;
   }
 }
 

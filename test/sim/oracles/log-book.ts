@@ -57,7 +57,7 @@ export class LogBook {
   note(op: DiskOp): void {
     switch (op.kind) {
       case 'write':
-        if (SEGMENT.test(op.path)) this.#written(op.path, op.position, join(op.chunks));
+        if (SEGMENT.test(op.path)) this.#written(op.path, op.position, new Uint8Array(Buffer.concat(op.chunks)));
         break;
       case 'truncate':
         this.#forget((batch) => batch.path === op.path && batch.position + batch.length > op.size);
@@ -101,13 +101,13 @@ export class LogBook {
 
   /** The epoch of the record before `end`, if a batch or a snapshot ends there; null: neither does. */
   epochEndingAt(end: number): number | null {
-    const batch = this.#batches[this.#firstEndingPast(end - 1)];
+    const batch = this.#batches[firstEndingPast(this.#batches, end - 1)];
     return batch?.end === end ? batch.epoch : this.#snapshotEpoch(end);
   }
 
   /** The epoch of the record at an offset; null: unknown. */
   epochAt(offset: number): number | null {
-    const batch = this.#batches[this.#firstEndingPast(offset)];
+    const batch = this.#batches[firstEndingPast(this.#batches, offset)];
     return batch !== undefined && batch.base <= offset ? batch.epoch : this.#snapshotEpoch(offset + 1);
   }
 
@@ -126,7 +126,7 @@ export class LogBook {
     }
     if (newest === null) return end;
     // A log that contradicts the snapshot counts as removed.
-    const last = this.#batches[this.#firstEndingPast(newest.offset - 1)];
+    const last = this.#batches[firstEndingPast(this.#batches, newest.offset - 1)];
     const isReplaced = last !== undefined && last.base < newest.offset && last.epoch !== newest.epoch;
     return isReplaced ? newest.offset : Math.max(end, newest.offset);
   }
@@ -204,17 +204,6 @@ export class LogBook {
       this.#durableCount = Math.min(this.#durableCount, first);
     }
   }
-
-  #firstEndingPast(offset: number): number {
-    let low = 0;
-    let high = this.#batches.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#batches[middle] as LoggedBatch).end <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
 }
 
 function isDurable(names: SimDirectory, batch: LoggedBatch): boolean {
@@ -224,19 +213,20 @@ function isDurable(names: SimDirectory, batch: LoggedBatch): boolean {
   return durable.durable.holds(batch.position, batch.bytes);
 }
 
-function join(chunks: readonly Uint8Array[]): Uint8Array {
-  if (chunks.length === 1) return chunks[0] ?? new Uint8Array(0);
-  const whole = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-  return whole;
-}
-
 function mix(hash: number, word: number): number {
   let mixed = Math.imul(hash ^ word, 0x9e3779b1);
   mixed ^= mixed >>> 15;
   return Math.imul(mixed ^ (hash << 7), 0x85ebca6b) >>> 0;
+}
+
+/** The index of the first item that ends after `offset`. The items are in order. */
+export function firstEndingPast(items: readonly { readonly end: number }[], offset: number): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((items[middle]?.end ?? 0) <= offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }

@@ -12,7 +12,7 @@ import {
   uuid,
 } from './committed-log.ts';
 import { breaks } from './fixture.ts';
-import { LostDirectories } from './lost-directories.ts';
+import { LostDirectories } from './placement-laws.ts';
 
 const SECOND = uuid();
 

@@ -6,8 +6,7 @@ import { ONE_UUID, randomUuid } from '../../../src/base/uuid.ts';
 import { EqualImages } from './equal-images.ts';
 import { breaks, node } from './fixture.ts';
 import { History } from './history.ts';
-import type { NodeView } from './oracle.ts';
-import { isSampled } from './sampling.ts';
+import { isSampled, type NodeView } from './oracle.ts';
 
 test('M22: other images at one offset and epoch: fires; of other epochs: silent', () => {
   const oracle = new EqualImages(new History());

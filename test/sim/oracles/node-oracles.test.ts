@@ -6,16 +6,13 @@ import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
 import { DEFAULT_CONFIG, STRANGER_ID } from '../scenario.ts';
-import { BoundedQueues } from './bounded-queues.ts';
-import { CutOffLeaders } from './cut-off-leaders.ts';
 import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
 import { History } from './history.ts';
-import { LegalState } from './legal-state.ts';
+import { StaleResponses, Strangers } from './message-laws.ts';
+import { BoundedQueues, CutOffLeaders, LegalState, SameInstant } from './node-laws.ts';
 import type { NodeView } from './oracle.ts';
-import { SameInstant } from './same-instant.ts';
-import { SentSnapshots } from './sent-snapshots.ts';
-import { StaleResponses, Strangers } from './void-messages.ts';
-import { VoterChanges } from './voter-changes.ts';
+import { SentSnapshots } from './snapshot-laws.ts';
+import { VoterChanges } from './voter-laws.ts';
 
 const FOLLOWS = { role: 'follower', leader: { id: 2, endpoints: [] } } as const;
 const LEADS = { role: 'leader', leader: { id: 1, endpoints: [] }, epochStartOffset: offset(0) } as const;
@@ -60,7 +57,7 @@ describe('oracles of a node', () => {
   test('R21: a snapshot goes while it is being sent: fires; later, another one, or after a new start: silent', () => {
     let nowMs = 0;
     const world = new Fixture();
-    const oracle = new SentSnapshots(world, () => nowMs, 100);
+    const oracle = new SentSnapshots({ witness: world, now: () => nowMs, fetchTimeoutMs: 100 });
     const snapshotId = { offset: offset(7), epoch: epoch(1) };
     const content = { kind: 'bytes', snapshotId, position: 0, sizeBytes: 9, bytes: new Uint8Array(1) } as const;
     const head = { kind: 'FetchSnapshot', error: 'NONE', epoch: epoch(1), leader: null } as const;
@@ -80,7 +77,7 @@ describe('oracles of a node', () => {
 
   test('R21: a snapshot is offered that is not there: fires', () => {
     const world = new Fixture();
-    const oracle = new SentSnapshots(world, () => 0, 100);
+    const oracle = new SentSnapshots({ witness: world, now: () => 0, fetchTimeoutMs: 100 });
     const snapshotId = { offset: offset(7), epoch: epoch(1) };
     const head = { kind: 'Fetch', error: 'NONE', epoch: epoch(1), leader: null, readRound: 0 } as const;
     const places = { highWatermark: offset(9), logStartOffset: offset(7) };
@@ -124,17 +121,17 @@ describe('oracles of a node', () => {
 
 /** A node whose state a message may change. */
 class Receiver {
-  view: NodeView = { ...node(1, FOLLOWS), directoryId: ONE_UUID };
+  view: NodeView = { ...node(1, FOLLOWS), directoryId: () => ONE_UUID };
 
   become(raft: Partial<RaftStatus>): void {
-    this.view = { ...node(1, { ...this.view.raft, ...raft }), directoryId: ONE_UUID };
+    this.view = { ...node(1, { ...this.view.raft, ...raft }), directoryId: () => ONE_UUID };
   }
 }
 
 describe('oracles of messages', () => {
   test('R15: a request of another cluster, or for another disk, that changes something: fires', () => {
     const receiver = new Receiver();
-    const oracle = new Strangers(() => receiver.view, 'c');
+    const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
     const foreign: RaftRequest = { ...voteRequest(2, 9), clusterId: 'other' };
     const misled: RaftRequest = {
       ...voteRequest(2, 9),
@@ -154,12 +151,12 @@ describe('oracles of messages', () => {
   test('R15: what is due anyway is done with whatever comes: silent', () => {
     const receiver = new Receiver();
     receiver.view = { ...receiver.view, isDue: true };
-    const oracle = new Strangers(() => receiver.view, 'c');
+    const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
     oracle.requestArrives(1, { ...fetch(2, 0), clusterId: 'other' }, () => receiver.become({ role: 'prospective' }));
   });
 
   test('R15: another cluster is told of our epoch: fires', () => {
-    const oracle = new Strangers(() => null, 'c');
+    const oracle = new Strangers({ view: () => null, clusterId: 'c' });
     const asked = fetch(2, 0);
     const refusal: RaftResponse = { ...vote(0, false), error: 'INCONSISTENT_CLUSTER_ID' };
     oracle.response(1, 9, refusal, asked);
@@ -170,7 +167,7 @@ describe('oracles of messages', () => {
 
   test('R16: an answer of an older epoch, or to a question of one, that changes something: fires; of this epoch: silent', () => {
     const receiver = new Receiver();
-    const oracle = new StaleResponses(() => receiver.view);
+    const oracle = new StaleResponses({ view: () => receiver.view });
     const raises = (): void => receiver.become({ highWatermark: offset(0), epoch: epoch(5) });
     receiver.become({ epoch: epoch(5) });
     oracle.responseArrives(1, voteRequest(1, 5), vote(5, true), raises);

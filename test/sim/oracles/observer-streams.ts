@@ -3,46 +3,41 @@ import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { transactionMark } from '../../../src/schema/bytes/transaction-mark.ts';
-import type { History } from './history.ts';
 import { LogMarks } from './log-marks.ts';
 import { Oracle, type Witness } from './oracle.ts';
 
 /** Checks the streams to followers of the log. M22 checks that the resulting state of brokers equals the replay. */
-export class ObserverStreams extends Oracle {
+export class ObserverStreams extends Oracle<Witness> {
   readonly id = 'C2';
   readonly law =
     'a follower gets the committed log: in order, each batch once, no gap, whole units, resumed where it was';
-  readonly #witness: Witness;
-  readonly #transactions: CommittedTransactions;
   /** The end of the log that each client's present process has received. */
-  readonly #given = new Map<NodeId, number>();
-
-  constructor(witness: Witness) {
-    super();
-    this.#witness = witness;
-    this.#transactions = new CommittedTransactions(witness.history);
-  }
+  readonly #received = new Map<NodeId, number>();
+  /** The ends of committed batches that lie inside a transaction, for the first `#next` batches. */
+  readonly #inside = new Set<number>();
+  #isOpen = false;
+  #next = 0;
 
   /** The end of the log that a client's present process has received. */
   givenTo(client: NodeId): number {
-    return this.#given.get(client) ?? 0;
+    return this.#received.get(client) ?? 0;
   }
 
   override brokerStarted(broker: NodeId): void {
-    this.#given.delete(broker);
+    this.#received.delete(broker);
   }
 
   override brokerSaw(broker: NodeId, state: MetadataState): void {
     if (state.openTransactionOffset !== null) {
       this.fail(`broker ${broker} has applied a part of the transaction at ${state.openTransactionOffset}`);
     }
-    if (this.#transactions.isInside(state.appliedEndOffset))
+    if (this.#isInside(state.appliedEndOffset))
       this.fail(`broker ${broker} shows what was so far at ${state.appliedEndOffset}, within a transaction`);
   }
 
   /** Wraps a follower's sink, and checks everything before passing it on. */
   watch(client: NodeId, position: OffsetAndEpoch | null, sink: FollowSink): FollowSink {
-    const stream = new WatchedStream(this.#witness, this.#transactions, position, (what) =>
+    const stream = new WatchedStream(this.given, this.#isInside(position?.offset ?? 0), position, (what) =>
       this.fail(`the stream of ${client}: ${what}`),
     );
     return {
@@ -65,25 +60,9 @@ export class ObserverStreams extends Oracle {
     };
   }
 
-  #note(client: NodeId, { end }: WatchedStream): void {
-    if (end > this.givenTo(client)) this.#given.set(client, end);
-  }
-}
-
-/** Finds the batches of the committed log that end inside a transaction. */
-class CommittedTransactions {
-  readonly #history: History;
-  readonly #inside = new Set<number>();
-  #isOpen = false;
-  #next = 0;
-
-  constructor(history: History) {
-    this.#history = history;
-  }
-
-  isInside(end: number): boolean {
-    for (; this.#next < this.#history.size; this.#next++) {
-      const batch = this.#history.committed(this.#next);
+  #isInside(end: number): boolean {
+    for (; this.#next < this.given.history.size; this.#next++) {
+      const batch = this.given.history.committed(this.#next);
       if (batch === undefined) continue;
       // No transaction is open where a new log begins.
       const mark = batch.bytes.length === 0 ? 'abort' : transactionMark(batch.bytes);
@@ -91,6 +70,10 @@ class CommittedTransactions {
       if (this.#isOpen) this.#inside.add(batch.end);
     }
     return this.#inside.has(end);
+  }
+
+  #note(client: NodeId, { end }: WatchedStream): void {
+    if (end > this.givenTo(client)) this.#received.set(client, end);
   }
 }
 
@@ -108,7 +91,7 @@ class WatchedStream {
 
   constructor(
     witness: Witness,
-    transactions: CommittedTransactions,
+    isInTransaction: boolean,
     position: OffsetAndEpoch | null,
     fail: (what: string) => never,
   ) {
@@ -116,7 +99,7 @@ class WatchedStream {
     this.#asked = position;
     this.#claimed = position;
     this.#next = position?.offset ?? null;
-    this.#marks = new LogMarks(transactions.isInside(position?.offset ?? 0));
+    this.#marks = new LogMarks(isInTransaction);
     this.#fail = fail;
   }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarioSchema } from '../scenario.ts';
 import { World } from '../world/world.ts';
-import { LegalState } from './legal-state.ts';
+import { LegalState } from './node-laws.ts';
 
 test('an oracle that stumbles over what it is shown: reported as its law, with what it stumbled over', () => {
   const { bench } = new World(scenarioSchema.parse({ profile: 'lite', seed: 1 }));

@@ -3,7 +3,6 @@
 import { must } from '../../../src/base/assert.ts';
 import type { Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerCommand, LeadershipEffect } from '../../../src/client/core/broker-events.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { violations } from '../../../src/metadata/invariants.ts';
@@ -18,63 +17,35 @@ import type { NetworkTap } from '../world/connection.ts';
 import type { RpcTap } from '../world/rpc.ts';
 import type { SimDisk } from '../world/sim-disk.ts';
 import type { Timeline } from '../world/timeline.ts';
-import { BoundedQueues } from './bounded-queues.ts';
-import { ChangesInTurn } from './changes-in-turn.ts';
+import type { World } from '../world/world.ts';
+import { HonestHeartbeats } from './broker-laws.ts';
 import { ClientHistories } from './client-histories.ts';
 import { ClientLedger } from './client-ledger.ts';
-import { CommitLedger } from './commit-ledger.ts';
-import { CommittedFold, invariantViolation } from './committed-fold.ts';
-import { ControlLaw } from './control-law.ts';
-import { CutOffLeaders } from './cut-off-leaders.ts';
-import { DurableEpochs } from './durable-epochs.ts';
-import { DurableMajority } from './durable-majority.ts';
+import { CommittedFold, ControlLaw, invariantViolation, MetadataInvariants } from './committed-fold.ts';
 import { EqualImages } from './equal-images.ts';
-import { FaithfulCodec } from './faithful-codec.ts';
-import { ForeignEpochs } from './foreign-epochs.ts';
-import { FreshReadOffsets } from './fresh-read-offsets.ts';
-import { HeededAnswers } from './heeded-answers.ts';
-import { HighWatermarkRises } from './high-watermark-rises.ts';
 import { History } from './history.ts';
-import { HonestHeartbeats } from './honest-heartbeats.ts';
 import { KafkaBrokers } from './kafka-brokers.ts';
-import { LeaderCompleteness } from './leader-completeness.ts';
-import { LegalState } from './legal-state.ts';
+import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';
 import { LogBook } from './log-book.ts';
-import { LogMatching } from './log-matching.ts';
-import { MetadataInvariants } from './metadata-invariants.ts';
+import {
+  CommitLedger,
+  DurableMajority,
+  HighWatermarkRises,
+  LogMatching,
+  OwnEpochFirst,
+  VouchedOffsets,
+} from './log-laws.ts';
+import { FaithfulCodec, ForeignEpochs, HeededAnswers, StaleResponses, Strangers } from './message-laws.ts';
+import { BoundedQueues, CutOffLeaders, LegalState, OwedAnswers, PatientAsking, SameInstant } from './node-laws.ts';
 import { ObserverStreams } from './observer-streams.ts';
-import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
-import { OneProcessServed } from './one-process-served.ts';
-import { OneVotePerEpoch } from './one-vote-per-epoch.ts';
 import { type Answer, type DiskView, type NodeView, Oracle, type Question, Violation, type Witness } from './oracle.ts';
-import { OwedAnswers } from './owed-answers.ts';
-import { OwnEpochFirst } from './own-epoch-first.ts';
-import { PatientAsking } from './patient-asking.ts';
-import { ProvenReads } from './proven-reads.ts';
+import { FreshReadOffsets, ProvenReads, StrongReads } from './read-laws.ts';
 import { recordLaws } from './record-laws.ts';
-import { RefusedProcessStops } from './refused-process-stops.ts';
-import { RemovedVoters } from './removed-voters.ts';
-import { SameInstant } from './same-instant.ts';
-import { SentSnapshots } from './sent-snapshots.ts';
-import { SnapshotFiles, SnapshotReplay } from './snapshot-laws.ts';
+import { OneProcessServed, RefusedProcessStops } from './second-processes.ts';
+import { SentSnapshots, SnapshotFiles, SnapshotReplay } from './snapshot-laws.ts';
 import { longestIgnoranceMs, mostStaleMs } from './staleness.ts';
-import { StrongReads } from './strong-reads.ts';
-import { Succession } from './succession.ts';
 import { ToldReplicas } from './told-replicas.ts';
-import { StaleResponses, Strangers } from './void-messages.ts';
-import { VoterChanges } from './voter-changes.ts';
-import { VouchedOffsets } from './vouched-offsets.ts';
-
-/** What the bench needs from the simulation. */
-export interface Benched {
-  readonly scenario: Scenario;
-  readonly timeline: Timeline;
-  readonly counters: Counters;
-  readonly clusterId: string;
-  readonly disks: ReadonlyMap<NodeId, SimDisk>;
-  /** A running node; null: it is down. */
-  readonly view: (node: NodeId) => NodeView | null;
-}
+import { ChangesInTurn, RemovedVoters, VoterChanges } from './voter-laws.ts';
 
 type Hook = Exclude<keyof Oracle, 'id' | 'law' | 'counters'>;
 
@@ -103,8 +74,9 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   readonly #foreignEpochs: ForeignEpochs;
   readonly #heededAnswers: HeededAnswers;
   readonly #disks = new Map<NodeId, DiskView>();
+  readonly #oracles: readonly Oracle<unknown>[];
   /** Grouped by hook, because most oracles use few hooks. */
-  readonly #by: Readonly<Record<Hook, readonly Oracle<unknown>[]>>;
+  readonly #by: Partial<Record<Hook, readonly Oracle<unknown>[]>> = {};
   /** Nodes that have recovered. Messages from others wait until their log books are complete. */
   readonly #running = new Set<NodeId>();
   #waiting: { readonly from: NodeId; readonly look: () => void }[] = [];
@@ -117,17 +89,20 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   /** Oracles that have reported a violation, in a run that continues. */
   readonly #heard = new Set<Oracle<unknown>>();
 
-  constructor({ scenario, timeline, counters, clusterId, disks, view }: Benched) {
+  constructor(world: World, disks: ReadonlyMap<NodeId, SimDisk>) {
+    const { scenario, timeline, counters, clusterId } = world;
+    const { fetchTimeoutMs } = scenario.config.timers;
+    const view = (id: NodeId): NodeView | null => world.nodes.get(id)?.view() ?? null;
     const now = (): number => timeline.nowMs;
     this.#timeline = timeline;
     this.#counters = counters;
-    this.#sentSnapshots = new SentSnapshots(this, now, scenario.config.timers.fetchTimeoutMs);
-    this.#owedAnswers = new OwedAnswers(now, scenario.config.timers.commandTimeoutMs);
+    this.#sentSnapshots = new SentSnapshots({ witness: this, now, fetchTimeoutMs });
+    this.#owedAnswers = new OwedAnswers({ now, readPatienceMs: scenario.config.timers.commandTimeoutMs });
     this.strongReads = new StrongReads({ ledger: this.clientLedger, readsAreProven: scenario.config.readsAreProven });
     const staleMs = mostStaleMs(scenario);
-    this.#strangers = new Strangers(view, clusterId);
-    this.#staleResponses = new StaleResponses(view);
-    this.#refusedProcesses = new RefusedProcessStops({ now, fetchTimeoutMs: scenario.config.timers.fetchTimeoutMs });
+    this.#strangers = new Strangers({ view, clusterId });
+    this.#staleResponses = new StaleResponses({ view });
+    this.#refusedProcesses = new RefusedProcessStops({ now, fetchTimeoutMs });
     for (const [id, disk] of disks) {
       const book = new LogBook(
         (batch, before) => this.guard(() => this.#logMatching.written(id, batch, before), this.#logMatching),
@@ -142,7 +117,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     this.voterChanges = new VoterChanges(firstVoters(scenario.config), scenario.config.joiners > 0, this.history);
     this.#foreignEpochs = new ForeignEpochs({ view, now });
     this.#heededAnswers = new HeededAnswers({ view });
-    this.#removedVoters = new RemovedVoters(() => this.voterChanges.committed);
+    this.#removedVoters = new RemovedVoters({ committed: () => this.voterChanges.committed });
     const leaderOf = (epoch: number): number | null => leaders.leaderOf(epoch);
     const sessionMs = scenario.config.timers.brokerSessionTimeoutMs;
     const ledSinceMs = (epoch: number): number => leaders.ledSinceMs(epoch);
@@ -165,7 +140,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
       new HighWatermarkRises(this),
       new OwnEpochFirst(),
       this.voterChanges,
-      new ChangesInTurn(now, scenario.config.timers.fetchTimeoutMs),
+      new ChangesInTurn({ now, fetchTimeoutMs }),
       new LegalState(),
       new DurableMajority(this),
       new CommitLedger(this),
@@ -181,11 +156,11 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
       this.#snapshotFiles,
       this.#snapshotReplay,
       this.#sentSnapshots,
-      new CutOffLeaders({ now, fetchTimeoutMs: scenario.config.timers.fetchTimeoutMs }),
+      new CutOffLeaders({ now, fetchTimeoutMs }),
       new BoundedQueues(scenario.config),
       this.#strangers,
       this.#staleResponses,
-      new OneProcessServed({ now, fetchTimeoutMs: scenario.config.timers.fetchTimeoutMs }),
+      new OneProcessServed({ now, fetchTimeoutMs }),
       this.#refusedProcesses,
       this.#streams,
       new HonestHeartbeats({ givenTo: (client) => this.#streams.givenTo(client) }),
@@ -199,25 +174,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
       new PatientAsking({ now }),
     ];
     for (const oracle of oracles) oracle.counters = counters;
-    const caring = (hook: Hook): readonly Oracle<unknown>[] =>
-      oracles.filter((oracle) => oracle[hook] !== Oracle.prototype[hook]);
-    this.#by = {
-      started: caring('started'),
-      formatted: caring('formatted'),
-      afterEvent: caring('afterEvent'),
-      brokerStarted: caring('brokerStarted'),
-      brokerTold: caring('brokerTold'),
-      brokerSent: caring('brokerSent'),
-      brokerSaw: caring('brokerSaw'),
-      died: caring('died'),
-      request: caring('request'),
-      response: caring('response'),
-      arrived: caring('arrived'),
-      cancelled: caring('cancelled'),
-      asked: caring('asked'),
-      answered: caring('answered'),
-      atEnd: caring('atEnd'),
-    };
+    this.#oracles = oracles;
   }
 
   /** The first violation. */
@@ -292,24 +249,24 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     }, this.fold);
     for (const node of this.#disks.keys()) {
       this.powerLost(node);
-      this.#each('formatted', (oracle) => oracle.formatted(node));
+      this.tell('formatted', node);
     }
   }
 
   request(from: NodeId, to: NodeId, request: RaftRequest): void {
-    this.#said(from, () => this.#each('request', (oracle) => oracle.request(from, to, request)));
+    this.#said(from, () => this.tell('request', from, to, request));
   }
 
   response(from: NodeId, to: NodeId, response: RaftResponse, asked: RaftRequest): void {
-    this.#said(from, () => this.#each('response', (oracle) => oracle.response(from, to, response, asked)));
+    this.#said(from, () => this.tell('response', from, to, response, asked));
   }
 
   cancelled(at: NodeId, request: RaftRequest): void {
-    this.#each('cancelled', (oracle) => oracle.cancelled(at, request));
+    this.tell('cancelled', at, request);
   }
 
   requestArrives(to: NodeId, request: RaftRequest, take: () => void): void {
-    this.#each('arrived', (oracle) => oracle.arrived(to, request));
+    this.tell('arrived', to, request);
     this.#standBy(take, this.#strangers, (taken) => {
       if (this.#strangers.requestArrives(to, request, taken)) return true;
       return this.#foreignEpochs.requestArrives(to, request, taken);
@@ -328,7 +285,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const number = ++this.#questions;
     this.#counters.add(`command.${command.kind}`);
     const question: Question = { number, client, controller, command, askedMs: this.#timeline.nowMs };
-    this.#each('asked', (oracle) => oracle.asked(question));
+    this.tell('asked', question);
     return (result) => this.#answers.push({ ...question, result, answeredMs: this.#timeline.nowMs });
   }
 
@@ -348,30 +305,18 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const { names, book } = this.disk(node.id);
     book.rebuild(names, node.raft.logEndOffset);
     this.#running.add(node.id);
-    this.#each('started', (oracle) => oracle.started(node));
+    this.tell('started', node);
     const waiting = this.#waiting;
     this.#waiting = waiting.filter(({ from }) => from !== node.id);
     for (const { from, look } of waiting) if (from === node.id) look();
   }
 
   afterEvent(node: NodeView): void {
-    this.#each('afterEvent', (oracle) => oracle.afterEvent(node));
+    this.tell('afterEvent', node);
     if (this.#answers.length === 0) return;
     const answers = this.#answers;
     this.#answers = [];
-    for (const answer of answers) this.#each('answered', (oracle) => oracle.answered(answer));
-  }
-
-  brokerStarted(broker: NodeId): void {
-    this.#each('brokerStarted', (oracle) => oracle.brokerStarted(broker));
-  }
-
-  brokerTold(broker: NodeId, effect: LeadershipEffect): void {
-    this.#each('brokerTold', (oracle) => oracle.brokerTold(broker, effect));
-  }
-
-  brokerSent(broker: NodeId, command: BrokerCommand): void {
-    this.#each('brokerSent', (oracle) => oracle.brokerSent(broker, command));
+    for (const answer of answers) this.tell('answered', answer);
   }
 
   /** The network delivers frames completely or not at all, so a broker must never receive corrupt data. */
@@ -379,14 +324,10 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     if (code === 'CORRUPT') this.crashed(`broker ${broker} has given up: ${message}`);
   }
 
-  brokerSaw(broker: NodeId, state: MetadataState): void {
-    this.#each('brokerSaw', (oracle) => oracle.brokerSaw(broker, state));
-  }
-
   died(node: NodeId): void {
     this.#running.delete(node);
     this.#waiting = this.#waiting.filter(({ from }) => from !== node);
-    this.#each('died', (oracle) => oracle.died(node));
+    this.tell('died', node);
   }
 
   /** A process has stopped because another one runs as its replica. */
@@ -400,11 +341,6 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     if (found.length > 0) throw invariantViolation(found, `node ${node.id} at the end`);
     this.guard(() => this.#snapshotReplay.check(node), this.#snapshotReplay);
     this.guard(() => this.#owedAnswers.check(node), this.#owedAnswers);
-  }
-
-  /** The last checks, when everything is healed and quiet. */
-  atEnd(): void {
-    this.#each('atEnd', (oracle) => oracle.atEnd());
   }
 
   #said(from: NodeId, look: () => void): void {
@@ -433,32 +369,22 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     if (thrown !== null) throw thrown;
   }
 
-  #each(hook: Hook, look: (oracle: Oracle<unknown>) => void): void {
+  /** Calls a hook of all oracles that have it. */
+  tell<H extends Hook>(hook: H, ...args: Parameters<Oracle[H]>): void {
     if (this.#violation !== null) return;
-    this.#checks += this.#by[hook].length;
-    if (this.#onViolation !== null) {
-      for (const oracle of this.#by[hook]) this.#hear(oracle, look);
-      return;
-    }
-    let looking: Oracle<unknown> | null = null;
-    try {
-      for (const oracle of this.#by[hook]) {
-        looking = oracle;
-        look(oracle);
+    const oracles = this.#by[hook] ?? this.#oracles.filter((oracle) => oracle[hook] !== Oracle.prototype[hook]);
+    this.#by[hook] = oracles;
+    this.#checks += oracles.length;
+    for (const oracle of oracles) {
+      if (this.#heard.has(oracle)) continue;
+      try {
+        Reflect.apply(oracle[hook], oracle, args);
+      } catch (error) {
+        this.#caught(error, oracle);
+        if (this.#onViolation === null) return;
+        this.#heard.add(oracle);
       }
-    } catch (error) {
-      this.#caught(error, looking);
     }
-  }
-
-  #hear(oracle: Oracle<unknown>, look: (oracle: Oracle<unknown>) => void): void {
-    if (this.#heard.has(oracle)) return;
-    let isSatisfied = false;
-    this.guard(() => {
-      look(oracle);
-      isSatisfied = true;
-    });
-    if (!isSatisfied) this.#heard.add(oracle);
   }
 }
 

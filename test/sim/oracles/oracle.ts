@@ -1,9 +1,12 @@
 /** The base class of oracles. Each checks a law that must always hold, at certain events. */
+
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { BrokerCommand, LeadershipEffect } from '../../../src/client/core/broker-events.ts';
 import type { DriverLoad } from '../../../src/engine/driver/inspection.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import type { Topic } from '../../../src/metadata/topics.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
@@ -13,6 +16,11 @@ import type { LawCase } from '../coverage/law-floors.ts';
 import type { SimDirectory } from '../world/sim-directory.ts';
 import type { History } from './history.ts';
 import type { LogBook } from './log-book.ts';
+
+/** Clocks are at most this much too fast or too slow. */
+export const CLOCK_MARGIN = 1.06;
+/** For a turn of the driver, and messages on their way. */
+export const TURN_SLACK_MS = 50;
 
 /** A broken law. Ends the run. */
 export class Violation extends Error {
@@ -40,7 +48,7 @@ export interface NodeView {
   /** Its state may contain uncommitted records. */
   readonly active: boolean;
   /** The id of its directory; null: unknown. */
-  readonly directoryId: Uuid | null;
+  directoryId(): Uuid | null;
   /** By its own clock, a timer has expired that it has not handled yet. */
   readonly isDue: boolean;
   /** The end of its last or present pause; 0: there was none. */
@@ -130,4 +138,49 @@ export abstract class Oracle<Given = void> {
   protected fail(what: string): never {
     throw new Violation(this.id, this.law, what);
   }
+}
+
+/** A committed record and its place. Bulk records are expanded. */
+export interface PlacedRecord {
+  readonly record: MetadataRecord;
+  readonly offset: number;
+  /** The epoch of its batch. */
+  readonly epoch: number;
+  /** When the leader appended it, by the leader's clock, in milliseconds. */
+  readonly appendTimeMs: number;
+  /** The first offset of its batch, or of the whole transaction. */
+  readonly unitStart: number;
+}
+
+/** A law on each committed record, batch or transaction. The state is the replay of the committed log, not the state of a node. */
+export abstract class RecordLaw<Given = void> extends Oracle<Given> {
+  /** Before the record is applied. */
+  before(_placed: PlacedRecord, _state: MetadataState): void {}
+  /** After the record was applied. */
+  after(_placed: PlacedRecord, _state: MetadataState): void {}
+  /** After all records of a batch or transaction were applied. */
+  unit(_records: readonly MetadataRecord[], _state: MetadataState): void {}
+}
+
+/** The key of a partition. */
+export function partitionKey(topicId: string, partition: number): string {
+  return `${topicId} ${partition}`;
+}
+
+export function allPartitions({ topics }: MetadataState): { topic: Topic; partition: number; row: number }[] {
+  return [...topics.all()].flatMap((topic) =>
+    Array.from({ length: topic.partitionCount }, (_, partition) => ({ topic, partition, row: topic.rowOf(partition) })),
+  );
+}
+
+/** For this many topics, a full check costs about as much as a few events. */
+const CHEAP_TOPICS = 5;
+
+/**
+ * Whether a state is checked completely. In larger states, fewer offsets are. The result depends only on the state, so all nodes are
+ * checked at the same offsets.
+ */
+export function isSampled(state: MetadataState): boolean {
+  const oneIn = 1 + Math.floor(state.topics.size / CHEAP_TOPICS);
+  return Math.imul(state.appliedEndOffset, 0x9e3779b1) >>> 0 < 0x1_0000_0000 / oneIn;
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../src/base/ids.ts';
 import { QUORUM_STATE } from '../../../src/engine/storage/layout.ts';
+import type { ByteImage } from '../world/byte-image.ts';
 import type { Witness } from './oracle.ts';
 
 /** The quorum state that a voter would have after a power loss. */
@@ -12,8 +13,11 @@ export interface DurableBallot {
 /** Reads the bytes without the product's own code. */
 export function durableBallot(witness: Witness, node: NodeId): DurableBallot {
   const file = witness.disk(node).names.durableFile(QUORUM_STATE);
-  if (file === undefined) return { epoch: 0, votedId: null };
-  const text = new TextDecoder().decode(file.durable.read(0, file.durable.size));
+  return file === undefined ? { epoch: 0, votedId: null } : ballotIn(file.durable);
+}
+
+export function ballotIn(bytes: ByteImage): DurableBallot {
+  const text = new TextDecoder().decode(bytes.read(0, bytes.size));
   const epoch = Number(/"leaderEpoch"\s*:\s*(\d+)/.exec(text)?.[1] ?? 0);
   const voted = Number(/"votedId"\s*:\s*(-?\d+)/.exec(text)?.[1] ?? -1);
   return { epoch, votedId: voted < 0 ? null : voted };

@@ -5,18 +5,10 @@ import { ONE_UUID, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 import type { VoterSet } from '../../../src/raft/voters.ts';
 import { TWIN_ID } from '../scenario.ts';
-import { CommitLedger } from './commit-ledger.ts';
-import { DurableEpochs } from './durable-epochs.ts';
-import { DurableMajority } from './durable-majority.ts';
 import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
-import { HighWatermarkRises } from './high-watermark-rises.ts';
-import { LeaderCompleteness } from './leader-completeness.ts';
-import { OneLeaderPerEpoch } from './one-leader-per-epoch.ts';
-import { OneVotePerEpoch } from './one-vote-per-epoch.ts';
+import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';
+import { CommitLedger, DurableMajority, HighWatermarkRises, OwnEpochFirst, VouchedOffsets } from './log-laws.ts';
 import type { NodeView } from './oracle.ts';
-import { OwnEpochFirst } from './own-epoch-first.ts';
-import { Succession } from './succession.ts';
-import { VouchedOffsets } from './vouched-offsets.ts';
 
 const VOTERS = [1, 2, 3].map((id) => ({ id, directoryId: null, endpoints: [], kraftVersion: { min: 0, max: 1 } }));
 

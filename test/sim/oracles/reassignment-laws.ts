@@ -1,8 +1,6 @@
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import { during } from './broker-contents.ts';
-import type { Answer } from './oracle.ts';
-import type { PartitionContents } from './partition-contents.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { during, type PartitionContents } from './contents.ts';
+import { type Answer, type PlacedRecord, RecordLaw } from './oracle.ts';
 
 /** Checks that reassignments were requested, and when they end. Invariants of the state ensure that added and removed brokers are replicas. */
 export class Reassignments extends RecordLaw<PartitionContents> {

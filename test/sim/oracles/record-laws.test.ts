@@ -1,6 +1,8 @@
 /** Laws on committed records: the smallest history that breaks each one, and a valid one. */
+
 import { beforeEach, describe, test } from 'vitest';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
+import { ForeignBrokers } from './broker-laws.ts';
 import {
   answer,
   CommittedLog,
@@ -12,15 +14,14 @@ import {
   registration,
   TOPIC,
 } from './committed-log.ts';
-import { Elections } from './election-laws.ts';
-import { EligibleReplicas } from './eligible-replicas.ts';
+import { PartitionContents } from './contents.ts';
+import { Elections, EligibleReplicas } from './election-laws.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-laws.ts';
 import { breaks } from './fixture.ts';
-import { ForeignBrokers } from './foreign-brokers.ts';
-import { PartitionContents } from './partition-contents.ts';
-import { Placement, SoundConfigs } from './placement-laws.ts';
+import type { RecordLaw } from './oracle.ts';
+import { Placement } from './placement-laws.ts';
 import { Reassignments } from './reassignment-laws.ts';
-import type { RecordLaw } from './record-law.ts';
+import { SoundConfigs } from './settings-laws.ts';
 
 describe('epochs', () => {
   test('M5: a change that says nothing, M14: an id used again: fires', () => {

@@ -1,22 +1,16 @@
 import { AnsweredElections } from './answered-elections.ts';
-import { BrokerContents } from './broker-contents.ts';
-import { BrokerLife } from './broker-life.ts';
-import { Departures } from './departures.ts';
-import { Elections } from './election-laws.ts';
-import { EligibleReplicas } from './eligible-replicas.ts';
+import { BrokerLife, Departures, ForeignBrokers } from './broker-laws.ts';
+import { BrokerContents, PartitionContents } from './contents.ts';
+import { Elections, EligibleReplicas } from './election-laws.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-laws.ts';
 import { FeatureLevels } from './feature-laws.ts';
-import { ForeignBrokers } from './foreign-brokers.ts';
 import { HonestAnswers } from './honest-answers.ts';
-import { LocalAnswers } from './local-answers.ts';
-import { LostDirectories } from './lost-directories.ts';
-import { PartitionContents } from './partition-contents.ts';
-import { Placement, SoundConfigs } from './placement-laws.ts';
+import type { RecordLaw } from './oracle.ts';
+import { LostDirectories, Placement, ReplicaDirectories } from './placement-laws.ts';
+import { LocalAnswers } from './read-laws.ts';
 import { Reassignments } from './reassignment-laws.ts';
-import type { RecordLaw } from './record-law.ts';
-import { ReplicaDirectories } from './replica-directories.ts';
 import { Security } from './security-laws.ts';
-import { Settled } from './settings-laws.ts';
+import { Settled, SoundConfigs } from './settings-laws.ts';
 import { TokenLaws } from './token-laws.ts';
 import { TrueDescriptions } from './true-descriptions.ts';
 
@@ -29,7 +23,7 @@ export function recordLaws(parts: {
   readonly mostStaleMs: number;
   readonly clusterId: string;
 }): readonly RecordLaw<unknown>[] {
-  const contents = new PartitionContents({ now: parts.now });
+  const contents = new PartitionContents(parts);
   const brokers = new BrokerContents(parts.now);
   return [
     new PartitionEpochs(),
@@ -45,20 +39,15 @@ export function recordLaws(parts: {
     new ReplicaDirectories(),
     new Departures(),
     new SoundConfigs(),
-    new BrokerLife({
-      now: parts.now,
-      sessionMs: parts.sessionMs,
-      leaderOf: parts.leaderOf,
-      ledSinceMs: parts.ledSinceMs,
-    }),
+    new BrokerLife(parts),
     new HonestAnswers(contents),
     new TrueDescriptions({ contents, brokers, mostStaleMs: parts.mostStaleMs }),
     new AnsweredElections({ contents, brokers, mostStaleMs: parts.mostStaleMs }),
-    new ForeignBrokers({ clusterId: parts.clusterId }),
+    new ForeignBrokers(parts),
     new LocalAnswers(),
-    new Security({ now: parts.now, mostStaleMs: parts.mostStaleMs }),
-    new Settled({ now: parts.now }),
-    new FeatureLevels({ now: parts.now, mostStaleMs: parts.mostStaleMs }),
+    new Security(parts),
+    new Settled(parts),
+    new FeatureLevels(parts),
     new TokenLaws(),
   ];
 }

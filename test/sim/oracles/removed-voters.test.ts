@@ -2,14 +2,14 @@
 import { test } from 'vitest';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
 import { breaks } from './fixture.ts';
-import { RemovedVoters } from './removed-voters.ts';
+import { RemovedVoters } from './voter-laws.ts';
 
 const voter = { id: 3, directoryId: ONE_UUID, endpoints: [], kraftVersion: { min: 0, max: 1 } };
 
 for (const isAdded of [false, true])
   test(`R24: who was removed votes again: ${isAdded ? 'somebody has added it: silent' : 'fires'}`, () => {
     let voters = [1, 2, 3];
-    const oracle = new RemovedVoters(() => voters);
+    const oracle = new RemovedVoters({ committed: () => voters });
     const becomes = (next: number[]): void => {
       voters = next;
       oracle.afterEvent();

@@ -7,10 +7,8 @@ import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';
 import { FIRST_COPY_ID } from '../scenario.ts';
 import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
-import { OneProcessServed } from './one-process-served.ts';
-import { OneVotePerEpoch } from './one-vote-per-epoch.ts';
-import { RefusedProcessStops } from './refused-process-stops.ts';
-import { Succession } from './succession.ts';
+import { OneVotePerEpoch, Succession } from './leader-laws.ts';
+import { OneProcessServed, RefusedProcessStops } from './second-processes.ts';
 
 const FETCH_TIMEOUT_MS = 400;
 const FIRST = ONE_UUID;

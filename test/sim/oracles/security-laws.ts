@@ -6,9 +6,8 @@ import type { Acl, AclOperation } from '../../../src/metadata/security-records.t
 import type { AclFilter, Command, Replies } from '../../../src/schema/commands/commands.ts';
 import { AclJudge } from '../../../src/server/access/acl-judge.ts';
 import { TRIED } from '../chore-schema.ts';
-import { during } from './broker-contents.ts';
-import type { Answer } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { during } from './contents.ts';
+import { type Answer, type PlacedRecord, RecordLaw } from './oracle.ts';
 import {
   aclText,
   after,
@@ -19,20 +18,11 @@ import {
   NO_SECURITY,
   passwordText,
   quotaProblem,
+  SECURITY_RECORDS,
   type SecurityLists,
   type SecurityRecord,
   type Wish,
 } from './security-model.ts';
-
-type Reply<K extends keyof Replies> = Replies[K];
-
-const KINDS: readonly MetadataRecord['kind'][] = [
-  'AccessControlEntry',
-  'RemoveAccessControlEntry',
-  'ClientQuota',
-  'UserScramCredential',
-  'RemoveUserScramCredential',
-];
 
 /** Principals, hosts and operations. All combinations are checked whenever ACLs change. */
 const WHO = ['User:alice', 'User:bob'];
@@ -146,7 +136,7 @@ export class Security extends RecordLaw<{ readonly now: () => number; readonly m
 }
 
 function isOfSecurity(record: MetadataRecord): record is SecurityRecord {
-  return KINDS.includes(record.kind);
+  return SECURITY_RECORDS.some((kind) => kind === record.kind);
 }
 
 function isTried(record: SecurityRecord): boolean {
@@ -154,24 +144,10 @@ function isTried(record: SecurityRecord): boolean {
   return record.kind === 'ClientQuota' && record.entity.some(({ name }) => name === TRIED);
 }
 
-type SecurityCommand = Extract<
-  Command,
-  {
-    kind:
-      | 'CreateAcls'
-      | 'DeleteAcls'
-      | 'DescribeAcls'
-      | 'AlterClientQuotas'
-      | 'DescribeClientQuotas'
-      | 'AlterUserScramCredentials'
-      | 'DescribeUserScramCredentials';
-  }
->;
+type SecurityCommand = Extract<Command, { kind: `${string}${'Acls' | 'ClientQuotas' | 'UserScramCredentials'}` }>;
 
 function isAboutSecurity(command: Answer['command']): command is SecurityCommand {
-  return /^(CreateAcls|DeleteAcls|DescribeAcls|(Alter|Describe)(ClientQuotas|UserScramCredentials))$/.test(
-    command.kind,
-  );
+  return /(Acls|ClientQuotas|UserScramCredentials)$/.test(command.kind);
 }
 
 /** The problem of an answer that was made from `lists`; null: none. `held` are all states until the answer. */
@@ -185,19 +161,19 @@ function answerProblem(
   switch (command.kind) {
     case 'DescribeAcls':
       return difference(
-        (reply as Reply<'DescribeAcls'>).acls.map(aclText),
+        (reply as Replies['DescribeAcls']).acls.map(aclText),
         lists.acls.filter((acl) => isMeant(command.filter, acl)).map(aclText),
       );
     case 'DescribeClientQuotas': {
       // The simulator requests all of them.
-      const said = (reply as Reply<'DescribeClientQuotas'>).entries.flatMap(({ entity, values }) =>
+      const said = (reply as Replies['DescribeClientQuotas']).entries.flatMap(({ entity, values }) =>
         values.map(({ key, value }) => `${key} of ${entityText(entity)} is ${value}`),
       );
       const there = lists.quotas.map(({ entity, key, value }) => `${key} of ${entity} is ${value}`);
       return difference(said, there);
     }
     case 'DescribeUserScramCredentials': {
-      const said = (reply as Reply<'DescribeUserScramCredentials'>).users.flatMap(({ user, result }) =>
+      const said = (reply as Replies['DescribeUserScramCredentials']).users.flatMap(({ user, result }) =>
         'code' in result
           ? result.message
           : result.credentials.map((each) => `${user} ${each.mechanism} ${each.iterations}`),
@@ -206,7 +182,7 @@ function answerProblem(
       return difference(said, there);
     }
     case 'DeleteAcls': {
-      const { results } = reply as Reply<'DeleteAcls'>;
+      const { results } = reply as Replies['DeleteAcls'];
       for (const [index, filter] of command.filters.entries()) {
         const meant = lists.acls.filter((acl) => isMeant(filter, acl)).map(aclText);
         const problem = difference((results[index]?.acls ?? []).map(aclText), meant);
@@ -217,7 +193,7 @@ function answerProblem(
       return null;
     }
     case 'CreateAcls': {
-      const { results } = reply as Reply<'CreateAcls'>;
+      const { results } = reply as Replies['CreateAcls'];
       const isMissing = (acl: Acl): boolean =>
         held.every(({ acls }) => acls.every((other) => aclText(other) !== aclText(acl)));
       return eachProblem(command.acls, results, (acl, failure) => {
@@ -227,7 +203,7 @@ function answerProblem(
       });
     }
     case 'AlterClientQuotas': {
-      const { results } = reply as Reply<'AlterClientQuotas'>;
+      const { results } = reply as Replies['AlterClientQuotas'];
       return eachProblem(command.entries, results, ({ entity, changes }, failure) => {
         const problem = changes.map(({ key, value }) => quotaProblem(entity, key, value)).find((each) => each !== null);
         if ((problem ?? null) !== null) return failure === null ? `it is accepted that ${problem}` : null;
@@ -241,13 +217,13 @@ function answerProblem(
       });
     }
     case 'AlterUserScramCredentials':
-      return passwordsProblem(command, reply as Reply<'AlterUserScramCredentials'>, held);
+      return passwordsProblem(command, reply as Replies['AlterUserScramCredentials'], held);
   }
 }
 
 function passwordsProblem(
   { deletions, upsertions }: Extract<SecurityCommand, { kind: 'AlterUserScramCredentials' }>,
-  { results }: Reply<'AlterUserScramCredentials'>,
+  { results }: Replies['AlterUserScramCredentials'],
   held: readonly SecurityLists[],
 ): string | null {
   // The simulator names one user in each request.

@@ -31,17 +31,14 @@ export interface SecurityLists {
 
 export const NO_SECURITY: SecurityLists = { sinceMs: 0, acls: [], quotas: [], passwords: [] };
 
-export type SecurityRecord = Extract<
-  MetadataRecord,
-  {
-    kind:
-      | 'AccessControlEntry'
-      | 'RemoveAccessControlEntry'
-      | 'ClientQuota'
-      | 'UserScramCredential'
-      | 'RemoveUserScramCredential';
-  }
->;
+export const SECURITY_RECORDS = [
+  'AccessControlEntry',
+  'RemoveAccessControlEntry',
+  'ClientQuota',
+  'UserScramCredential',
+  'RemoveUserScramCredential',
+] as const;
+export type SecurityRecord = Extract<MetadataRecord, { kind: (typeof SECURITY_RECORDS)[number] }>;
 
 /** The lists after a record. Returns a string with the reason if the record is invalid. */
 export function after(lists: SecurityLists, record: SecurityRecord): SecurityLists | string {

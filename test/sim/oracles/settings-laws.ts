@@ -1,10 +1,10 @@
+import { topicConfigProblem } from '../../../src/controller/topic-configs.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { ConfigRecord, MetadataRecord } from '../../../src/metadata/records.ts';
 import type { ConfigChange, ConfigResource } from '../../../src/schema/commands/commands.ts';
 import { TRIED } from '../chore-schema.ts';
-import { during } from './broker-contents.ts';
-import type { Answer } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { during } from './contents.ts';
+import { type Answer, type PlacedRecord, RecordLaw } from './oracle.ts';
 
 type Settings = ReadonlyMap<string, string>;
 
@@ -121,4 +121,18 @@ function keyOf({ resourceType, resourceName }: ConfigResource): string {
 
 function textOf(settings: Settings | undefined): string {
   return [...(settings ?? [])].map(([name, value]) => `${name}=${value}`).join() || 'none';
+}
+
+export class SoundConfigs extends RecordLaw {
+  readonly id = 'M16';
+  readonly law = 'settings of topics are known, have values that make sense, and belong to a topic that exists';
+
+  override before({ record }: PlacedRecord, state: MetadataState): void {
+    if (record.kind !== 'Config' || record.resourceType !== 'TOPIC') return;
+    const { name, value, resourceName } = record;
+    if (state.topics.byName(resourceName) === undefined)
+      this.fail(`${name} is set for ${resourceName}, which is no topic`);
+    const problem = value === null ? null : topicConfigProblem(name, value);
+    if (problem !== null) this.fail(`${resourceName}: ${problem.message}`);
+  }
 }

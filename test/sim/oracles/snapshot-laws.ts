@@ -1,11 +1,13 @@
+/** Laws on snapshots. */
 import { crc32c } from '../../../src/base/crc32c.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
-import { LOG_DIRECTORY, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
+import { LOG_DIRECTORY, snapshotIdOf, snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
+import type { RaftResponse } from '../../../src/raft/messages.ts';
 import { SnapshotDecoder, SnapshotEncoder } from '../../../src/schema/bytes/snapshot.ts';
 import type { EqualImages } from './equal-images.ts';
 import { type NodeView, Oracle, type Witness } from './oracle.ts';
@@ -109,5 +111,48 @@ export class SnapshotReplay extends Oracle {
     const other = this.#checksums.get(end);
     if (other === undefined) this.#checksums.set(end, { crc, node });
     else if (other.crc !== crc) this.fail(`at ${end} the snapshots of nodes ${node} and ${other.node} differ`);
+  }
+}
+
+/** Slightly less than the product promises, because clocks differ. */
+const KEPT_FETCH_TIMEOUTS = 20;
+
+/** Watches which snapshots are offered and sent, and which files are removed. */
+export class SentSnapshots extends Oracle<{
+  readonly witness: Witness;
+  readonly now: () => number;
+  readonly fetchTimeoutMs: number;
+}> {
+  readonly id = 'R21';
+  readonly law =
+    `a snapshot that is offered is there, and stays for ${KEPT_FETCH_TIMEOUTS} fetch timeouts after a piece of it was sent, as long as its process lives`;
+  readonly #keptMs = KEPT_FETCH_TIMEOUTS * this.given.fetchTimeoutMs;
+  readonly #sentMs = new Map<NodeId, Map<string, number>>();
+
+  override died(node: NodeId): void {
+    this.#sentMs.delete(node);
+  }
+
+  override response(from: NodeId, _to: NodeId, response: RaftResponse): void {
+    if (response.kind === 'Fetch' && response.content.kind === 'snapshot')
+      this.#offered(from, response.content.snapshotId);
+    if (response.kind !== 'FetchSnapshot' || response.content.kind !== 'bytes') return;
+    const sent = this.#sentMs.get(from) ?? new Map<string, number>();
+    this.#sentMs.set(from, sent.set(keyOf(response.content.snapshotId), this.given.now()));
+  }
+
+  #offered(node: NodeId, id: OffsetAndEpoch): void {
+    const { names } = this.given.witness.disk(node);
+    if (names.file(snapshotPath(id)) === undefined) this.fail(`node ${node} offers ${keyOf(id)}, which it has not`);
+  }
+
+  /** Called before the operation is carried out. */
+  diskOp(node: NodeId, op: DiskOp): void {
+    if (op.kind !== 'remove' || !op.path.startsWith(`${LOG_DIRECTORY}/`)) return;
+    const id = snapshotIdOf(op.path.slice(LOG_DIRECTORY.length + 1));
+    const sentMs = id === null ? undefined : this.#sentMs.get(node)?.get(keyOf(id));
+    if (id === null || sentMs === undefined) return;
+    const agoMs = this.given.now() - sentMs;
+    if (agoMs < this.#keptMs) this.fail(`node ${node} removes ${keyOf(id)}, of which it sent a piece ${agoMs} ms ago`);
   }
 }

@@ -1,8 +1,8 @@
 /** How old the state in a read's answer may be, according to the product's present guarantees. */
-import type { Scenario } from '../scenario.ts';
 
-/** Clocks are at most this much too slow. */
-const CLOCK_MARGIN = 1.06;
+import type { Scenario } from '../scenario.ts';
+import { CLOCK_MARGIN } from './oracle.ts';
+
 /** For timers, turns and retransmissions. */
 const SLACK_MS = 500;
 

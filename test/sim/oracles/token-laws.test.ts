@@ -1,6 +1,6 @@
 import { beforeEach, test } from 'vitest';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
-import { TOKENS } from '../generate-tokens.ts';
+import { TOKENS } from '../world/driver-options.ts';
 import { answer, CommittedLog, question } from './committed-log.ts';
 import { breaks } from './fixture.ts';
 import { TokenLaws } from './token-laws.ts';

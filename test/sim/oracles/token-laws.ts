@@ -1,9 +1,8 @@
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { RecordOf } from '../../../src/metadata/records.ts';
 import type { DelegationToken } from '../../../src/metadata/security-records.ts';
-import { TOKENS } from '../generate-tokens.ts';
-import type { Answer, Question } from './oracle.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { TOKENS } from '../world/driver-options.ts';
+import { type Answer, type PlacedRecord, type Question, RecordLaw } from './oracle.ts';
 
 /** Maximum time between a decision and its batch. */
 const DECIDED_MS = 100;

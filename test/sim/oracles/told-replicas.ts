@@ -2,9 +2,7 @@ import type { NodeId } from '../../../src/base/ids.ts';
 import type { LeadershipEffect } from '../../../src/client/core/broker-events.ts';
 import { forEachReplicaOf } from '../../../src/client/core/partition-state.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import { Oracle } from './oracle.ts';
-import { partitionKey } from './record-law.ts';
-import { isSampled } from './sampling.ts';
+import { isSampled, Oracle, partitionKey } from './oracle.ts';
 
 /** What a broker was told about one of its replicas. */
 interface Told {
@@ -28,7 +26,8 @@ export class ToldReplicas extends Oracle {
   }
 
   override brokerTold(broker: NodeId, effect: LeadershipEffect): void {
-    const told = this.#toldTo(broker);
+    const told = this.#brokers.get(broker) ?? new Map<string, Told>();
+    this.#brokers.set(broker, told);
     const key = partitionKey(effect.topicId, effect.partition);
     const name = `broker ${broker}, ${effect.topic}-${effect.partition}`;
     const before = told.get(key);
@@ -54,7 +53,7 @@ export class ToldReplicas extends Oracle {
   }
 
   #compare(broker: NodeId, state: MetadataState): void {
-    const told = this.#toldTo(broker);
+    const told = this.#brokers.get(broker) ?? new Map<string, Told>();
     let replicas = 0;
     for (const topic of state.topics.all()) {
       forEachReplicaOf(state, topic, broker, (partition, row) => {
@@ -73,13 +72,5 @@ export class ToldReplicas extends Oracle {
       });
     }
     if (told.size > replicas) this.fail(`broker ${broker} was told of ${told.size} replicas and has ${replicas}`);
-  }
-
-  #toldTo(broker: NodeId): Map<string, Told> {
-    const told = this.#brokers.get(broker);
-    if (told !== undefined) return told;
-    const none = new Map<string, Told>();
-    this.#brokers.set(broker, none);
-    return none;
   }
 }

@@ -1,11 +1,10 @@
 /** Answers to reads, compared field by field with the committed log. */
 import { beforeEach, test } from 'vitest';
 import type { BrokerDescription, PartitionDescription, Reply } from '../../../src/schema/commands/commands.ts';
-import { BrokerContents } from './broker-contents.ts';
 import { answer, CommittedLog, change, newPartition, partitionChange, question, TOPIC, uuid } from './committed-log.ts';
+import { BrokerContents, PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
-import { PartitionContents } from './partition-contents.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { type PlacedRecord, RecordLaw } from './oracle.ts';
 import { TrueDescriptions } from './true-descriptions.ts';
 
 const STALE_MS = 100;

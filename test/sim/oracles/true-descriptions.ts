@@ -9,10 +9,8 @@ import type {
   ListTopicsReply,
   TopicDescription,
 } from '../../../src/schema/commands/commands.ts';
-import { type BrokerContents, type BrokersContent, during } from './broker-contents.ts';
-import type { Answer, Question } from './oracle.ts';
-import type { PartitionContents } from './partition-contents.ts';
-import { type PlacedRecord, RecordLaw } from './record-law.ts';
+import { type BrokerContents, type BrokersContent, during, type PartitionContents } from './contents.ts';
+import { type Answer, type PlacedRecord, type Question, RecordLaw } from './oracle.ts';
 
 interface TopicContent {
   readonly name: string;

@@ -9,13 +9,11 @@ import type { RaftStatus } from '../../../src/raft/status.ts';
 import type { VoterSet } from '../../../src/raft/voters.ts';
 import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
 import { sealed } from '../../fixtures/stored.ts';
-import { ChangesInTurn } from './changes-in-turn.ts';
 import { answer, question } from './committed-log.ts';
 import { breaks, fetch, node } from './fixture.ts';
 import { History } from './history.ts';
-import { LocalAnswers } from './local-answers.ts';
-import { ProvenReads } from './proven-reads.ts';
-import { VoterChanges } from './voter-changes.ts';
+import { LocalAnswers, ProvenReads } from './read-laws.ts';
+import { ChangesInTurn, VoterChanges } from './voter-laws.ts';
 
 const FETCH_TIMEOUT_MS = 400;
 
@@ -31,7 +29,7 @@ describe('changes of the voters', () => {
     status: Partial<RaftStatus> = {},
   ): { oracle: ChangesInTurn; leads: (more: Partial<RaftStatus>) => void } => {
     nowMs = 0;
-    const oracle = new ChangesInTurn(() => nowMs, FETCH_TIMEOUT_MS);
+    const oracle = new ChangesInTurn({ now: () => nowMs, fetchTimeoutMs: FETCH_TIMEOUT_MS });
     const before: Partial<RaftStatus> = {
       role: 'leader',
       voters: voters(1, 2, 3),

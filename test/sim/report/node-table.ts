@@ -2,6 +2,7 @@
 
 import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
+import { ballotIn } from '../oracles/quorum-state-on-disk.ts';
 import type { SimNode } from '../world/node.ts';
 import type { World } from '../world/world.ts';
 
@@ -77,7 +78,6 @@ function rowOf(world: World, node: SimNode): (string | number)[] {
 function voteOf(node: SimNode): string {
   const file = node.disk.names.file(QUORUM_STATE)?.volatile;
   if (file === undefined) return '-';
-  const text = new TextDecoder().decode(file.read(0, file.size));
-  const votedId = Number(/"votedId"\s*:\s*(-?\d+)/.exec(text)?.[1] ?? -1);
-  return votedId < 0 ? '-' : `${votedId} in ${/"leaderEpoch"\s*:\s*(\d+)/.exec(text)?.[1]}`;
+  const { epoch, votedId } = ballotIn(file);
+  return votedId === null ? '-' : `${votedId} in ${epoch}`;
 }

@@ -1,5 +1,5 @@
 /** The complete state of all nodes at one time, for `--break`. */
-import { brokerIds, controllerIds } from '../scenario.ts';
+import { allPairs, brokerIds, controllerIds } from '../scenario.ts';
 import type { World } from '../world/world.ts';
 import { alignedRows, nodeTable } from './node-table.ts';
 
@@ -26,8 +26,4 @@ export function formatWorld(world: World): string {
     `operations of the client without an outcome: ${admin.running}; committed: ${bench.history.committedEnd}`,
     '',
   ].join('\n');
-}
-
-function allPairs(ids: readonly number[]): [number, number][] {
-  return ids.flatMap((from) => ids.filter((to) => to !== from).map((to): [number, number] => [from, to]));
 }

@@ -3,7 +3,7 @@
  * identifies each smaller scenario.
  */
 import fc from 'fast-check';
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import type { Profile, Scenario } from '../scenario.ts';
 import type { Removal } from './list-removal.ts';
 import { PASSES } from './passes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { generate } from '../generate.ts';
+import { generate } from '../generate/generate.ts';
 import { Violation } from '../oracles/oracle.ts';
 import type { RunOptions } from '../run.ts';
 import { checkScenario, type Scenario, scenarioSchema } from '../scenario.ts';

@@ -1,13 +1,12 @@
 /** The brokers of a cluster. Each keeps its directories, and has one incarnation after another. */
+
 import type { NodeId } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import type { Counters } from '../counters.ts';
-import { type BrokerTap, SimBroker } from './broker.ts';
-import type { SimProcess } from './process.ts';
-import { chance, type RandomStreams, uniform } from './random-streams.ts';
-import type { RpcLinks } from './rpc.ts';
-import type { Timeline } from './timeline.ts';
+import { randomUuid } from '../../../src/base/uuid.ts';
+import { brokerIds } from '../scenario.ts';
+import { Actor } from './actor.ts';
+import { SimBroker } from './broker.ts';
+import { chance, uniform } from './random-streams.ts';
 
 /** Time until a new process starts after a broker has stopped by itself. */
 const RESTART_MS = 1000;
@@ -20,33 +19,14 @@ const BACK_MS = 30;
 const DIES_LEAVING = 0.15;
 const LEAVING_MS = 12;
 
-export interface FleetParts {
-  readonly ids: readonly NodeId[];
-  readonly timeline: Timeline;
-  readonly rpc: RpcLinks;
-  readonly counters: Counters;
-  readonly streams: RandomStreams;
-  readonly seed: number;
-  readonly clusterId: string;
-  readonly controllers: readonly NodeId[];
-  readonly sessionTimeoutMs: number;
-  readonly tap: BrokerTap;
-  /** When faults stop. */
-  readonly activeMs: number;
-  /** Brokers have two log directories from their second incarnation on. */
-  readonly secondDirectories: boolean;
-  readonly errands: boolean;
-  readonly newProcess: (id: NodeId, incarnation: number) => SimProcess;
-  /** A broker got the epoch of its registration. */
-  readonly onRegistered: (id: NodeId) => void;
-  /** The leader of a partition is recovering. */
-  readonly onRecovering: () => void;
-}
-
-export class BrokerFleet {
-  readonly #parts: FleetParts;
+export class BrokerFleet extends Actor {
   readonly #running = new Map<NodeId, SimBroker>();
-  readonly #dirs: ReadonlyMap<NodeId, readonly Uuid[]>;
+  readonly #dirs = new Map(
+    brokerIds(this.world.scenario.config).map((id) => {
+      const random = this.world.streams.stream(`directory ${id}`);
+      return [id, [randomUuid(random), randomUuid(random)]];
+    }),
+  );
   readonly #starts = new Map<NodeId, number>();
   readonly #retired = new Set<NodeId>();
   /** The epochs that brokers stored at their last clean stop. Removed when they start again. */
@@ -55,16 +35,6 @@ export class BrokerFleet {
   readonly #oldMarks = new Map<NodeId, number>();
   /** The epoch of the previous registered incarnation. */
   readonly #formerEpochs = new Map<NodeId, number>();
-
-  constructor(parts: FleetParts) {
-    this.#parts = parts;
-    this.#dirs = new Map(
-      parts.ids.map((id) => {
-        const random = parts.streams.stream(`directory ${id}`);
-        return [id, [randomUuid(random), randomUuid(random)]];
-      }),
-    );
-  }
 
   /** undefined: it is not running. */
   get(id: NodeId): SimBroker | undefined {
@@ -88,35 +58,25 @@ export class BrokerFleet {
   start(id: NodeId): void {
     const logDirs = this.#dirs.get(id);
     if (logDirs === undefined || this.#running.has(id) || this.#retired.has(id)) return;
-    const { timeline, rpc, counters, seed, clusterId, controllers } = this.#parts;
-    const { sessionTimeoutMs, secondDirectories, errands, tap, activeMs } = this.#parts;
+    const { timeline, counters, seed } = this.world;
+    const { secondDirectories, activeMs } = this.world.scenario.config;
     const incarnation = (this.#starts.get(id) ?? 0) + 1;
     this.#starts.set(id, incarnation);
     const draw = (what: string, probability: number): boolean =>
       chance(new SeededRandom(seed, `${what} ${id}/${incarnation}`), probability);
     const oldMark = draw('old mark', OLD_MARK) ? this.#oldMarks.get(id) : undefined;
     const diesYoung = draw('dies young', DIES_YOUNG);
-    const broker = new SimBroker({
-      timeline,
-      rpc,
-      process: this.#parts.newProcess(id, incarnation),
-      counters,
-      seed,
-      clusterId,
+    const broker = new SimBroker(this.world, {
+      process: this.world.newProcess(id, incarnation),
       logDirs: logDirs.slice(0, secondDirectories && incarnation > 1 ? 2 : 1),
-      controllers,
-      sessionTimeoutMs,
-      errands,
-      tap,
       previousBrokerEpoch: this.#cleanEpochs.get(id) ?? oldMark ?? null,
       onRegistered: () => {
-        this.#parts.onRegistered(id);
+        this.world.registered(id);
         if (!diesYoung || timeline.nowMs > activeMs) return;
         counters.add('broker.diesYoung');
         timeline.after(0, 'broker.exit', id, () => this.kill(id, false));
         timeline.after(BACK_MS, 'start', id, () => this.start(id));
       },
-      onRecovering: this.#parts.onRecovering,
       onStopped: (cleanEpoch) => {
         if (cleanEpoch !== null) {
           this.#cleanEpochs.set(id, cleanEpoch);
@@ -136,7 +96,7 @@ export class BrokerFleet {
     const broker = this.#running.get(id);
     if (broker === undefined) return;
     broker.process.run(() => broker.shutdown());
-    const { counters, seed, timeline } = this.#parts;
+    const { counters, seed, timeline } = this.world;
     const random = new SeededRandom(seed, `dies leaving ${id}/${this.#starts.get(id)}`);
     if (!chance(random, DIES_LEAVING)) return;
     timeline.after(uniform(random, 1, LEAVING_MS), 'broker.exit', id, () => {
@@ -154,7 +114,7 @@ export class BrokerFleet {
     broker.process.die();
     const { brokerEpoch } = broker.core;
     if (brokerEpoch !== null) this.#formerEpochs.set(id, brokerEpoch);
-    this.#parts.rpc.died(broker.process, silently);
+    this.world.rpc.died(broker.process, silently);
     this.#running.delete(id);
   }
 

@@ -4,13 +4,10 @@
  */
 
 import { assertNever } from '../../../src/base/assert.ts';
-import type { Failure } from '../../../src/base/error.ts';
-import type { NodeId } from '../../../src/base/ids.ts';
-import { SeededRandom } from '../../../src/base/random.ts';
+import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { BrokerCore } from '../../../src/client/core/broker-core.ts';
 import type {
-  BrokerCommand,
   BrokerEffect,
   BrokerEvent,
   LeadershipEffect,
@@ -20,50 +17,30 @@ import type {
 import type { LinkNumber } from '../../../src/client/core/controller-link.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
+import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/directory-table.ts';
+import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { RecordBatch } from '../../../src/metadata/records.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
 import { SnapshotDecoder } from '../../../src/schema/bytes/snapshot.ts';
+import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
-import type { Counters } from '../counters.ts';
-import { isOnline } from '../oracles/lost-directories.ts';
-import { nextErrand } from './broker-errands.ts';
+import { allPartitions } from '../oracles/oracle.ts';
+import { isOnline } from '../oracles/placement-laws.ts';
+import { Actor } from './actor.ts';
 import { SimClock } from './clock.ts';
-import { simEndpoint } from './network.ts';
+import { addressOf } from './network.ts';
 import type { SimProcess } from './process.ts';
-import { chance, uniform } from './random-streams.ts';
-import type { RpcConnection, RpcLinks } from './rpc.ts';
+import { chance, pick, uniform } from './random-streams.ts';
+import type { RpcConnection } from './rpc.ts';
 import { SimScheduler } from './scheduler.ts';
-import type { Timeline } from './timeline.ts';
-
-/** Watches messages between brokers, their client library and the controllers. */
-export interface BrokerTap {
-  brokerStarted(broker: NodeId): void;
-  /** The library notifies a broker of a change of one of its replicas. */
-  brokerTold(broker: NodeId, effect: LeadershipEffect): void;
-  /** The broker passes a command to its connection. */
-  brokerSent(broker: NodeId, command: BrokerCommand): void;
-  /** The library has given up. */
-  brokerFailed(broker: NodeId, why: Failure): void;
-}
+import type { World } from './world.ts';
 
 export interface BrokerParts {
-  readonly timeline: Timeline;
-  readonly rpc: RpcLinks;
   readonly process: SimProcess;
-  readonly counters: Counters;
-  readonly seed: number;
-  readonly clusterId: string;
   readonly logDirs: readonly Uuid[];
-  readonly controllers: readonly number[];
-  readonly sessionTimeoutMs: number;
-  /** It requests producer ids, and reports the directories of its replicas. */
-  readonly errands: boolean;
   /** The epoch at which the previous incarnation stopped cleanly; null: it did not. */
   readonly previousBrokerEpoch: number | null;
-  readonly tap: BrokerTap;
   readonly onRegistered: () => void;
-  /** A partition that it leads is recovering, and is checked again. */
-  readonly onRecovering: () => void;
   /** It has stopped by itself. `cleanEpoch` is its epoch after a clean stop. */
   readonly onStopped: (cleanEpoch: number | null) => void;
 }
@@ -84,7 +61,7 @@ const SHRINK_PROBABILITY = 0.1;
 /** Probability that a broker requests to be unfenced before it is ready, so that the controller must check. */
 const EAGER_PROBABILITY = 0.3;
 
-export class SimBroker {
+export class SimBroker extends Actor {
   readonly core: BrokerCore;
   readonly process: SimProcess;
   readonly #parts: BrokerParts;
@@ -106,33 +83,34 @@ export class SimBroker {
   readonly #isEager: boolean;
   readonly #errands: SeededRandom;
 
-  constructor(parts: BrokerParts) {
+  constructor(world: World, parts: BrokerParts) {
+    super(world);
     this.#parts = parts;
     this.process = parts.process;
     const { nodeId, incarnation } = parts.process;
-    this.#random = new SeededRandom(parts.seed, `broker ${nodeId}/${incarnation}`);
-    this.#isEager = chance(new SeededRandom(parts.seed, `eager ${nodeId}/${incarnation}`), EAGER_PROBABILITY);
-    this.#errands = new SeededRandom(parts.seed, `errands ${nodeId}/${incarnation}`);
-    this.#clock = new SimClock(parts.timeline, 1, 0, 0);
-    this.#scheduler = new SimScheduler(parts.timeline, parts.process, this.#clock, this.#random, () => 0);
+    this.#random = new SeededRandom(world.seed, `broker ${nodeId}/${incarnation}`);
+    this.#isEager = chance(new SeededRandom(world.seed, `eager ${nodeId}/${incarnation}`), EAGER_PROBABILITY);
+    this.#errands = new SeededRandom(world.seed, `errands ${nodeId}/${incarnation}`);
+    this.#clock = new SimClock(world.timeline, 1, 0, 0);
+    this.#scheduler = new SimScheduler(world.timeline, parts.process, this.#clock, this.#random, () => 0);
     this.core = new BrokerCore(
       {
         brokerId: nodeId,
-        clusterId: parts.clusterId,
+        clusterId: world.clusterId,
         incarnationId: randomUuid(this.#random),
         listeners: [{ name: 'PLAINTEXT', host: `broker-${nodeId}`, port: 9092, securityProtocol: 'PLAINTEXT' }],
         rack: `rack-${nodeId % 2}`,
         logDirs: parts.logDirs,
         previousBrokerEpoch: parts.previousBrokerEpoch,
-        bootstrap: parts.controllers.map((id) => `${simEndpoint(id).host}:${simEndpoint(id).port}`),
-        requestTimeoutMs: parts.sessionTimeoutMs,
+        bootstrap: world.controllers.map(addressOf),
+        requestTimeoutMs: world.scenario.config.timers.brokerSessionTimeoutMs,
       },
       this.#random,
     );
   }
 
   start(): void {
-    this.#parts.tap.brokerStarted(this.process.nodeId);
+    this.world.bench.tell('brokerStarted', this.process.nodeId);
     this.#step({ kind: 'start' });
     this.#step({ kind: 'ready' });
   }
@@ -147,20 +125,11 @@ export class SimBroker {
     const lost = logDirs[index] ?? logDirs[0];
     if (lost === undefined || this.#offline.has(lost)) return false;
     this.#offline.add(lost);
-    this.#parts.counters.add('broker.lostReplicas', this.#replicasIn(lost));
-    return true;
-  }
-
-  #replicasIn(directory: Uuid): number {
     const { metadata } = this.core;
-    if (metadata === null) return 0;
-    let count = 0;
-    for (const topic of metadata.topics.all()) {
-      for (let partition = 0; partition < topic.partitionCount; partition++) {
-        if (metadata.partitions.directoriesOf(topic.rowOf(partition)).includes(directory)) count++;
-      }
-    }
-    return count;
+    const replicas =
+      metadata && allPartitions(metadata).filter(({ row }) => metadata.partitions.directoriesOf(row).includes(lost));
+    this.world.counters.add('broker.lostReplicas', replicas?.length ?? 0);
+    return true;
   }
 
   get hasLostDirectory(): boolean {
@@ -178,8 +147,8 @@ export class SimBroker {
   }
 
   #run(effect: BrokerEffect): void {
-    const { counters, tap } = this.#parts;
-    if (isLeadership(effect)) tap.brokerTold(this.process.nodeId, effect);
+    const { counters, bench } = this.world;
+    if (isLeadership(effect)) bench.tell('brokerTold', this.process.nodeId, effect);
     switch (effect.kind) {
       case 'openLink':
         this.#openLink(effect.link, effect.address);
@@ -193,9 +162,9 @@ export class SimBroker {
         const isBeat = effect.command.kind === 'BrokerHeartbeat';
         const eager = isBeat && this.#isEager ? { ...effect.command, wantFence: false } : effect.command;
         const command = eager.kind === 'BrokerHeartbeat' ? { ...eager, offlineLogDirs: [...this.#offline] } : eager;
-        tap.brokerSent(this.process.nodeId, command);
+        bench.tell('brokerSent', this.process.nodeId, command);
         this.#links.get(link)?.call(command, (result) => this.#step({ kind: 'reply', link, correlationId, result }));
-        if (isBeat && this.#parts.errands) this.#runErrand(link);
+        if (isBeat && this.world.scenario.config.errands) this.#runErrand(link);
         break;
       }
       case 'follow': {
@@ -238,7 +207,7 @@ export class SimBroker {
         break;
       case 'fatal':
         counters.add(`broker.fatal.${effect.failure.code}`);
-        this.#parts.tap.brokerFailed(this.process.nodeId, effect.failure);
+        this.world.bench.brokerFailed(this.process.nodeId, effect.failure);
         this.#parts.onStopped(null);
         break;
       default:
@@ -250,17 +219,15 @@ export class SimBroker {
   #runErrand(link: LinkNumber): void {
     const { brokerEpoch, metadata } = this.core;
     if (brokerEpoch === null || metadata === null) return;
-    const { counters, logDirs } = this.#parts;
-    const done = ({ kind }: CommandResult): void => counters.add(`broker.errand.${kind}`);
+    const { logDirs } = this.#parts;
+    const done = ({ kind }: CommandResult): void => this.world.counters.add(`broker.errand.${kind}`);
     const errand = nextErrand(this.process.nodeId, brokerEpoch, logDirs, metadata, this.#errands);
     if (errand !== null) this.#links.get(link)?.call(errand, done);
   }
 
   #openLink(link: LinkNumber, address: string): void {
-    const controller = this.#parts.controllers.find(
-      (id) => address === `${simEndpoint(id).host}:${simEndpoint(id).port}`,
-    );
-    const connection = this.#parts.rpc.connect(this.process, controller ?? 0, (reason) => {
+    const controller = this.world.controllers.find((id) => address === addressOf(id));
+    const connection = this.world.rpc.connect(this.process, controller ?? 0, (reason) => {
       this.#links.delete(link);
       this.#step({ kind: 'linkLost', link, reason });
     });
@@ -272,7 +239,7 @@ export class SimBroker {
     return {
       snapshotBegin: (id) => {
         snapshot = new SnapshotDecoder(id.epoch);
-        this.#parts.counters.add('broker.snapshot');
+        this.world.counters.add('broker.snapshot');
         this.#step({ kind: 'snapshotBegin', stream, id });
         return true;
       },
@@ -298,11 +265,11 @@ export class SimBroker {
 
   /** Schedules a possible request for another ISR. */
   #wishLater(partition: LocalPartition): void {
-    if (partition.leaderRecoveryState === 'RECOVERING') this.#parts.onRecovering();
+    if (partition.leaderRecoveryState === 'RECOVERING') this.world.recovering();
     const shrink = !this.#isCalm && partition.isr.length > 1 && chance(this.#random, SHRINK_PROBABILITY);
     if (!shrink && partition.isr.length === partition.replicas.length) return;
     const delay = uniform(this.#random, 0.2, 1) * CATCH_UP_MS;
-    this.#parts.timeline.after(delay, 'broker.wish', this.process.nodeId, () =>
+    this.world.timeline.after(delay, 'broker.wish', this.process.nodeId, () =>
       this.process.run(() => this.#wish(partition, shrink)),
     );
   }
@@ -367,4 +334,36 @@ export class SimBroker {
       leaderRecoveryState: shrink ? null : 'RECOVERED',
     });
   }
+}
+
+const TAKES_IDS = 0.3;
+/** Maximum number of replicas in a request. */
+const MOST_REPLICAS = 50;
+
+/** An optional request, for producer ids or about directories of replicas; null: nothing to request now. */
+function nextErrand(
+  brokerId: number,
+  brokerEpoch: number,
+  logDirs: readonly Uuid[],
+  metadata: MetadataState,
+  random: Random,
+): Command | null {
+  if (chance(random, TAKES_IDS)) return { kind: 'AllocateProducerIds', brokerId, brokerEpoch };
+  if (logDirs.length < 2) return null;
+  const topics: { topicId: Uuid; partitions: number[] }[] = [];
+  let left = MOST_REPLICAS;
+  for (const topic of metadata.topics.all()) {
+    const partitions: number[] = [];
+    for (let partition = 0; partition < topic.partitionCount && left > 0; partition++) {
+      const row = topic.rowOf(partition);
+      const place = metadata.partitions.replicasOf(row).indexOf(brokerId);
+      if (place < 0 || metadata.partitions.directoryAt(row, place) !== DIRECTORY_UNASSIGNED) continue;
+      partitions.push(partition);
+      left--;
+    }
+    if (partitions.length > 0) topics.push({ topicId: topic.id, partitions });
+  }
+  if (topics.length === 0) return null;
+  const directories = [{ directoryId: pick(random, logDirs), topics }];
+  return { kind: 'AssignReplicasToDirs', brokerId, brokerEpoch, directories };
 }

@@ -2,34 +2,18 @@
  * Second processes on copies of controllers' directories. They run the production driver with the ids of the originals. Each runs until it
  * stops by itself, as it must, or until it would be accepted as the replica (see fault-atlas.ts).
  */
+
 import { QuorateError } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { RaftResponse } from '../../../src/raft/messages.ts';
-import type { Counters } from '../counters.ts';
 import { COPY_ENDS, type CopyEnd } from '../fault-atlas.ts';
 import { LogBook } from '../oracles/log-book.ts';
-import type { OracleBench } from '../oracles/oracle-bench.ts';
-import { FIRST_COPY_ID, type Scenario } from '../scenario.ts';
+import { FIRST_COPY_ID } from '../scenario.ts';
+import { Actor } from './actor.ts';
 import { SimClock } from './clock.ts';
 import type { NetworkTap } from './connection.ts';
 import { driverOptions } from './driver-options.ts';
-import type { SimNetwork } from './network.ts';
 import { type NodeHost, SimNode } from './node.ts';
-import type { LogLine } from './operator.ts';
-import type { RpcLinks } from './rpc.ts';
-import type { SimDisk } from './sim-disk.ts';
-import type { Timeline } from './timeline.ts';
-
-export interface CopyingParts {
-  readonly scenario: Scenario;
-  readonly timeline: Timeline;
-  readonly counters: Counters;
-  readonly bench: OracleBench;
-  /** A function, because the networks are created later. */
-  readonly networks: () => { readonly network: SimNetwork; readonly rpc: RpcLinks };
-  readonly newDisk: (host: NodeId) => SimDisk;
-  readonly onLog: (line: LogLine) => void;
-}
 
 interface Copy {
   /** The second process. It has its own host and disk. */
@@ -39,21 +23,16 @@ interface Copy {
   readonly copiedEnd: number;
 }
 
-export class CopiedDirectories implements NodeHost {
-  readonly #parts: CopyingParts;
+export class CopiedDirectories extends Actor implements NodeHost {
   /** By host. */
   readonly #copies = new Map<NodeId, Copy>();
   #hosts = FIRST_COPY_ID;
 
-  constructor(parts: CopyingParts) {
-    this.#parts = parts;
-  }
-
   /** Copies the durable data of a controller's disk. The caller starts the second process. */
   copy(original: SimNode): SimNode {
-    const { scenario, timeline, counters, bench, networks, newDisk } = this.#parts;
+    const { scenario, timeline, counters, bench, network, rpc } = this.world;
     const host = this.#hosts++;
-    const disk = newDisk(host);
+    const disk = this.world.newDisk(host);
     disk.copyFrom(original.disk);
     const second = new SimNode({
       id: host,
@@ -64,7 +43,8 @@ export class CopiedDirectories implements NodeHost {
         () => null,
       ),
       clock: new SimClock(timeline, 1, 1000 * host, 0),
-      ...networks(),
+      network,
+      rpc,
       counters,
       seed: scenario.seed,
       options: () => driverOptions(scenario, original.id),
@@ -99,7 +79,7 @@ export class CopiedDirectories implements NodeHost {
   /** Must be called after each operation on a controller's disk has been recorded. */
   originalHasWritten(original: NodeId): void {
     for (const [host, copy] of this.#copies) {
-      const isShorter = copy.original === original && this.#parts.bench.disk(original).book.endOffset < copy.copiedEnd;
+      const isShorter = copy.original === original && this.world.bench.disk(original).book.endOffset < copy.copiedEnd;
       if (isShorter) this.#end(host, 'originalCut');
     }
   }
@@ -114,14 +94,14 @@ export class CopiedDirectories implements NodeHost {
   }
 
   started({ id }: SimNode): void {
-    this.#tell(id, 'info', 'copy-started', { original: this.#copies.get(id)?.original });
-    this.#parts.counters.add('copy.started');
+    this.world.log(id, 'info', 'copy-started', { original: this.#copies.get(id)?.original });
+    this.world.counters.add('copy.started');
   }
 
   /** It must stop because another process runs as its node, and for no other reason. */
   fatal(node: SimNode, error: Error): void {
-    const { bench, counters } = this.#parts;
-    this.#tell(node.id, 'error', 'fatal', { why: error.message });
+    const { bench, counters } = this.world;
+    this.world.log(node.id, 'error', 'fatal', { why: error.message });
     const original = this.#copies.get(node.id)?.original;
     const says = `another process is running as node ${original} with the same directory`;
     if (!(error instanceof QuorateError) || error.code !== 'STORAGE_STATE' || !error.message.startsWith(says)) {
@@ -135,11 +115,11 @@ export class CopiedDirectories implements NodeHost {
 
   failed(node: SimNode, error: unknown): void {
     const what = error instanceof Error ? error.stack : String(error);
-    this.#parts.bench.crashed(`the second process of node ${this.#copies.get(node.id)?.original} failed: ${what}`);
+    this.world.bench.crashed(`the second process of node ${this.#copies.get(node.id)?.original} failed: ${what}`);
   }
 
   log(node: SimNode, level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
-    this.#tell(node.id, level, event, detail);
+    this.world.log(node.id, level, event, detail);
     if (event === 'role-changed' && detail.to === 'leader') this.#end(node.id, 'elected');
   }
 
@@ -151,8 +131,8 @@ export class CopiedDirectories implements NodeHost {
     const copy = this.#copies.get(host);
     if (copy === undefined) return;
     const { isUp } = copy.second;
-    if (isUp) this.#parts.counters.add(`copy.${how}`);
-    if (isUp) this.#tell(host, 'info', 'copy-ended', { why: COPY_ENDS[how] });
+    if (isUp) this.world.counters.add(`copy.${how}`);
+    if (isUp) this.world.log(host, 'info', 'copy-ended', { why: COPY_ENDS[how] });
     this.#forget(copy.second);
   }
 
@@ -160,11 +140,7 @@ export class CopiedDirectories implements NodeHost {
   #forget(second: SimNode): void {
     this.#copies.delete(second.id);
     second.process?.die();
-    this.#parts.timeline.after(0, 'copy.ends', second.id, () => second.kill(null, false));
-  }
-
-  #tell(host: NodeId, level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
-    this.#parts.onLog({ timeMs: this.#parts.timeline.nowMs, node: host, level, event, detail });
+    this.world.timeline.after(0, 'copy.ends', second.id, () => second.kill(null, false));
   }
 }
 

@@ -21,9 +21,7 @@ function world(seed: number): { timeline: Timeline; disk: SimDisk; process: SimP
     new SeededRandom(seed, 'whim'),
     new Counters(),
   );
-  const process = new SimProcess(timeline, 1, 1, (error) => {
-    throw error;
-  });
+  const process = new SimProcess(timeline, 1, 1);
   return { timeline, disk, process, port: new SimDiskPort(timeline, process, disk) };
 }
 

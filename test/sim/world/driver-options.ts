@@ -1,9 +1,18 @@
 /** Converts a scenario's settings into the options of a node's driver. */
+
 import type { NodeId } from '../../../src/base/ids.ts';
+import type { TokenOptions } from '../../../src/controller/options.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
-import { TOKENS } from '../generate-tokens.ts';
 import { controllerIds, type Scenario } from '../scenario.ts';
 import { simEndpoint } from './network.ts';
+
+/** Lifetimes are shorter than a run. The secrets contain the ids, which is good enough for a simulation. */
+export const TOKENS: TokenOptions = {
+  signToken: (tokenId) => new TextEncoder().encode(`of ${tokenId}`),
+  tokenMaxLifetimeMs: 1_500,
+  tokenExpiryTimeMs: 300,
+  tokenExpiryCheckIntervalMs: 700,
+};
 
 export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOptions, 'incarnationId'> {
   const { timers, limits } = scenario.config;

@@ -29,9 +29,7 @@ export function formatDisks({ timeline, disks, clusterId, config, streams }: For
     ? Math.max(ELIGIBLE_LEADER_REPLICAS, config.metadataVersion)
     : config.metadataVersion;
   for (const [id, disk] of disks) {
-    const formatter = new SimProcess(timeline, id, 0, (error) => {
-      throw error;
-    });
+    const formatter = new SimProcess(timeline, id, 0);
     formatDirectory(new SimDiskPort(timeline, formatter, disk), {
       properties: { clusterId, nodeId: id, directoryId: directories.get(id) as Uuid },
       bootstrapRecords: [

@@ -1,16 +1,8 @@
-/**
- * A Kafka broker that only follows the log. It fetches without pause, loses its connection, dies, and returns with or without its log. It
- * does not register, so it can run in a cluster with native brokers. Oracle C6 checks its image.
- */
-import type { Random } from '../../../src/base/random.ts';
-import type { Counters } from '../counters.ts';
 import { BrokerDeath } from '../kafka/broker-death.ts';
 import { LogClient } from '../kafka/log-client.ts';
-import type { KafkaBrokers } from '../oracles/kafka-brokers.ts';
-import type { SimProcess } from './process.ts';
+import { Client } from './actor.ts';
 import { chance, pick, uniform } from './random-streams.ts';
-import type { RpcConnection, RpcLinks } from './rpc.ts';
-import type { Timeline } from './timeline.ts';
+import type { RpcConnection } from './rpc.ts';
 
 /** How long a broker waits for an answer. */
 const PATIENCE_MS = 2_000;
@@ -20,29 +12,12 @@ const BREAKS = 0.05;
 /** The longest time between two of its failures. */
 const QUIET_MS = 1_000;
 
-export interface KafkaObserverParts {
-  readonly timeline: Timeline;
-  readonly process: SimProcess;
-  readonly rpc: RpcLinks;
-  readonly random: Random;
-  readonly controllers: readonly number[];
-  readonly clusterId: string;
-  readonly oracle: KafkaBrokers;
-  readonly counters: Counters;
-}
-
-export class KafkaObserver {
-  readonly #parts: KafkaObserverParts;
-  #client: LogClient;
+export class KafkaObserver extends Client {
+  #client = this.#newClient();
   #connection: { readonly to: number; readonly rpc: RpcConnection } | null = null;
   /** The number of the present request. Answers to others are ignored. */
   #question = 0;
   #isCalm = false;
-
-  constructor(parts: KafkaObserverParts) {
-    this.#parts = parts;
-    this.#client = this.#newClient();
-  }
 
   get logEnd(): number {
     return this.#client.logEnd;
@@ -50,7 +25,7 @@ export class KafkaObserver {
 
   /** The last check, when everything is quiet. */
   checkFully(): void {
-    this.#parts.oracle.checkFully(this.#client);
+    this.world.bench.kafkaBrokers.checkFully(this.#client);
   }
 
   start(): void {
@@ -64,35 +39,35 @@ export class KafkaObserver {
     if (this.#client.release === '4.4.0') return;
     this.#leave();
     this.#client = this.#newClient([18]);
-    this.#parts.process.run(() => this.#ask());
+    this.process.run(() => this.#ask());
   }
 
   #newClient(versions: readonly (17 | 18)[] = [17, 18]): LogClient {
-    const { process, clusterId, random } = this.#parts;
+    const { clusterId } = this.world;
     return new LogClient({
-      brokerId: process.nodeId,
+      brokerId: this.process.nodeId,
       clusterId,
-      fetchVersion: pick(random, versions),
-      maxBytes: pick(random, [500, 5_000, 1 << 20]),
+      fetchVersion: pick(this.random, versions),
+      maxBytes: pick(this.random, [500, 5_000, 1 << 20]),
     });
   }
 
   #troubleLater(): void {
-    const { timeline, process, random } = this.#parts;
-    timeline.after(uniform(random, 0, QUIET_MS), 'kafka.trouble', process.nodeId, () => {
+    const { timeline } = this.world;
+    timeline.after(uniform(this.random, 0, QUIET_MS), 'kafka.trouble', this.process.nodeId, () => {
       if (this.#isCalm) return;
-      process.run(() => this.#suffer());
+      this.process.run(() => this.#suffer());
       this.#troubleLater();
     });
   }
 
   #suffer(): void {
-    const { random, counters } = this.#parts;
+    const { counters } = this.world;
     this.#leave();
-    if (chance(random, 0.3)) {
+    if (chance(this.random, 0.3)) {
       counters.add('kafka.beganAnew');
       this.#client = this.#newClient();
-    } else if (chance(random, 0.4)) {
+    } else if (chance(this.random, 0.4)) {
       counters.add(this.#client.image.isInTransaction ? 'kafka.restarted.inTransaction' : 'kafka.restarted');
       this.#guarded(() => this.#client.restart());
     } else {
@@ -110,25 +85,25 @@ export class KafkaObserver {
   /** No controller answers at this address. */
   #lookElsewhere(question: number): void {
     if (question !== this.#question) return;
-    const { timeline, process } = this.#parts;
+    const { timeline } = this.world;
     this.#leave();
     this.#client.disconnected();
     const waiting = this.#question;
-    timeline.after(RETRY_MS, 'kafka.retry', process.nodeId, () =>
-      process.run(() => waiting === this.#question && this.#ask()),
+    timeline.after(RETRY_MS, 'kafka.retry', this.process.nodeId, () =>
+      this.process.run(() => waiting === this.#question && this.#ask()),
     );
   }
 
   #ask(): void {
-    const { timeline, process, rpc, random, controllers } = this.#parts;
+    const { timeline, rpc, controllers } = this.world;
     const question = ++this.#question;
-    const to = this.#client.leaderId ?? pick(random, controllers);
+    const to = this.#client.leaderId ?? pick(this.random, controllers);
     if (this.#connection?.to !== to) {
       this.#connection?.rpc.close();
-      this.#connection = { to, rpc: rpc.connect(process, to, () => this.#lookElsewhere(this.#question)) };
+      this.#connection = { to, rpc: rpc.connect(this.process, to, () => this.#lookElsewhere(this.#question)) };
     }
-    const patience = timeline.after(PATIENCE_MS, 'kafka.patience', process.nodeId, () =>
-      process.run(() => this.#lookElsewhere(question)),
+    const patience = timeline.after(PATIENCE_MS, 'kafka.patience', this.process.nodeId, () =>
+      this.process.run(() => this.#lookElsewhere(question)),
     );
     this.#connection.rpc.askKafka(this.#client.release, this.#client.question(), (frame) => {
       patience.cancelled = true;
@@ -139,13 +114,13 @@ export class KafkaObserver {
   }
 
   #take(frame: Uint8Array): void {
-    const { counters, random } = this.#parts;
+    const { counters } = this.world;
     const { snapshots, pieces } = this.#client.counts;
     this.#guarded(() => this.#client.answer(frame));
     counters.add('kafka.answers');
     counters.add('kafka.snapshots', this.#client.counts.snapshots - snapshots);
     counters.add('kafka.pieces', this.#client.counts.pieces - pieces);
-    if (!this.#isCalm && chance(random, BREAKS)) {
+    if (!this.#isCalm && chance(this.random, BREAKS)) {
       // Reconnect anywhere in the stream, even within a transaction.
       counters.add('kafka.reconnected.atOnce');
       this.#leave();
@@ -154,13 +129,12 @@ export class KafkaObserver {
   }
 
   #guarded(work: () => void): void {
-    const { oracle } = this.#parts;
     try {
       work();
     } catch (thrown) {
-      if (thrown instanceof BrokerDeath) oracle.ended(thrown.message);
+      if (thrown instanceof BrokerDeath) this.world.bench.kafkaBrokers.ended(thrown.message);
       throw thrown;
     }
-    oracle.shows(this.#client);
+    this.world.bench.kafkaBrokers.shows(this.#client);
   }
 }

@@ -24,7 +24,8 @@ export function mangled(
   }
   const taken = recordBytes(message);
   const real = recordBytes(decode(sent));
-  if (taken.some((batch, index) => !same(batch, real[index]))) throw new Error('a corrupted batch was taken for good');
+  if (taken.some((batch, index) => Buffer.compare(batch, real[index] ?? new Uint8Array()) !== 0))
+    throw new Error('a corrupted batch was taken for good');
   return 'transport';
 }
 
@@ -41,8 +42,4 @@ function mangle(sent: Uint8Array, { how, place }: Mangling): Uint8Array {
 function recordBytes(message: Message): readonly Uint8Array[] {
   if (message.kind !== 'Fetch' || !('content' in message) || message.content.kind !== 'batches') return [];
   return message.content.batches.map((batch) => batch.bytes);
-}
-
-function same(a: Uint8Array, b: Uint8Array | undefined): boolean {
-  return b !== undefined && a.length === b.length && a.every((byte, index) => byte === b[index]);
 }

@@ -32,9 +32,7 @@ class TestHost implements RaftInbox {
   answer = true;
 
   constructor(world: TestWorld, id: number) {
-    this.process = new SimProcess(world.timeline, id, 1, (error) => {
-      throw error;
-    });
+    this.process = new SimProcess(world.timeline, id, 1);
     this.transport = world.network.open(this.process);
     world.network.listen(this.process, this);
   }
@@ -86,9 +84,22 @@ class TestWorld {
   }
 }
 
+function twoHosts(seed: number) {
+  const world = new TestWorld(seed);
+  return { world, a: new TestHost(world, 1), b: new TestHost(world, 2) };
+}
+
+/** The first request of `a` has arrived at `b`, which answers it or not. */
+function connected(seed: number, answers = true) {
+  const { world, a, b } = twoHosts(seed);
+  b.answer = answers;
+  a.send(2, 0);
+  world.runFor(200);
+  return { world, a, b };
+}
+
 test('sound: many requests on one connection: answered in order', () => {
-  const world = new TestWorld(1);
-  const [a] = [new TestHost(world, 1), new TestHost(world, 2)];
+  const { world, a } = twoHosts(1);
   for (let i = 0; i < 50; i++) a.send(2, i);
   world.runFor(1000);
   expect(a.outcomes).toEqual(Array.from({ length: 50 }, (_, i) => `ok ${i}`));
@@ -103,37 +114,25 @@ test('peer dead: connection refused: the request fails, once', () => {
 });
 
 test('peer dies: parked requests: fail, then the connection is reported lost', () => {
-  const world = new TestWorld(3);
-  const [a, b] = [new TestHost(world, 1), new TestHost(world, 2)];
-  b.answer = false;
-  a.send(2, 1);
-  world.runFor(100);
+  const { world, a, b } = connected(3, false);
   b.process.die();
   world.network.died(b.process, false);
   world.runFor(1000);
-  expect(a.outcomes).toEqual(['failed 1', 'lost 2']);
+  expect(a.outcomes).toEqual(['failed 0', 'lost 2']);
 });
 
 test('peer silent: the machine is gone: found out by keep-alive', () => {
-  const world = new TestWorld(4);
-  const [a, b] = [new TestHost(world, 1), new TestHost(world, 2)];
-  b.answer = false;
-  a.send(2, 1);
-  world.runFor(100);
+  const { world, a, b } = connected(4, false);
   b.process.die();
   world.network.died(b.process, true);
   world.runFor(200);
   expect(a.outcomes).toEqual([]);
   world.runFor(1000);
-  expect(a.outcomes).toEqual(['failed 1', 'lost 2']);
+  expect(a.outcomes).toEqual(['failed 0', 'lost 2']);
 });
 
 test('asker gone: a parked request: cancelled at the server, its answer ignored', () => {
-  const world = new TestWorld(5);
-  const [a, b] = [new TestHost(world, 1), new TestHost(world, 2)];
-  b.answer = false;
-  a.send(2, 1);
-  world.runFor(100);
+  const { world, a, b } = connected(5, false);
   a.process.die();
   world.network.died(a.process, false);
   world.runFor(1000);
@@ -144,10 +143,7 @@ test('asker gone: a parked request: cancelled at the server, its answer ignored'
 });
 
 test('short cut: healed before the keep-alive: late, nothing lost, still in order', () => {
-  const world = new TestWorld(6);
-  const [a] = [new TestHost(world, 1), new TestHost(world, 2)];
-  a.send(2, 0);
-  world.runFor(200);
+  const { world, a } = connected(6);
   world.links.cut(1, 2);
   for (let i = 1; i < 10; i++) a.send(2, i);
   world.runFor(200);
@@ -159,10 +155,7 @@ test('short cut: healed before the keep-alive: late, nothing lost, still in orde
 
 test('two cuts: the second one while what the first has held is under way again: still in order', () => {
   for (let seed = 100; seed < 140; seed++) {
-    const world = new TestWorld(seed);
-    const [a] = [new TestHost(world, 1), new TestHost(world, 2)];
-    a.send(2, 0);
-    world.runFor(200);
+    const { world, a } = connected(seed);
     world.links.cut(1, 2);
     for (let i = 1; i < 10; i++) a.send(2, i);
     world.runFor(50);
@@ -181,10 +174,7 @@ test('two cuts: the second one while what the first has held is under way again:
 test('broken connection: what still arrives meets a cut: gone, and what is behind it too', () => {
   let delivered = 0;
   for (let seed = 200; seed < 260; seed++) {
-    const world = new TestWorld(seed);
-    const [a, b] = [new TestHost(world, 1), new TestHost(world, 2)];
-    a.send(2, 0);
-    world.runFor(200);
+    const { world, a, b } = connected(seed);
     for (let i = 1; i < 10; i++) {
       a.send(2, i);
       world.runFor(0.15);
@@ -201,10 +191,7 @@ test('broken connection: what still arrives meets a cut: gone, and what is behin
 });
 
 test('narrow link: wide again: what waited in its queue comes at once, in order', () => {
-  const world = new TestWorld(7);
-  const [a] = [new TestHost(world, 1), new TestHost(world, 2)];
-  a.send(2, 0);
-  world.runFor(200);
+  const { world, a } = connected(7);
   world.links.narrow(1, 2, { bytesPerMs: 0.01, queueBytes: 1e6 });
   for (let i = 1; i < 5; i++) a.send(2, i);
   world.runFor(100);
@@ -215,10 +202,7 @@ test('narrow link: wide again: what waited in its queue comes at once, in order'
 });
 
 test('a name hangs: connections that stand go on, new ones fail after their time, and come when it is answered', () => {
-  const world = new TestWorld(8);
-  const [a] = [new TestHost(world, 1), new TestHost(world, 2)];
-  a.send(2, 0);
-  world.runFor(200);
+  const { world, a } = connected(8);
   world.links.hangingNames.add(2);
   a.send(2, 1);
   world.runFor(200);
@@ -237,8 +221,7 @@ test('a name hangs: connections that stand go on, new ones fail after their time
 
 test('faults: any mix: each request has exactly one outcome', () => {
   for (let seed = 10; seed < 60; seed++) {
-    const world = new TestWorld(seed);
-    const [a, b] = [new TestHost(world, 1), new TestHost(world, 2)];
+    const { world, a, b } = twoHosts(seed);
     const random = new RandomStreams(seed).stream('test');
     const sent = 40;
     for (let i = 0; i < sent; i++) {

@@ -41,6 +41,12 @@ export function simEndpoint(nodeId: NodeId): Endpoint {
   return { name: 'QUORATE', host: `controller-${nodeId}`, port: 9090 };
 }
 
+/** The same as `host:port`. */
+export function addressOf(controller: number): string {
+  const { host, port } = simEndpoint(controller);
+  return `${host}:${port}`;
+}
+
 export class SimNetwork {
   readonly #timeline: Timeline;
   readonly #links: Links;

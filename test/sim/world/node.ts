@@ -2,23 +2,24 @@
  * A controller node. Its disk and clock last for the whole run. Its processes start, crash, restart and stop. They run the production
  * driver; everything around it is simulated.
  */
-import type { Random } from '../../../src/base/random.ts';
-import { SeededRandom } from '../../../src/base/random.ts';
+
+import { offset } from '../../../src/base/ids.ts';
+import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import type { Transport } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
+import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import type { Counters } from '../counters.ts';
 import type { LogBook } from '../oracles/log-book.ts';
 import type { NodeView } from '../oracles/oracle.ts';
 import type { CrashTrigger } from '../scenario.ts';
 import type { SimClock } from './clock.ts';
 import { ProcessDied, SimDiskPort } from './disk.ts';
-import { DriverView } from './driver-view.ts';
-import { LuckyRandom } from './lucky-random.ts';
 import type { SimNetwork } from './network.ts';
 import { SimProcess } from './process.ts';
+import { luckyRandom } from './random-streams.ts';
 import type { RpcLinks } from './rpc.ts';
 import { SimScheduler } from './scheduler.ts';
 import type { SimDisk } from './sim-disk.ts';
@@ -143,7 +144,7 @@ export class SimNode {
     if (isFormer) counters.add('process.former');
     if (disk.cacheIsAhead) counters.add('process.afterFailedFlush');
     const fair = new SeededRandom(seed, `node ${this.id}/${this.#incarnation}`);
-    const random: Random = isLucky === null ? fair : new LuckyRandom(fair, isLucky);
+    const random: Random = isLucky === null ? fair : luckyRandom(fair, isLucky);
     try {
       const driver = Driver.start(
         {
@@ -230,11 +231,10 @@ export class SimNode {
 
   /** The node as oracles see it; null: it is down. */
   view(): NodeView | null {
-    const driver = this.#driver;
-    if (driver === null) return null;
+    const { driver, process } = this;
+    if (driver === null || process === null) return null;
     const { book, clock } = this.#parts;
-    const pausedUntilMs = this.#process?.pausedUntilMs ?? 0;
-    return new DriverView(this.id, this.#incarnation, driver, book, clock.monotonicMs(), pausedUntilMs);
+    return driverView(process, driver, book, clock.monotonicMs());
   }
 
   #countSends(transport: Transport): Transport {
@@ -259,4 +259,28 @@ export class SimNode {
     this.#process?.die();
     this.#parts.timeline.after(0, 'crash', this.id, armed.strike);
   }
+}
+
+/** A running controller as oracles see it: the present state of its driver, and the disk's log book for data that is no longer in memory. */
+export function driverView(process: SimProcess, driver: Driver, book: LogBook, nowMs: number): NodeView {
+  const { raft, state, stableOffset, active, log } = driver.inspect();
+  return {
+    id: process.nodeId,
+    incarnation: process.incarnation,
+    pausedUntilMs: process.pausedUntilMs,
+    raft,
+    state,
+    stableOffset,
+    active,
+    isDue: raft.nextDeadlineMs <= nowMs,
+    directoryId: () => driver.status().directoryId,
+    load: () => driver.load(),
+    epochAt(at) {
+      if (at >= log.endOffset) return null;
+      if (at < log.startOffset) return book.epochInSnapshot(at);
+      const cached = log.readCached(offset(at), log.endOffset, 1)?.[0];
+      // Records that are no longer in memory are on disk, and in the disk's log book.
+      return cached === undefined ? book.epochAt(at) : readBatchHeader(cached).epoch;
+    },
+  };
 }

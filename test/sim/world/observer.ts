@@ -4,42 +4,27 @@
  */
 
 import { epoch, type Offset, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
-import type { Random } from '../../../src/base/random.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
-import type { SimProcess } from './process.ts';
+import { Client } from './actor.ts';
 import { chance, pick, uniform } from './random-streams.ts';
-import type { RpcConnection, RpcLinks } from './rpc.ts';
-import type { Timeline } from './timeline.ts';
+import type { RpcConnection } from './rpc.ts';
 
 /** The longest time at one controller. */
 const STAY_MS = 3_000;
 const BEGINS_ANEW = 0.25;
 const RETRY_MS = 300;
 
-export class Observer {
-  readonly #timeline: Timeline;
-  readonly #process: SimProcess;
-  readonly #rpc: RpcLinks;
-  readonly #random: Random;
-  readonly #controllers: readonly number[];
+export class Observer extends Client {
   #position: OffsetAndEpoch | null = null;
   #connection: RpcConnection | null = null;
   /** The number of the present connection. Messages of others are ignored. */
   #stay = 0;
 
-  constructor(timeline: Timeline, process: SimProcess, rpc: RpcLinks, random: Random, controllers: readonly number[]) {
-    this.#timeline = timeline;
-    this.#process = process;
-    this.#rpc = rpc;
-    this.#random = random;
-    this.#controllers = controllers;
-  }
-
   /** Connects to a controller, and to another one after a while. */
   start(): void {
-    if (chance(this.#random, BEGINS_ANEW)) this.#position = null;
-    this.#go(pick(this.#random, this.#controllers), this.#position);
+    if (chance(this.random, BEGINS_ANEW)) this.#position = null;
+    this.#go(pick(this.random, this.world.controllers), this.#position);
   }
 
   /** Connects with a false position: its own offset or `before`, with another epoch. Returns false if it has no position yet. */
@@ -54,9 +39,9 @@ export class Observer {
   #go(controller: number, position: OffsetAndEpoch | null): void {
     const stay = ++this.#stay;
     this.#connection?.close();
-    this.#connection = this.#rpc.connect(this.#process, controller, () => this.#leave(stay, RETRY_MS));
+    this.#connection = this.world.rpc.connect(this.process, controller, () => this.#leave(stay, RETRY_MS));
     this.#connection.follow(position, 'observer', this.#sink(stay));
-    this.#leave(stay, uniform(this.#random, 0.1, 1) * STAY_MS);
+    this.#leave(stay, uniform(this.random, 0.1, 1) * STAY_MS);
   }
 
   /** As if its process had died and lost all its data. */
@@ -66,7 +51,7 @@ export class Observer {
   }
 
   #leave(stay: number, delayMs: number): void {
-    this.#timeline.after(delayMs, 'observer.move', this.#process.nodeId, () => {
+    this.world.timeline.after(delayMs, 'observer.move', this.process.nodeId, () => {
       if (stay === this.#stay) this.start();
     });
   }

@@ -1,16 +1,8 @@
-/**
- * Receives the events of the nodes' processes. It passes them to the oracles, and restarts nodes that stopped because of an injected fault.
- * A node that stops for another reason is a violation.
- */
-import { messageOf } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
-import type { Counters } from '../counters.ts';
-import type { FaultAtlas } from '../fault-atlas.ts';
 import { Violation } from '../oracles/oracle.ts';
-import type { OracleBench } from '../oracles/oracle-bench.ts';
+import { Actor } from './actor.ts';
 import type { NodeHost, SimNode } from './node.ts';
 import type { CrashMode } from './sim-file.ts';
-import type { Timeline } from './timeline.ts';
 
 /** Time until the restart of a node that stopped itself because of an injected fault. */
 const RESTART_AFTER_FATAL_MS = 700;
@@ -27,47 +19,33 @@ export interface LogLine {
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
-export interface OperatorParts {
-  readonly timeline: Timeline;
-  readonly bench: OracleBench;
-  readonly atlas: FaultAtlas;
-  readonly counters: Counters;
-  readonly onLog: (line: LogLine) => void;
-}
-
-export class Operator implements NodeHost {
-  readonly #parts: OperatorParts;
-
-  constructor(parts: OperatorParts) {
-    this.#parts = parts;
-  }
-
+export class Operator extends Actor implements NodeHost {
   mayStart(node: SimNode): boolean {
-    return this.#parts.atlas.atStart(node.id) !== 'never';
+    return this.world.atlas.atStart(node.id) !== 'never';
   }
 
   started(node: SimNode): void {
-    const { atlas, bench } = this.#parts;
+    const { atlas, bench } = this.world;
     if (atlas.atStart(node.id) === 'must stop') bench.report(unnoticed(node.id));
     const view = node.view();
     if (view !== null) bench.started(view);
   }
 
   died(node: SimNode): void {
-    this.#parts.bench.died(node.id);
+    this.world.bench.died(node.id);
   }
 
   /** A node may stop itself right after an injected error. */
   fatal(node: SimNode, error: Error): void {
-    const { atlas, bench } = this.#parts;
-    this.#tell(node, 'error', 'fatal', { why: firstLine(error) });
+    const { atlas, bench } = this.world;
+    this.world.log(node.id, 'error', 'fatal', { why: error.message.split('\n')[0] });
     if (atlas.excuses(node.id, error)) this.#staysDown(node, 'damage.foundByReading');
     else if (node.disk.hasFailed) this.#restartLater(node, 'stoppedByFlushError');
     else bench.crashed(`node ${node.id} stopped itself: ${error.stack ?? error.message}`);
   }
 
   failed(node: SimNode, error: unknown): void {
-    const { atlas, bench } = this.#parts;
+    const { atlas, bench } = this.world;
     if (atlas.excuses(node.id, error)) this.#staysDown(node, 'damage.foundAtStart');
     else if (node.disk.hasFailed) this.#restartLater(node, 'flushErrorAtStart');
     else if (isNoSpace(error)) this.#restartLater(node, 'noSpaceAtStart');
@@ -75,31 +53,28 @@ export class Operator implements NodeHost {
   }
 
   stopped(node: SimNode): void {
-    this.#parts.timeline.after(0, 'exit', node.id, () => node.kill(null, false));
+    this.world.timeline.after(0, 'exit', node.id, () => node.kill(null, false));
   }
 
   powerLost(node: SimNode, mode: CrashMode): void {
-    this.#parts.bench.powerLost(node.id);
-    this.#parts.counters.add(`power.${mode}`);
+    this.world.bench.powerLost(node.id);
+    this.world.counters.add(`power.${mode}`);
   }
 
   log(node: SimNode, level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
-    this.#parts.counters.add(`log.${event}`);
-    this.#tell(node, level, event, detail);
+    this.world.counters.add(`log.${event}`);
+    if (event === 'role-changed' && detail.to === 'leader') this.world.leads('elected');
+    if (event === 'active-controller') this.world.leads('active');
+    this.world.log(node.id, level, event, detail);
     // The node reports this, undoes the change and continues. Nothing else would reveal it.
     if (event === 'record-not-applicable')
-      this.#parts.bench.report(new Violation('M25', REPLAYABLE, `node ${node.id}: ${String(detail.reason)}`));
+      this.world.bench.report(new Violation('M25', REPLAYABLE, `node ${node.id}: ${String(detail.reason)}`));
     if (event === 'states-differ')
-      this.#parts.bench.report(new Violation('M31', SAME_HASHES, `node ${node.id}: ${JSON.stringify(detail)}`));
-  }
-
-  #tell(node: SimNode, level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
-    const { timeline, onLog } = this.#parts;
-    onLog({ timeMs: timeline.nowMs, node: node.id, level, event, detail });
+      this.world.bench.report(new Violation('M31', SAME_HASHES, `node ${node.id}: ${JSON.stringify(detail)}`));
   }
 
   #restartLater(node: SimNode, why: string): void {
-    const { timeline, counters } = this.#parts;
+    const { timeline, counters } = this.world;
     counters.add(`node.${why}`);
     timeline.after(0, 'exit', node.id, () => node.kill(null, false));
     timeline.after(RESTART_AFTER_FATAL_MS, 'start', node.id, () => node.start());
@@ -107,7 +82,7 @@ export class Operator implements NodeHost {
 
   /** The node stays down until it has its own disk again. If that is damaged, it stays down for good. */
   #staysDown(node: SimNode, why: string): void {
-    const { timeline, atlas, counters } = this.#parts;
+    const { timeline, atlas, counters } = this.world;
     const isAstray = atlas.isAstray(node.id);
     counters.add(isAstray ? 'damage.foundForeign' : why);
     timeline.after(0, 'exit', node.id, () => {
@@ -125,9 +100,4 @@ function unnoticed(node: NodeId): Violation {
 /** A node that cannot write need not start. A running one waits for space. */
 function isNoSpace(error: unknown): boolean {
   return error instanceof Error && /no space left/.test(error.message);
-}
-
-/** The first line of an error's message. */
-function firstLine(error: unknown): string {
-  return messageOf(error).split('\n')[0] ?? '';
 }

@@ -17,13 +17,7 @@ export class SimProcess {
   #pausedUntilMs = 0;
   #acted = true;
 
-  constructor(
-    timeline: Timeline,
-    nodeId: number,
-    incarnation: number,
-    onThrow: (error: unknown) => void,
-    isFormer = false,
-  ) {
+  constructor(timeline: Timeline, nodeId: number, incarnation: number, onThrow = rethrow, isFormer = false) {
     this.#timeline = timeline;
     this.nodeId = nodeId;
     this.incarnation = incarnation;
@@ -93,4 +87,8 @@ export class SimProcess {
       if (this.#alive) this.#onThrow(error);
     }
   }
+}
+
+function rethrow(error: unknown): void {
+  throw error;
 }

@@ -59,3 +59,24 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
 export function heavyTail(random: Random, least: number, most: number): number {
   return Math.min(most, least / Math.sqrt((random.nextUint32() + 1) / 0x1_0000_0000));
 }
+
+/** Numbers come from the lowest or the highest of this many parts. */
+const PARTS = 4;
+/** Smaller ranges are choices, not times. */
+const LEAST_BOUND = 32;
+
+/**
+ * Random whole numbers from a large range are always low, or always high, so that some timers always fire first, or last. Other random
+ * numbers are fair. Otherwise a node would always choose the same peers, and never find the others.
+ */
+export function luckyRandom(fair: Random, isGood: boolean): Random {
+  return {
+    nextUint32: () => fair.nextUint32(),
+    bytes: (n) => fair.bytes(n),
+    nextInt(bound) {
+      if (bound < LEAST_BOUND) return fair.nextInt(bound);
+      const drawn = fair.nextInt(Math.ceil(bound / PARTS));
+      return isGood ? drawn : bound - 1 - drawn;
+    },
+  };
+}

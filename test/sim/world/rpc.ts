@@ -24,8 +24,9 @@ import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { followRequest } from '../../../src/schema/follow-messages.ts';
 import { changeVoters } from '../../../src/schema/quorum-requests.ts';
 import { type Asker, askedBy } from '../../../src/server/access/requester.ts';
+import type { Turns } from '../../../src/server/kafka/turns.ts';
+import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { deliver, framing } from './follow-frames.ts';
-import { KafkaSide } from './kafka-side.ts';
 import type { Links } from './links.ts';
 import { Pipe } from './pipe.ts';
 import type { SimProcess } from './process.ts';
@@ -138,7 +139,7 @@ export class RpcConnection {
   #served: Served | null = null;
   #hasAskedToFollow = false;
   #calls = 0;
-  #kafka: KafkaSide | null = null;
+  #kafka: ServedConnection | null = null;
   #ended = false;
 
   constructor(
@@ -229,8 +230,8 @@ export class RpcConnection {
   askKafka(release: string, frame: Uint8Array, done: (answer: Uint8Array | null) => void): void {
     this.#hasAskedToFollow = true;
     this.#send('rpc.kafka', frame, () => {
-      this.#kafka ??= this.#newKafkaSide(release);
-      this.#kafka.serve(frame, (answer) =>
+      this.#kafka ??= kafkaConnection(this.#timeline, must(this.#served, 'the connection is open'), release);
+      this.#kafka.send(frame, (answer) =>
         this.#answer(
           'rpc.kafkaAnswer',
           answer ?? EMPTY,
@@ -239,12 +240,6 @@ export class RpcConnection {
         ),
       );
     });
-  }
-
-  #newKafkaSide(release: string): KafkaSide {
-    const side = new KafkaSide(this.#timeline, must(this.#served, 'a request has arrived at somebody'), release);
-    this.#follows.add(side);
-    return side;
   }
 
   /** Ends with the connection, or when the returned function is called. */
@@ -259,19 +254,30 @@ export class RpcConnection {
       if (stopped) return;
       const received = followRequest.decode(request);
       this.#tap.carried(asked, received);
-      const window = new FollowWindow(
-        (frame, take, what) =>
-          this.#answer(
-            'rpc.followed',
-            frame,
-            () => stopped || take(),
-            () => what,
-          ),
-        (read) => this.#send('rpc.read', EMPTY, read),
-        observed,
-      );
-      handle = service.follow(received, window.sink);
-      window.handle = handle;
+      const send = (frame: Uint8Array, take: () => void, what: string): void =>
+        this.#answer(
+          'rpc.followed',
+          frame,
+          () => stopped || take(),
+          () => what,
+        );
+      // The server sends a few frames, then waits until the last of them was read.
+      let underWay = 0;
+      const wasRead = (): void => {
+        underWay = 0;
+        handle?.resume();
+      };
+      const pass = (frame: Uint8Array, what: string): boolean => {
+        const isFull = ++underWay >= FOLLOW_WINDOW;
+        const take = (): void => {
+          deliver(frame, observed);
+          if (isFull) this.#send('rpc.read', EMPTY, wasRead);
+        };
+        send(frame, take, what);
+        return !isFull;
+      };
+      const failed: FollowSink['failed'] = (why) => send(EMPTY, () => observed.failed(why), why.code);
+      handle = service.follow(received, framing(pass, failed));
       this.#follows.add(handle);
     });
     return () => {
@@ -304,6 +310,7 @@ export class RpcConnection {
       this.#timeline.after(0, 'rpc.followsEnd', this.#to, () =>
         served.process.run(() => {
           for (const handle of this.#follows) handle.cancel();
+          this.#kafka?.close();
         }),
       );
     }
@@ -329,47 +336,6 @@ export class RpcConnection {
   }
 }
 
-/** The server's end of a stream to a follower. It sends a few frames, then waits until they were read. */
-class FollowWindow {
-  /** The service writes to this sink. */
-  readonly sink: FollowSink;
-  handle: FollowHandle | null = null;
-  readonly #answer: (frame: Uint8Array, take: () => void, what: string) => void;
-  readonly #atServer: (read: () => void) => void;
-  readonly #follower: FollowSink;
-  #underWay = 0;
-
-  constructor(
-    answer: (frame: Uint8Array, take: () => void, what: string) => void,
-    atServer: (read: () => void) => void,
-    follower: FollowSink,
-  ) {
-    this.#answer = answer;
-    this.#atServer = atServer;
-    this.#follower = follower;
-    this.sink = framing(
-      (frame, what) => this.#pass(frame, what),
-      (why) => this.#answer(EMPTY, () => this.#follower.failed(why), why.code),
-    );
-  }
-
-  #pass(frame: Uint8Array, what: string): boolean {
-    const isFull = ++this.#underWay >= FOLLOW_WINDOW;
-    const take = (): void => {
-      deliver(frame, this.#follower);
-      if (isFull) this.#atServer(() => this.#wasRead());
-    };
-    this.#answer(frame, take, what);
-    return !isFull;
-  }
-
-  /** The frame that filled the window was read, and so were all before it. */
-  #wasRead(): void {
-    this.#underWay = 0;
-    this.handle?.resume();
-  }
-}
-
 /** The item of a frame that has only one. */
 function only<T>(items: readonly T[]): T {
   return must(items[0], 'a frame holds the item that it was made of');
@@ -379,4 +345,24 @@ function only<T>(items: readonly T[]): T {
 export function describeResult(result: CommandResult): string {
   if (result.kind === 'reply') return 'ok';
   return result.leader === null ? result.failure.code : `${result.failure.code} (leader ${result.leader.id})`;
+}
+
+/** Space for a small part of the log's end. */
+const CACHE_BYTES = 10_000;
+/** The duration of a turn of the event loop. */
+const TURN_MS = 0.001;
+
+/** The controller's end of a connection that uses Kafka's protocol, in simulated time. `release` is that of the broker. */
+export function kafkaConnection(timeline: Timeline, { process, service }: Served, release: string): ServedConnection {
+  const turns: Turns = {
+    nowMs: () => timeline.nowMs,
+    defer: (callback) => void timeline.after(TURN_MS, 'kafka.turn', process.nodeId, () => process.run(callback)),
+    after: (ms, callback) => {
+      const event = timeline.after(ms, 'kafka.timer', process.nodeId, () => process.run(callback));
+      return () => {
+        event.cancelled = true;
+      };
+    },
+  };
+  return new ServedConnection(service, turns, release, undefined, CACHE_BYTES);
 }

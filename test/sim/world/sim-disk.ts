@@ -37,6 +37,8 @@ export interface FailingFlush {
   readonly reboots: boolean;
 }
 
+type Begun = { readonly error: DiskError } | { readonly complete: () => void };
+
 export class SimDisk {
   #names = new SimDirectory();
   /** Called before each operation takes effect, for oracles and for crashes between operations. */
@@ -164,7 +166,7 @@ export class SimDisk {
   }
 
   /** Begins an operation. Changes are visible at once. The data that a flush covers is fixed now, and durable when `complete` is called. */
-  begin(op: DiskOp): { readonly error: DiskError } | { readonly complete: () => void } {
+  begin(op: DiskOp): Begun {
     this.beforeOp(op);
     switch (op.kind) {
       case 'write':
@@ -198,22 +200,11 @@ export class SimDisk {
     }
   }
 
-  #write(
-    path: string,
-    position: number,
-    chunks: readonly Uint8Array[],
-  ): { readonly error: DiskError } | { readonly complete: () => void } {
+  #write(path: string, position: number, chunks: readonly Uint8Array[]): Begun {
     const file = this.#openOrCreate(path);
-    let end = position;
-    for (const chunk of chunks) end += chunk.length;
-    if (!this.#takeSpace(file, end)) return { error: noSpace(path) };
     // One write call is one change. It may be torn anywhere, even between its chunks.
-    const whole = new Uint8Array(end - position);
-    let at = 0;
-    for (const chunk of chunks) {
-      whole.set(chunk, at);
-      at += chunk.length;
-    }
+    const whole = Buffer.concat(chunks);
+    if (!this.#takeSpace(file, position + whole.length)) return { error: noSpace(path) };
     const failing = this.#writesToFail.shift();
     if (failing !== undefined) return { error: this.#failWrite(path, file, position, whole, failing) };
     file.write(position, whole);
@@ -239,7 +230,7 @@ export class SimDisk {
     this.#rebootWanted ||= reboots;
   }
 
-  #flush(path: string): { readonly error: DiskError } | { readonly complete: () => void } {
+  #flush(path: string): Begun {
     const file = this.names.file(path);
     if (file === undefined) return { error: missing(path) };
     // The quorum state is flushed with a temporary name, and then renamed.

@@ -41,16 +41,9 @@ export class Timeline {
     return event;
   }
 
-  after(
-    delayMs: number,
-    kind: string,
-    node: number,
-    run: () => void,
-    detail: (() => string) | null = null,
-    mark = 0,
-    from = -1,
-  ): SimEvent {
-    return this.at(this.#nowMs + delayMs, kind, node, run, detail, mark, from);
+  /** Like {@link at}, with a delay in place of the time. */
+  after(...[delayMs, ...event]: Parameters<Timeline['at']>): SimEvent {
+    return this.at(this.#nowMs + delayMs, ...event);
   }
 
   /** Runs the next event; null: none is left. */

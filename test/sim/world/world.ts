@@ -2,22 +2,21 @@
  * A simulated cluster: controllers on simulated disks, clocks and network, with brokers, a client, and oracles that watch. It is built from
  * a scenario. Faults and the end of the run are decided elsewhere (fault-injector, run).
  */
+
 import type { NodeId } from '../../../src/base/ids.ts';
-import { randomUuid } from '../../../src/base/uuid.ts';
+import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import {
   decodeRaftRequest,
   decodeRaftResponse,
   encodeRaftRequest,
   encodeRaftResponse,
 } from '../../../src/net/peer/raft-messages.ts';
-import { AdminClient, PATIENCE_MS } from '../admin-client.ts';
+import { AdminClient } from '../admin-client.ts';
 import { Counters } from '../counters.ts';
 import { FaultAtlas } from '../fault-atlas.ts';
 import { type LateHeartbeat, lateHeartbeat } from '../late-heartbeat.ts';
-import { LibraryClient } from '../library-client.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { OracleBench } from '../oracles/oracle-bench.ts';
-import { durableBallot } from '../oracles/quorum-state-on-disk.ts';
 import {
   brokerIds,
   CLIENT_ID,
@@ -42,13 +41,12 @@ import { SimNetwork } from './network.ts';
 import { SimNode } from './node.ts';
 import { Observer } from './observer.ts';
 import { type LogLine, Operator } from './operator.ts';
+import { Stranger, Twin } from './outsiders.ts';
 import { SimProcess } from './process.ts';
 import { RandomStreams } from './random-streams.ts';
 import { RpcLinks } from './rpc.ts';
 import { SimDisk } from './sim-disk.ts';
-import { Stranger } from './stranger.ts';
 import { Timeline } from './timeline.ts';
-import { Twin } from './twin.ts';
 
 /** A moment in a leader's term. */
 export type LeaderMoment = 'elected' | 'active';
@@ -57,26 +55,30 @@ export class World {
   readonly scenario: Scenario;
   readonly timeline: Timeline = new Timeline();
   readonly counters: Counters = new Counters();
+  readonly seed: number;
   readonly clusterId: string;
+  readonly controllers: readonly NodeId[];
+  /** The directory id of each controller. */
+  readonly directories: ReadonlyMap<NodeId, Uuid>;
   readonly links: Links;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly brokers: BrokerFleet;
   readonly admin: AdminClient;
   readonly bench: OracleBench;
   readonly atlas: FaultAtlas = new FaultAtlas();
-  readonly copies: CopiedDirectories;
+  readonly copies: CopiedDirectories = new CopiedDirectories(this);
   readonly addresses: Addresses;
   /** Called for each line that a node logs. */
   onLog: (line: LogLine) => void = () => {};
-  readonly #streams: RandomStreams;
+  readonly streams: RandomStreams;
   readonly network: SimNetwork;
-  readonly #rpc: RpcLinks;
+  readonly rpc: RpcLinks;
   readonly #stranger: Stranger;
   readonly #twin: Twin;
   readonly observer: Observer;
   /** null: this scenario has none. */
   readonly kafkaObserver: KafkaObserver | null;
-  readonly #operator: Operator;
+  readonly #operator: Operator = new Operator(this);
   /** For the next broker that registers again. */
   readonly #lateHeartbeats: LateHeartbeat[] = [];
   readonly #waiting: Readonly<Record<LeaderMoment, (() => void)[]>> = { elected: [], active: [] };
@@ -85,44 +87,19 @@ export class World {
     this.scenario = scenario;
     const { config, seed } = scenario;
     const ids = controllerIds(config);
+    this.seed = seed;
+    this.controllers = ids;
     this.addresses = new Addresses(ids);
-    this.#streams = new RandomStreams(seed);
-    this.clusterId = randomUuid(this.#streams.stream('cluster'));
-    this.links = new Links(config.network, this.#streams, this.counters);
+    this.streams = new RandomStreams(seed);
+    this.clusterId = randomUuid(this.streams.stream('cluster'));
+    this.links = new Links(config.network, this.streams, this.counters);
     const disks = new Map(ids.map((id) => [id, this.newDisk(id)]));
-    this.bench = new OracleBench({
-      scenario,
-      timeline: this.timeline,
-      counters: this.counters,
-      clusterId: this.clusterId,
-      disks,
-      view: (id) => this.nodes.get(id)?.view() ?? null,
-    });
-    this.#operator = new Operator({
-      timeline: this.timeline,
-      bench: this.bench,
-      atlas: this.atlas,
-      counters: this.counters,
-      onLog: (line) => {
-        if (line.event === 'role-changed' && line.detail.to === 'leader') this.#leads('elected');
-        if (line.event === 'active-controller') this.#leads('active');
-        this.onLog(line);
-      },
-    });
-    this.copies = new CopiedDirectories({
-      scenario,
-      timeline: this.timeline,
-      counters: this.counters,
-      bench: this.bench,
-      networks: () => ({ network: this.network, rpc: this.#rpc }),
-      newDisk: (id) => this.newDisk(id),
-      onLog: (line) => this.onLog(line),
-    });
+    this.bench = new OracleBench(this, disks);
     const tap = this.copies.watch(this.bench);
     this.network = new SimNetwork(this.timeline, this.links, RAFT_CODEC, tap, (id) => this.addresses.of(id));
-    this.#rpc = new RpcLinks(this.timeline, this.links, (id) => this.#served(id), this.bench);
+    this.rpc = new RpcLinks(this.timeline, this.links, (id) => this.#served(id), this.bench);
     const { timeline, clusterId } = this;
-    const directories = formatDisks({ timeline, disks, clusterId, config, streams: this.#streams });
+    this.directories = formatDisks({ timeline, disks, clusterId, config, streams: this.streams });
     this.nodes = new Map(ids.map((id) => [id, this.#newNode(id, disks.get(id) as SimDisk)]));
     for (const [id, disk] of disks) {
       disk.beforeOp = (op) => {
@@ -131,59 +108,26 @@ export class World {
         this.copies.originalHasWritten(id);
       };
     }
-    const strangerStream = this.#streams.stream('stranger');
-    const stranger = this.#newProcess(STRANGER_ID, 1);
-    this.#stranger = new Stranger(stranger, this.network, this.#rpc, strangerStream, this.clusterId);
-    const twin = this.#newProcess(TWIN_ID, 1);
-    this.#twin = new Twin(twin, this.network, this.#streams.stream('twin'), this.clusterId);
-    const observer = this.#newProcess(OBSERVER_ID, 1);
-    this.observer = new Observer(this.timeline, observer, this.#rpc, this.#streams.stream('observer'), ids);
-    this.kafkaObserver = config.kafkaObserver ? this.#newKafkaObserver(ids) : null;
-    const shared = {
-      timeline: this.timeline,
-      process: this.#newProcess(CLIENT_ID, 1),
-      rpc: this.#rpc,
-      controllers: ids,
-    };
-    const libraryRandom = this.#streams.stream('client library');
-    this.admin = new AdminClient({
-      ...shared,
-      random: this.#streams.stream('client'),
-      library: config.throughAdminClient
-        ? new LibraryClient({ ...shared, random: libraryRandom, timeoutMs: PATIENCE_MS })
-        : null,
-      ledger: this.bench.clientLedger,
-      reads: this.bench.strongReads,
-      counters: this.counters,
-      directories,
-      endpointOf: (id) => this.addresses.of(id),
-      state: this.bench.fold.state,
-    });
-    this.brokers = new BrokerFleet({
-      ids: brokerIds(config),
-      timeline: this.timeline,
-      rpc: this.#rpc,
-      counters: this.counters,
-      streams: this.#streams,
-      seed,
-      clusterId: this.clusterId,
-      controllers: ids,
-      sessionTimeoutMs: config.timers.brokerSessionTimeoutMs,
-      tap: this.bench,
-      secondDirectories: config.secondDirectories,
-      errands: config.errands,
-      activeMs: config.activeMs,
-      newProcess: (id, incarnation) => this.#newProcess(id, incarnation),
-      onRegistered: (id) => this.#registered(id),
-      onRecovering: () => {
-        if (this.admin.waitsForRecovering) this.timeline.after(0, 'op', CLIENT_ID, () => this.admin.someoneRecovers());
-      },
-    });
+    this.#stranger = new Stranger(this, STRANGER_ID, 'stranger');
+    this.#twin = new Twin(this, TWIN_ID, 'twin');
+    this.observer = new Observer(this, OBSERVER_ID, 'observer');
+    this.kafkaObserver = config.kafkaObserver ? new KafkaObserver(this, KAFKA_OBSERVER_ID, 'kafka observer') : null;
+    this.admin = new AdminClient(this, CLIENT_ID, 'client');
+    this.brokers = new BrokerFleet(this);
+  }
+
+  log(node: NodeId, level: string, event: string, detail: LogLine['detail']): void {
+    this.onLog({ timeMs: this.timeline.nowMs, node, level, event, detail });
+  }
+
+  /** Called when a broker checks a partition that it leads, and that is recovering. */
+  recovering(): void {
+    if (this.admin.waitsForRecovering) this.timeline.after(0, 'op', CLIENT_ID, () => this.admin.someoneRecovers());
   }
 
   /** Starts everything that runs from the beginning, at slightly different times. */
   start(): void {
-    const random = this.#streams.stream('start');
+    const random = this.streams.stream('start');
     const { lateStarts } = this.scenario.config;
     for (const node of this.nodes.values()) {
       const lateMs = lateStarts.find((late) => late.node === node.id)?.afterMs ?? 0;
@@ -228,7 +172,7 @@ export class World {
     const broker = this.brokers.get(id);
     if (broker?.process.takeActed() !== true) return;
     const { metadata } = broker.core;
-    if (metadata !== null) this.bench.brokerSaw(id, metadata);
+    if (metadata !== null) this.bench.tell('brokerSaw', id, metadata);
   }
 
   #begin(op: ClientOp): void {
@@ -265,8 +209,8 @@ export class World {
     else this.admin.sendOnce(op.kind, command);
   }
 
-  /** Now a heartbeat of the previous incarnation may arrive. */
-  #registered(broker: NodeId): void {
+  /** Called when a broker has registered. Now a heartbeat of the previous incarnation may arrive. */
+  registered(broker: NodeId): void {
     const late = this.brokers.formerEpochOf(broker) === null ? undefined : this.#lateHeartbeats.shift();
     if (late !== undefined) this.timeline.after(0, 'op', CLIENT_ID, () => this.#beatLate(late));
   }
@@ -274,7 +218,7 @@ export class World {
   #askAgain(first: NodeId): void {
     const ids = controllerIds(this.scenario.config);
     const inOrder = [...ids.slice(first - 1), ...ids.slice(0, first - 1)];
-    const asked = this.#twin.askAgain(inOrder, (id) => durableBallot(this.bench, id));
+    const asked = this.#twin.askAgain(inOrder);
     this.counters.add(asked ? 'op.twin' : 'op.twin.nowhere');
   }
 
@@ -287,7 +231,8 @@ export class World {
     this.#waiting[moment].push(call);
   }
 
-  #leads(moment: LeaderMoment): void {
+  /** Called when a node reaches this moment. */
+  leads(moment: LeaderMoment): void {
     const waiting = this.#waiting[moment].splice(0);
     if (waiting.length === 0) return;
     // Not during the present step of the node.
@@ -298,7 +243,7 @@ export class World {
 
   resetConnections(a: NodeId, b: NodeId): void {
     this.network.reset(a, b);
-    this.#rpc.reset(a, b);
+    this.rpc.reset(a, b);
   }
 
   #served(id: NodeId): { process: SimProcess; service: NonNullable<SimNode['driver']> } | null {
@@ -308,33 +253,20 @@ export class World {
     return driver === null || process === null ? null : { process, service: driver };
   }
 
-  #newProcess(id: NodeId, incarnation: number): SimProcess {
+  newProcess(id: NodeId, incarnation: number): SimProcess {
     return new SimProcess(this.timeline, id, incarnation, (error) => {
       if (error instanceof Violation) this.bench.report(error);
       else this.bench.crashed(`${id} threw ${error instanceof Error ? error.stack : String(error)}`);
     });
   }
 
-  #newKafkaObserver(controllers: readonly NodeId[]): KafkaObserver {
-    return new KafkaObserver({
-      timeline: this.timeline,
-      process: this.#newProcess(KAFKA_OBSERVER_ID, 1),
-      rpc: this.#rpc,
-      random: this.#streams.stream('kafka observer'),
-      controllers,
-      clusterId: this.clusterId,
-      oracle: this.bench.kafkaBrokers,
-      counters: this.counters,
-    });
-  }
-
   newDisk(id: NodeId): SimDisk {
-    const latency = this.#streams.stream(`disk ${id}`);
+    const latency = this.streams.stream(`disk ${id}`);
     return new SimDisk(
       this.timeline,
       this.scenario.config.disk,
       latency,
-      this.#streams.stream(`platter ${id}`),
+      this.streams.stream(`platter ${id}`),
       this.counters,
     );
   }
@@ -349,7 +281,7 @@ export class World {
       book: this.bench.disk(id).book,
       clock: new SimClock(this.timeline, own.rate, 1000 * id, own.wallOffsetMs),
       network: this.network,
-      rpc: this.#rpc,
+      rpc: this.rpc,
       counters: this.counters,
       seed,
       options: () => ({ ...driverOptions(this.scenario, id), ...this.addresses.optionsOf(id) }),
