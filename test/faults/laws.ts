@@ -1,5 +1,5 @@
 /** The laws that a run must not break, each in one line, and how to report broken ones. */
-import { seconds } from './seconds.ts';
+import { seconds } from './scenario.ts';
 import type { ProcessEnd } from './supervised-process.ts';
 
 export const LAWS = {

@@ -8,8 +8,7 @@ import { BROKERS } from './brokers/brokers.ts';
 import { DATA_LAWS, formatVerdict } from './laws.ts';
 import { PAUSES } from './pauses.ts';
 import { QUORUM } from './quorum/quorum.ts';
-import type { RunOutcome, Scenario } from './scenario.ts';
-import { seconds } from './seconds.ts';
+import { type RunOutcome, type Scenario, seconds } from './scenario.ts';
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = { brokers: BROKERS, quorum: QUORUM, pauses: PAUSES };
 const USAGE = `usage: main.js ${Object.keys(SCENARIOS).join('|')} [options]
@@ -20,18 +19,9 @@ const USAGE = `usage: main.js ${Object.keys(SCENARIOS).join('|')} [options]
   --keep           leave data and logs, whatever the verdict
   --planted PATCH  build a copy with this bug in it first, and succeed only if a run breaks a law of what is kept`;
 
-interface Arguments {
-  readonly name: string;
-  readonly scenario: Scenario;
-  readonly runs: number;
-  readonly minutes: number;
-  readonly seed: number;
-  readonly build: string;
-  readonly planted: string | null;
-  readonly keep: boolean;
-}
+type Arguments = ReturnType<typeof readArguments>;
 
-function readArguments(argv: readonly string[]): Arguments {
+function readArguments(argv: readonly string[]) {
   const { values, positionals } = parseArgs({
     args: [...argv],
     allowPositionals: true,

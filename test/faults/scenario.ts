@@ -29,3 +29,8 @@ export interface Scenario {
   /** Its runs mostly wait, so they run in parallel. */
   readonly sideBySide: boolean;
 }
+
+/** Formats a time of the run. */
+export function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(3)} s`;
+}

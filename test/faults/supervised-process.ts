@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { seconds } from './seconds.ts';
+import { seconds } from './scenario.ts';
 
 const RESTART_DELAY_MS = 300;
 /** A process that was told to stop is killed after this time. */

@@ -11,15 +11,15 @@ function pick<T>(items: readonly T[], at: number): T | undefined {
   return items.length === 0 ? undefined : items[at % items.length];
 }
 
-/** Edits the readings that `which` selects. */
-function editing(history: History, which: (r: Reading) => boolean, edit: (columns: Columns) => void): History {
+/** Edits the `chosen` readings. */
+function editing(history: History, chosen: readonly Reading[], edit: (columns: Columns) => void): History {
   const edited = (reading: Reading): Reading => {
     const { offsets, ids, leaderEpochs, contents } = reading;
     const columns = { offsets: [...offsets], ids: [...ids], leaderEpochs: [...leaderEpochs], contents: [...contents] };
     edit(columns);
     return { ...reading, ...columns };
   };
-  return { ...history, readings: history.readings.map((r) => (which(r) ? edited(r) : r)) };
+  return { ...history, readings: history.readings.map((r) => (chosen.includes(r) ? edited(r) : r)) };
 }
 
 /** Removes entries. The offsets after them decrease. */
@@ -35,6 +35,10 @@ function append(columns: Columns, id: number, content: number): void {
   columns.contents.push(content);
 }
 
+function readingsOf({ readings }: History, { partition }: Reading | ProduceAttempt): Reading[] {
+  return readings.filter((reading) => reading.partition === partition);
+}
+
 const isFinal = ({ kind }: Reading): boolean => kind === 'final';
 const isLive = ({ kind }: Reading): boolean => kind === 'live';
 const isAny = (_reading: Reading): boolean => true;
@@ -44,14 +48,7 @@ const inOne =
   (which: (r: Reading) => boolean, edit: (columns: Columns, at: number) => void): Breaking =>
   (history, at) => {
     const one = pick(history.readings.filter(which), at);
-    return (
-      one &&
-      editing(
-        history,
-        (r) => r === one,
-        (columns) => edit(columns, at),
-      )
-    );
+    return one && editing(history, [one], (columns) => edit(columns, at));
   };
 
 /** Breaks a partition in the readings of all consumers, or of those that `who` selects. */
@@ -59,14 +56,7 @@ const inAll =
   (edit: (columns: Columns, at: number) => void, who = isAny): Breaking =>
   (history, at) => {
     const one = pick(history.readings.filter(who), at);
-    return (
-      one &&
-      editing(
-        history,
-        (r) => who(r) && r.partition === one.partition,
-        (columns) => edit(columns, at),
-      )
-    );
+    return one && editing(history, readingsOf(history, one).filter(who), (columns) => edit(columns, at));
   };
 
 function ackedIn(history: History): readonly Acked[] {
@@ -82,14 +72,7 @@ const inAcked =
   (edit: (columns: Columns, acked: Acked) => void, who = isAny): Breaking =>
   (history, at) => {
     const one = pick(ackedIn(history), at);
-    return (
-      one &&
-      editing(
-        history,
-        (r) => who(r) && r.partition === one.partition,
-        (columns) => edit(columns, one),
-      )
-    );
+    return one && editing(history, readingsOf(history, one).filter(who), (columns) => edit(columns, one));
   };
 
 const refusedAppears =
@@ -101,7 +84,9 @@ const refusedAppears =
     );
     if (refused === undefined) return undefined;
     const here = (r: Reading): boolean => r.kind === kind && r.partition === refused.partition && r.consumer === 'c2';
-    return editing(history, here, (columns) => append(columns, refused.firstId, refused.contents[0] ?? 0));
+    return editing(history, history.readings.filter(here), (columns) =>
+      append(columns, refused.firstId, refused.contents[0] ?? 0),
+    );
   };
 
 const inTopic =
@@ -163,11 +148,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
       const log = pick(history.readings.filter(isFinal), at);
       const other = history.attempts.find(({ partition }) => partition !== log?.partition);
       if (log === undefined || other === undefined) return undefined;
-      return editing(
-        history,
-        (r) => r === log,
-        (c) => append(c, other.firstId, other.contents[0] ?? 0),
-      );
+      return editing(history, [log], (c) => append(c, other.firstId, other.contents[0] ?? 0));
     },
   ],
   [
@@ -182,7 +163,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
       const swap = ({ ids, contents }: Columns): void => {
         for (const column of [ids, contents]) [column[i], column[i + 1]] = [column[i + 1] ?? 0, column[i] ?? 0];
       };
-      return editing(history, ({ partition }) => partition === log.partition, swap);
+      return editing(history, readingsOf(history, log), swap);
     },
   ],
   [
@@ -228,15 +209,11 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
         (a) => a.partition === log?.partition && a.outcome.kind === 'unknown' && !log.ids.includes(a.firstId),
       );
       if (log === undefined || lost === undefined) return undefined;
-      return editing(
-        history,
-        (r) => r === log,
-        ({ ids, contents }) => {
-          const i = at % ids.length;
-          ids[i] = lost.firstId;
-          contents[i] = lost.contents[0] ?? 0;
-        },
-      );
+      return editing(history, [log], ({ ids, contents }) => {
+        const i = at % ids.length;
+        ids[i] = lost.firstId;
+        contents[i] = lost.contents[0] ?? 0;
+      });
     },
   ],
   [

@@ -2,8 +2,7 @@
 import { pause, until } from '../../e2e/until.ts';
 import { CONTROLLERS, FaultCluster } from '../cluster.ts';
 import type { RunOptions, RunOutcome, Scenario } from '../scenario.ts';
-import { enoughFor } from './check-run.ts';
-import { check } from './checker.ts';
+import { check, enoughFor } from './checker.ts';
 import { ClusterView } from './cluster-view.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { Healing } from './healing.ts';
@@ -40,16 +39,16 @@ function run(options: RunOptions): Promise<RunOutcome> {
   const setUp = { brokers: BROKERS_AT_WORK, replicaLagMs: TIMEOUTS.replicaLagMs, timers: TIMERS, isTampered: false };
   return FaultCluster.with(options, setUp, async (cluster) => {
     const recorder = new Recorder(options.nowMs, cluster.ends);
-    const workload = new Workload(cluster.bootstrap, BROKERS_AT_WORK, options.seed, recorder);
+    const workload = new Workload(cluster.bootstrap, options.seed, recorder);
     try {
       const view = new ClusterView(workload.admin);
       const areUnfenced = async (): Promise<boolean> => (await view.unfencedBrokers()).length === BROKERS_AT_WORK;
       await until(areUnfenced, 'all brokers to be unfenced', START_MS);
       await workload.createTopics(BROKERS_AT_WORK);
-      workload.start();
+      workload.start(BROKERS_AT_WORK);
       const work = async (): Promise<number> => {
         await pause(CALM_MS);
-        await applyFaults(options, new FaultInjector(cluster, view, WORKLOAD_PARTITIONS, recorder));
+        await applyFaults(options, new FaultInjector(cluster, view, recorder));
         return new Healing(cluster, view, workload, recorder).run();
       };
       const healedAfterMs = await Promise.race([work(), workload.failure]);

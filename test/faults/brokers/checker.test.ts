@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { LAWS, type Law } from '../laws.ts';
 import type { ProcessEnd } from '../supervised-process.ts';
 import { BREAKAGES } from './breakages.ts';
-import type { Enough } from './check-run.ts';
-import { check } from './checker.ts';
+import { check, type Enough } from './checker.ts';
 import type { History } from './history.ts';
 import { goodHistory } from './history-arbitrary.ts';
 

@@ -17,36 +17,16 @@ export interface ConsumerOptions {
   readonly partition: number;
 }
 
-export class LiveConsumer {
-  readonly reading: GrowingReading;
-  readonly #options: ConsumerOptions;
-  #stopping = false;
-  #lastError = 'none';
-
-  constructor(options: ConsumerOptions, recorder: Recorder) {
-    this.#options = options;
-    this.reading = recorder.reading(options.name, 'live', partitionName(options.topic, options.partition));
-  }
-
-  get lastError(): string {
-    return this.#lastError;
-  }
-
-  /** Runs until {@link stop}. */
-  async run(): Promise<void> {
-    while (!this.#stopping) {
-      try {
-        await readOn(this.#options, this.reading, LIVE_WAIT_MS);
-      } catch (thrown) {
-        if (!(thrown instanceof LogError)) throw thrown;
-        this.#lastError = `${thrown.code}: ${thrown.message}`;
-        await pause(AFTER_ERROR_MS);
-      }
+export async function keepReading(options: ConsumerOptions, recorder: Recorder, stop: AbortSignal): Promise<void> {
+  const reading = recorder.reading(options.name, 'live', partitionName(options.topic, options.partition));
+  while (!stop.aborted) {
+    try {
+      await readOn(options, reading, LIVE_WAIT_MS);
+    } catch (thrown) {
+      if (!(thrown instanceof LogError)) throw thrown;
+      reading.lastError = `${thrown.code}: ${thrown.message}`;
+      await pause(AFTER_ERROR_MS);
     }
-  }
-
-  stop(): void {
-    this.#stopping = true;
   }
 }
 

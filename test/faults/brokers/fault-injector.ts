@@ -1,4 +1,5 @@
 /** Applies faults to the processes, and reports what it really did. */
+
 import type { PartitionDescription } from '../../../src/schema/commands/commands.ts';
 import { pause } from '../../e2e/until.ts';
 import type { FaultCluster } from '../cluster.ts';
@@ -6,6 +7,7 @@ import type { SupervisedProcess } from '../supervised-process.ts';
 import { type ClusterView, unwell, type WorkloadPartition } from './cluster-view.ts';
 import { type Fault, faultName, type Strike, type Target } from './fault.ts';
 import type { Recorder } from './recorder.ts';
+import { WORKLOAD_PARTITIONS } from './workload.ts';
 
 const POLL_MS = 50;
 /** How long to wait for the state that a fault needs. */
@@ -20,15 +22,13 @@ interface Applied {
 export class FaultInjector {
   readonly #cluster: FaultCluster;
   readonly #view: ClusterView;
-  readonly #partitions: readonly WorkloadPartition[];
   readonly #recorder: Recorder;
   /** Processes to which a fault is being applied. */
   readonly #busy = new Set<SupervisedProcess>();
 
-  constructor(cluster: FaultCluster, view: ClusterView, partitions: readonly WorkloadPartition[], recorder: Recorder) {
+  constructor(cluster: FaultCluster, view: ClusterView, recorder: Recorder) {
     this.#cluster = cluster;
     this.#view = view;
-    this.#partitions = partitions;
     this.#recorder = recorder;
   }
 
@@ -181,7 +181,7 @@ export class FaultInjector {
   }
 
   #partitionAt(number: number): WorkloadPartition {
-    const partition = this.#partitions[number];
+    const partition = WORKLOAD_PARTITIONS[number];
     if (partition === undefined) throw new RangeError(`the workload has no partition ${number}`);
     return partition;
   }

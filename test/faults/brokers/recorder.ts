@@ -30,6 +30,7 @@ export class GrowingReading implements Reading {
   readonly ids: number[] = [];
   readonly leaderEpochs: number[] = [];
   readonly contents: number[] = [];
+  lastError = 'none';
 
   constructor(consumer: string, kind: 'live' | 'final', partition: PartitionName) {
     this.consumer = consumer;

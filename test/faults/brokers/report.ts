@@ -1,6 +1,6 @@
 /** Summarizes a run as text. */
 
-import { seconds } from '../seconds.ts';
+import { seconds } from '../scenario.ts';
 import { type History, partitionName } from './history.ts';
 import { WORKLOAD_PARTITIONS } from './workload.ts';
 

@@ -1,13 +1,13 @@
 /** The clients of a run: producers, live consumers and a creator of topics, each with its own connections. */
+
 import { LogClient } from '#log-broker/log-client.js';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
 import { until } from '../../e2e/until.ts';
 import type { WorkloadPartition } from './cluster-view.ts';
-import { LiveConsumer } from './consumer.ts';
-import { Producer } from './producer.ts';
+import { keepReading } from './consumer.ts';
+import { createTopic, keepCreating, keepSending } from './producer.ts';
 import type { Recorder } from './recorder.ts';
-import { createTopic, TopicCreator } from './topic-creator.ts';
 
 const REQUEST_TIMEOUT_MS = 3_000;
 /** Time limit before the faults. It is long enough for a busy machine. */
@@ -20,7 +20,6 @@ const TOPICS = [
 ];
 const PARTITIONS_PER_TOPIC = 3;
 const PRODUCERS_PER_PARTITION = 2;
-const TOPIC_PACE_MS = 1_500;
 
 export const WORKLOAD_PARTITIONS: readonly WorkloadPartition[] = TOPICS.flatMap(({ name }) =>
   Array.from({ length: PARTITIONS_PER_TOPIC }, (_, partition) => ({ topic: name, partition })),
@@ -34,28 +33,16 @@ export class Workload {
   readonly #recorder: Recorder;
   readonly #seed: number;
   readonly #clients: LogClient[] = [];
-  readonly #producers: Producer[] = [];
-  readonly #consumers: LiveConsumer[] = [];
-  readonly #creator: TopicCreator;
+  readonly #stopSending = new AbortController();
+  readonly #stopReading = new AbortController();
   readonly #sending: Promise<void>[] = [];
   readonly #reading: Promise<void>[] = [];
 
-  constructor(bootstrap: readonly string[], brokers: number, seed: number, recorder: Recorder) {
+  constructor(bootstrap: readonly string[], seed: number, recorder: Recorder) {
     this.#bootstrap = bootstrap;
     this.#recorder = recorder;
     this.#seed = seed;
     this.admin = AdminClient.connect({ bootstrap, silenceTimeoutMs: 3_000 });
-    this.#creator = new TopicCreator(
-      {
-        prefix: 'made',
-        admin: this.admin,
-        client: this.#client(),
-        random: this.#random('creator'),
-        brokers,
-        paceMs: TOPIC_PACE_MS,
-      },
-      recorder,
-    );
   }
 
   /** Creates the topics that producers write to during the whole run. */
@@ -73,18 +60,18 @@ export class Workload {
     }
   }
 
-  start(): void {
+  start(brokers: number): void {
     for (let i = 0; i < PRODUCERS_PER_PARTITION; i++) this.#addProducers(`producer-${i + 1}`, 'all');
     // Messages of this producer may be lost, but all other laws apply to them.
     this.#addProducers('careless', 'leader');
     for (const name of CONSUMERS) {
       const client = this.#client();
       for (const place of WORKLOAD_PARTITIONS) {
-        this.#consumers.push(new LiveConsumer({ name, client, ...place }, this.#recorder));
+        this.#reading.push(keepReading({ name, client, ...place }, this.#recorder, this.#stopReading.signal));
       }
     }
-    this.#sending.push(...this.#producers.map((producer) => producer.run()), this.#creator.run());
-    this.#reading.push(...this.#consumers.map((consumer) => consumer.run()));
+    const visitor = { client: this.#client(), random: this.#random('creator') };
+    this.#sending.push(keepCreating(this.admin, visitor, brokers, this.#recorder, this.#stopSending.signal));
   }
 
   /** Rejects if a client fails in a way that no fault explains. */
@@ -93,25 +80,24 @@ export class Workload {
   }
 
   async stopSending(): Promise<void> {
-    for (const producer of this.#producers) producer.stop();
-    this.#creator.stop();
+    this.#stopSending.abort();
     await Promise.all(this.#sending);
   }
 
   /** Waits until live consumers have read up to these offsets. Returns the names of those that have not. */
   async catchUp(ends: ReadonlyMap<string, number>, timeoutMs: number): Promise<readonly string[]> {
-    const behind = (): readonly LiveConsumer[] =>
-      this.#consumers.filter(({ reading }) => reading.position < (ends.get(reading.partition) ?? 0));
+    const live = this.#recorder.readings.filter(({ kind }) => kind === 'live');
+    const behind = () => live.filter(({ position, partition }) => position < (ends.get(partition) ?? 0));
     await until(() => behind().length === 0, 'live consumers', timeoutMs).catch(() => undefined);
     return behind().map(
-      ({ reading, lastError }) =>
+      (reading) =>
         `${reading.consumer} at ${reading.position} of ${reading.partition}, which ends at ` +
-        `${ends.get(reading.partition)}; its last error: ${lastError}`,
+        `${ends.get(reading.partition)}; its last error: ${reading.lastError}`,
     );
   }
 
   async stopReading(): Promise<void> {
-    for (const consumer of this.#consumers) consumer.stop();
+    this.#stopReading.abort();
     await Promise.all(this.#reading);
   }
 
@@ -130,7 +116,7 @@ export class Workload {
     for (const { topic, partition } of WORKLOAD_PARTITIONS) {
       const own = `${name}.${topic}.${partition}`;
       const options = { name: own, client, topic, partition, acks, random: this.#random(own) };
-      this.#producers.push(new Producer(options, this.#recorder));
+      this.#sending.push(keepSending(options, this.#recorder, this.#stopSending.signal));
     }
   }
 

@@ -6,12 +6,12 @@ import { pause, until } from '../../e2e/until.ts';
 import { CONTROLLERS, FaultCluster } from '../cluster.ts';
 import { Findings, type Law } from '../laws.ts';
 import type { RunOptions, RunOutcome, Scenario } from '../scenario.ts';
-import { checkStreams } from './check-streams.ts';
 import { ClientHistory } from './client-history.ts';
 import { longestHoldMs } from './fault.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { Observer, readFrom } from './observer.ts';
 import { drawWindows } from './schedule.ts';
+import { checkStreams } from './seen-stream.ts';
 import { calmStaleMs, type Disturbance, staleMsAt } from './staleness.ts';
 import { Workload, WRITERS } from './workload.ts';
 

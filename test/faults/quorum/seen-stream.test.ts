@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { sealBatch } from '../../../src/schema/bytes/batch.ts';
-import { checkStreams } from './check-streams.ts';
-import { SeenStream } from './seen-stream.ts';
+import { checkStreams, SeenStream } from './seen-stream.ts';
 
 /** A batch of one record at this offset. Batches with different `content` differ. */
 function batch(baseOffset: number, content = 0, inEpoch = 1): Uint8Array {
