@@ -120,20 +120,9 @@ export interface PolicyNumbers {
 }
 
 /** Allowed ranges for the settings of groups, like Kafka's `group.*`. Milliseconds. */
-export interface GroupRanges {
-  readonly consumerMinSessionTimeoutMs: number;
-  readonly consumerMaxSessionTimeoutMs: number;
-  readonly consumerMinHeartbeatIntervalMs: number;
-  readonly consumerMaxHeartbeatIntervalMs: number;
-  readonly shareMinSessionTimeoutMs: number;
-  readonly shareMaxSessionTimeoutMs: number;
-  readonly shareMinHeartbeatIntervalMs: number;
-  readonly shareMaxHeartbeatIntervalMs: number;
-  readonly streamsMinSessionTimeoutMs: number;
-  readonly streamsMaxSessionTimeoutMs: number;
-  readonly streamsMinHeartbeatIntervalMs: number;
-  readonly streamsMaxHeartbeatIntervalMs: number;
-}
+export type GroupRanges = Readonly<Record<`${GroupKind}${'Min' | 'Max'}${GroupTimer}`, number>>;
+type GroupKind = 'consumer' | 'share' | 'streams';
+type GroupTimer = 'SessionTimeoutMs' | 'HeartbeatIntervalMs';
 
 /** Sizes of the metadata log, and when to take snapshots. */
 export interface LogSizes {

@@ -3,7 +3,7 @@
  * controllers, the id of one may precede the key. Without an id, the variable applies to all controllers.
  */
 import { BOOTSTRAP_SERVER } from './config.ts';
-import { type ConfigPath, pathText } from './config-problem.ts';
+import type { ConfigPath } from './config-problem.ts';
 import { type SettingKind, settingKinds } from './schema.ts';
 
 export const PREFIX = 'QUORATE_';
@@ -96,12 +96,6 @@ export const KNOWN_VARIABLES: readonly string[] = [
   NODE_ID_BASE,
   BOOTSTRAP_SERVER,
 ];
-
-/** The variable for a path in the file. With `controllerId`, it applies only to that controller. */
-export function variableFor(path: ConfigPath, controllerId: number | null): string {
-  const [, , ...inner] = path;
-  return variableName(controllerId === null ? pathText(path) : ['controllers', controllerId, ...inner].join('.'));
-}
 
 /** Variables that Kubernetes sets in each container for a service named quorate or quorate-…. */
 const SERVICE_LINK = /_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT(_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)$/;

@@ -1,15 +1,16 @@
 /** Reads the file that Kafka's tools take with `--command-config`: the TLS settings and the login of a client. */
+
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
-import { withPath } from '../base/file-reference.ts';
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
 import type { CertificateFiles } from './config.ts';
 import { configError, shown } from './config-problem.ts';
 import { fileText } from './file-text.ts';
 import { readJaas } from './jaas.ts';
 import { KafkaFile } from './kafka-file.ts';
-import { readStores } from './kafka-stores.ts';
+import { PROTOCOLS } from './kafka-keys.ts';
+import { readStores, withPaths } from './kafka-stores.ts';
 import type { Environment } from './placeholders.ts';
 
 export interface KafkaClient {
@@ -18,8 +19,6 @@ export interface KafkaClient {
   /** null: no login with a password. */
   readonly sasl: SaslUser | null;
 }
-
-const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
 /** Throws INVALID_ARGUMENT. The message shows no passwords. */
 export function readKafkaClient(path: string, environment: Environment): KafkaClient {
@@ -43,14 +42,7 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
 
 function certificates(file: KafkaFile, base: string): CertificateFiles {
   const { keys: _, ...files } = readStores(file);
-  const absolute = (name: string | null): string | null =>
-    name === null ? null : withPath(name, (path) => resolve(base, path));
-  return {
-    caFile: absolute(files.caFile),
-    certificateFile: absolute(files.certificateFile),
-    keyFile: absolute(files.keyFile),
-    keyPassword: files.keyPassword,
-  };
+  return withPaths(files, base);
 }
 
 function user(file: KafkaFile): SaslUser | null {

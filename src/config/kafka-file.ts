@@ -2,6 +2,7 @@
  * Holds the properties of one Kafka file. Collects its problems, and knows the line of each key. If a key appears several times,
  * the last one counts, as in Kafka.
  */
+
 import {
   type ConfigPath,
   type ConfigProblem,
@@ -15,6 +16,7 @@ import { IGNORED_KEYS_KEY } from './kafka-keys.ts';
 import { fromKafkaProvider, wholeFile } from './kafka-providers.ts';
 import type { SaidProperty } from './kafka-variables.ts';
 import { type Environment, fillIn } from './placeholders.ts';
+import { listItems } from './plain-data.ts';
 import { readProperties } from './properties-text.ts';
 
 const GLUED_SECRET = /(passw(?!ord(?:\.|$))|(?:secret|master)\.key(?!\.|$)|secret(?!\.|$)).+/i;
@@ -85,10 +87,7 @@ export class KafkaFile {
   }
 
   list(key: string): readonly string[] {
-    return (this.value(key) ?? '')
-      .split(',')
-      .map((item) => item.trim())
-      .filter((item) => item !== '');
+    return listItems(this.value(key) ?? '');
   }
 
   /** null: missing or invalid. */

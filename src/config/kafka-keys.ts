@@ -8,6 +8,9 @@ export const HTTP_KEY = 'quorate.http.listener';
 export const IGNORED_KEYS_KEY = 'quorate.ignored.keys';
 export const AUTHORIZER_KEY = 'authorizer.class.name';
 
+/** A listener with one of these names has this protocol, unless the file says otherwise. */
+export const PROTOCOLS: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
+
 export const SSL_KEYS = [
   'ssl.keystore.type',
   'ssl.keystore.location',

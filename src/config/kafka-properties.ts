@@ -8,11 +8,16 @@ import type { Address } from './address.ts';
 import { type ConfigProblem, type ConfigSource, shown } from './config-problem.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
 import { KafkaFile, shownKey } from './kafka-file.ts';
-import { CLUSTER_ID_KEY, imageProperties } from './kafka-image-variables.ts';
 import { isSecurityKey, TOKEN_MASTER_KEY, TOKEN_SECRET_KEY, USED_KEYS, ZOOKEEPER_MIGRATION_KEY } from './kafka-keys.ts';
 import { readKafkaSecurity } from './kafka-security.ts';
 import { readKafkaSettings } from './kafka-settings.ts';
-import { kafkaProperties, type SaidProperty, saidByVariable } from './kafka-variables.ts';
+import {
+  CLUSTER_ID_KEY,
+  imageProperties,
+  kafkaProperties,
+  type SaidProperty,
+  saidByVariable,
+} from './kafka-variables.ts';
 import { ownId } from './own-id.ts';
 import type { Surroundings } from './surroundings.ts';
 

@@ -2,13 +2,15 @@
  * Reads from a Kafka .properties file how the listeners of its controller are protected, in the shape of cluster.yaml. Names and
  * rules are Kafka's, but mapping rules cannot change the case of letters.
  */
+
 import { type ListenerSecurity, QUORATE } from './config.ts';
 import { shown } from './config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { refuseGuards, STANDARD_AUTHORIZER } from './kafka-guards.ts';
-import { AUTHORIZER_KEY, type SslKey } from './kafka-keys.ts';
+import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
 import { readStores } from './kafka-stores.ts';
+import { listItems } from './plain-data.ts';
 
 const OPEN: ListenerSecurity = {
   protocol: 'plaintext',
@@ -48,7 +50,8 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   for (const index of rules.keys()) file.saidBy(`security.principalRules[${index}].subject`, rulesKey);
   file.saidBy('security.authorizer', AUTHORIZER_KEY);
   file.saidBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
-  const supers = superUsers(file.value('super.users'));
+  // Separated by semicolons, because subjects have commas.
+  const supers = listItems(file.value('super.users') ?? '', ';');
   const allowsUnspoken = byAcls && (file.switch('allow.everyone.if.no.acl.found') ?? false);
   if (byAcls && !isMutual && !hasSasl && !allowsUnspoken && !supers.includes(ANONYMOUS))
     file.warn(
@@ -77,8 +80,6 @@ function shownByTools(listener: ListenerSecurity | undefined): object {
 }
 
 const MAP = 'listener.security.protocol.map';
-/** A listener with one of these names has this protocol, unless the file says otherwise. */
-const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
 /** The protocol of each listener. */
 function protocolsOf(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
@@ -132,14 +133,6 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
 function protocolOf(clientAuth: string): 'tls' | 'mtls' | null {
   if (clientAuth === 'none') return 'tls';
   return clientAuth === 'required' ? 'mtls' : null;
-}
-
-/** Separated by semicolons, because subjects have commas. */
-function superUsers(text: string | null): string[] {
-  return (text ?? '')
-    .split(';')
-    .map((item) => item.trim())
-    .filter((item) => item !== '');
 }
 
 const RULE = /^\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/;

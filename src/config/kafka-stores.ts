@@ -2,7 +2,8 @@
  * Finds the keys and certificates of a Kafka file: in a key store (PEM or PKCS12), or as PEM text in the file itself or from a
  * provider. Stores are read later, when they are needed.
  */
-import { referenceToStore, referenceToText } from '../base/file-reference.ts';
+import { resolve } from 'node:path';
+import { referenceToStore, referenceToText, withPath } from '../base/file-reference.ts';
 import type { CertificateFiles } from './config.ts';
 import { shown } from './config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -64,4 +65,16 @@ function wrapped(text: string): string {
     (_, name: string, body: string) =>
       `-----BEGIN ${name}-----\n${(body.replace(/\s+/g, '').match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${name}-----\n`,
   );
+}
+
+/** Makes the paths absolute. `base` is the directory for relative ones. */
+export function withPaths<T extends CertificateFiles>(files: T, base: string): T {
+  const absolute = (file: string | null): string | null =>
+    file === null ? null : withPath(file, (path) => resolve(base, path));
+  return {
+    ...files,
+    certificateFile: absolute(files.certificateFile),
+    keyFile: absolute(files.keyFile),
+    caFile: absolute(files.caFile),
+  };
 }

@@ -1,25 +1,19 @@
 /** Reads a configuration file into one checked, frozen {@link Config}. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
-import { withPath } from '../base/file-reference.ts';
 import type { NodeId } from '../base/ids.ts';
 import { type Address, parseAddress } from './address.ts';
 import { checkConfig, completeTimers } from './check-config.ts';
-import {
-  type CertificateFiles,
-  type Config,
-  type ControllerConfig,
-  DEFAULT_CONFIG_FILE,
-  type SecurityConfig,
-} from './config.ts';
+import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE, type SecurityConfig } from './config.ts';
 import { type ConfigProblem, type ConfigSource, configError, problemLines } from './config-problem.ts';
 import { overlayEnvironment } from './environment-settings.ts';
 import { ENVIRONMENT, environmentSource, hasControllers } from './environment-source.ts';
 import { fileText } from './file-text.ts';
-import { imageProperties } from './kafka-image-variables.ts';
 import { readKafkaConfig } from './kafka-properties.ts';
-import { kafkaVariables } from './kafka-variables.ts';
+import { withPaths } from './kafka-stores.ts';
+import { imageProperties, kafkaVariables } from './kafka-variables.ts';
 import { endpointsOf, listenersOf } from './listeners.ts';
 import { ownId } from './own-id.ts';
 import type { Environment } from './placeholders.ts';
@@ -153,7 +147,7 @@ function finish(
   const first = [...early, ...overlaid.problems];
   if ((kind === 'properties' || overlaid.isIncomplete) && first.length > 0) throw configError(source, first);
   const shape = checkShape(data, kind);
-  if (!isClusterFile(shape)) throw configError(source, [...first, ...shape]);
+  if (!('controllers' in shape)) throw configError(source, [...first, ...shape]);
   const findings = checkConfig(shape, dirname(resolve(source.file)), kind);
   const problems = [...first, ...findings.problems];
   if (problems.length > 0) throw configError(source, problems);
@@ -162,10 +156,6 @@ function finish(
     warnings: problemLines(source, [...findings.warnings, ...extras.warnings, ...overlaid.warnings]),
     settings: (nodeId) => shownSettings({ ...shape, timers: completeTimers(shape.timers) }, source, nodeId),
   };
-}
-
-function isClusterFile(shape: ClusterFile | readonly ConfigProblem[]): shape is ClusterFile {
-  return !Array.isArray(shape);
 }
 
 function build(file: string, shape: ClusterFile, extras: Extras): Config {
@@ -201,17 +191,6 @@ function security(given: SecurityConfig, base: string): SecurityConfig {
     ...given,
     listeners: { QUORATE: withPaths(given.listeners.QUORATE, base), ...Object.fromEntries(listeners) },
     client: withPaths(given.client, base),
-  };
-}
-
-function withPaths<T extends CertificateFiles>(files: T, base: string): T {
-  const absolute = (file: string | null): string | null =>
-    file === null ? null : withPath(file, (path) => resolve(base, path));
-  return {
-    ...files,
-    certificateFile: absolute(files.certificateFile),
-    keyFile: absolute(files.keyFile),
-    caFile: absolute(files.caFile),
   };
 }
 

@@ -4,7 +4,15 @@ import type { NodeId } from '../base/ids.ts';
 import type { SaslUser } from '../base/sasl.ts';
 import type { Endpoint } from '../raft/voters.ts';
 import { type Address, addressText, isLoopbackHost } from './address.ts';
-import type { Config, ControllerConfig, ListenerSecurity, NodeConfig, PortConfig, SecurityConfig } from './config.ts';
+import {
+  type Config,
+  type ControllerConfig,
+  type ListenerSecurity,
+  type NodeConfig,
+  type PortConfig,
+  QUORATE,
+  type SecurityConfig,
+} from './config.ts';
 import { NODE_ID } from './environment-names.ts';
 import { kafkaListenerName } from './listeners.ts';
 
@@ -95,4 +103,17 @@ function ownFiles(security: SecurityConfig, id: number): SecurityConfig {
     ...security,
     listeners: Object.freeze({ QUORATE: listener(security.listeners.QUORATE), ...Object.fromEntries(listeners) }),
   });
+}
+
+/** The extended key usages that the certificate of a port needs. */
+
+export type CertificatePurpose = 'server' | 'client';
+
+/** With mtls, controllers also use the certificate of their listener as a client certificate. */
+export function certificatePurposes(
+  { controllers, bootstrapServers }: Pick<NodeConfig, 'controllers' | 'bootstrapServers'>,
+  { names, security }: Pick<PortConfig, 'names' | 'security'>,
+): readonly CertificatePurpose[] {
+  const hasPeers = controllers.length > 1 || bootstrapServers.length > 0;
+  return hasPeers && names.includes(QUORATE) && security.protocol === 'mtls' ? ['server', 'client'] : ['server'];
 }

@@ -30,3 +30,11 @@ export function put(data: unknown, path: ConfigPath, value: unknown): boolean {
   (map as PlainMap)[path.at(-1) ?? ''] = value;
   return true;
 }
+
+/** The items of a list in a text, without blanks around them and without empty ones. */
+export function listItems(text: string, separator = ','): string[] {
+  return text
+    .split(separator)
+    .map((item) => item.trim())
+    .filter((item) => item !== '');
+}

@@ -1,10 +1,11 @@
 /** Lists the settings of a checked configuration, each with the place that it comes from. */
+
+import { fileName } from '../base/file-reference.ts';
 import type { NodeId } from '../base/ids.ts';
 import { SECRET_KEYS } from './config.ts';
 import type { ConfigPath, ConfigSource } from './config-problem.ts';
 import { variableName } from './environment-names.ts';
 import { isMap } from './plain-data.ts';
-import { withoutSecrets } from './without-secrets.ts';
 
 export interface ShownSetting {
   /** Its path in cluster.yaml, with the ids of controllers instead of their positions. */
@@ -56,4 +57,14 @@ function originOf(path: ConfigPath, source: ConfigSource): string {
   const variable = source.variableAt(path);
   if (variable !== null) return /^\w+/.exec(variable)?.[0] ?? variable;
   return `${source.file}:${source.placeOf(path, false).line}`;
+}
+
+/** Returns plain data in which secrets are hidden at any depth. */
+export function withoutSecrets(value: unknown): unknown {
+  if (value === undefined) return value;
+  return JSON.parse(
+    JSON.stringify(value, (key, inner: unknown) =>
+      SECRET_KEYS.includes(key) && inner !== null ? '[redacted]' : typeof inner === 'string' ? fileName(inner) : inner,
+    ),
+  );
 }

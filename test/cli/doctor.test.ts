@@ -1,9 +1,9 @@
 /** Doctor's judgements, and the command on real directories and ports of this machine. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+
+import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
 import { judgeSpace } from '../../src/cli/doctor/doctor-directory.ts';
 import { judgeLatency } from '../../src/cli/doctor/doctor-disk.ts';
@@ -11,8 +11,11 @@ import { judgeNode, judgeOpenFiles } from '../../src/cli/doctor/doctor-process.t
 import { holderOf, lockDirectory } from '../../src/engine/storage/directory-lock.ts';
 import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { freePorts } from '../e2e/cluster.ts';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { FakeAdmin, type FakeNode } from './fake-admin.ts';
 import { run } from './run-in-process.ts';
+
+const dir = scratchForEachTest();
 
 const CLUSTER_ID = 'vPeOCWypqUOSepEvx0cbog';
 const MIB = 2 ** 20;
@@ -74,31 +77,21 @@ describe("doctor's judgements", () => {
   });
 
   test('lock: who holds it is seen without taking it; a holder that is gone is none', () => {
-    const dir = mkdtempSync(join(tmpdir(), 'quorate-doctor-'));
-    try {
-      expect(holderOf(dir)).toBe(null);
-      expect(readdirSync(dir)).toEqual([]);
-      const lock = lockDirectory(dir);
-      expect(holderOf(dir)).toBe(process.pid);
-      lock.release();
-      writeFileSync(join(dir, '.lock'), '999999999 1\n');
-      expect(holderOf(dir)).toBe(null);
-    } finally {
-      rmSync(dir, { recursive: true });
-    }
+    expect(holderOf(dir)).toBe(null);
+    expect(readdirSync(dir)).toEqual([]);
+    const lock = lockDirectory(dir);
+    expect(holderOf(dir)).toBe(process.pid);
+    lock.release();
+    writeFileSync(join(dir, '.lock'), '999999999 1\n');
+    expect(holderOf(dir)).toBe(null);
   });
 });
 
 describe('doctor', () => {
-  let dir = '';
   let servers: Server[] = [];
-  beforeEach(() => {
-    dir = mkdtempSync(join(tmpdir(), 'quorate-doctor-'));
-  });
   afterEach(() => {
     for (const server of servers) server.close();
     servers = [];
-    rmSync(dir, { recursive: true });
   });
 
   async function listening(): Promise<number> {

@@ -1,20 +1,20 @@
 /** `quorate server` and `quorate adopt`, as far as no Kafka is needed for it. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { BrokerSupervisor } from '../../src/cli/server/broker-supervisor.ts';
 import { releaseProblem } from '../../src/cli/server/kafka-program.ts';
 import { loadKafkaBroker } from '../../src/config/kafka-broker.ts';
 import { until } from '../e2e/until.ts';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { run } from './run-in-process.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
-let dir: string;
+const dir = scratchForEachTest();
 let file: string;
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-server-'));
   file = join(dir, 'server.properties');
   const lines = [
     'process.roles=broker,controller',
@@ -27,7 +27,6 @@ beforeEach(() => {
   ];
   writeFileSync(file, lines.join('\n'));
 });
-afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 const idIn = (folder: string): string | undefined =>
   /^cluster.id=(.*)$/m.exec(readFileSync(join(dir, folder, 'meta.properties'), 'utf8'))?.[1];

@@ -1,16 +1,13 @@
 /** The file that Kafka's tools take with `--command-config`. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { type KafkaClient, readKafkaClient } from '../../src/config/kafka-client.ts';
+import { scratchForAllTests } from '../fixtures/scratch.ts';
 
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
-let dir: string;
-beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-client-'));
-});
-afterAll(() => rmSync(dir, { recursive: true }));
+const dir = scratchForAllTests();
 
 function read(...lines: string[]): KafkaClient {
   const path = join(dir, 'client.properties');

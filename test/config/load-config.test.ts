@@ -1,5 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
@@ -7,6 +6,9 @@ import { loadConfig, parseConfig } from '../../src/config/load-config.ts';
 import { nodeConfig } from '../../src/config/node-config.ts';
 import { settingKinds } from '../../src/config/schema.ts';
 import { KAFKA_SYNONYMS, NUMBER_SECTIONS } from '../../src/config/settings.ts';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
+
+const dir = scratchForEachTest();
 
 const ONE = 'controllers: [{id: 1, dir: d, listeners: {QUORATE: "127.0.0.1:19091"}}]\n';
 
@@ -131,13 +133,8 @@ describe('loadConfig and nodeConfig', () => {
 
   /** The directory of the one controller of a file with these bytes. */
   function dirIn(name: string, bytes: Uint8Array): string | null | undefined {
-    const dir = mkdtempSync(join(tmpdir(), 'quorate-config-'));
-    try {
-      writeFileSync(join(dir, name), bytes);
-      return loadConfig(join(dir, name)).config.controllers[0]?.dir;
-    } finally {
-      rmSync(dir, { recursive: true });
-    }
+    writeFileSync(join(dir, name), bytes);
+    return loadConfig(join(dir, name)).config.controllers[0]?.dir;
   }
   const utf16 = (text: string, mark = ''): Buffer => Buffer.from(mark + text, 'utf16le');
 

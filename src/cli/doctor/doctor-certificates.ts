@@ -1,7 +1,7 @@
 /** Checks the certificates of the listener. The controller reads them at its start and whenever they change. */
 import { QuorateError } from '../../base/error.ts';
-import { certificatePurposes } from '../../config/certificate-purposes.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import { certificatePurposes } from '../../config/node-config.ts';
 import { readTlsFiles } from '../../net/tls/tls-files.ts';
 import { DAY_MS } from '../security/certificate-files.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';

@@ -2,12 +2,14 @@
  * Works out what `storage format` writes, from its options and the configuration, before anything is changed.
  * Rules and messages are those of Kafka's storage tool where it has them.
  */
+
 import { QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { isReservedDirectoryId, parseUuid, randomUuid, type Uuid, uuidProblem } from '../../base/uuid.ts';
 import { addressText, parseAddress } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
+import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -121,11 +123,7 @@ function refuseUnknownVoters({ controllers, bootstrapServers: [other], file }: N
 
 /** Parses `id@host:port:directoryId,…`, and sorts by id. Kafka brokers find the address of a voter by `kafkaListenerName`. */
 export function parseInitialControllers(text: string, kafkaListenerName: string): readonly Voter[] {
-  const voters = text
-    .split(',')
-    .map((item) => item.trim())
-    .filter((item) => item !== '')
-    .map((item) => parseInitialController(item, kafkaListenerName));
+  const voters = listItems(text).map((item) => parseInitialController(item, kafkaListenerName));
   if (voters.length === 0) throw usageError('No initial controllers specified: write id@host:port:directoryId,…');
   voters.sort((a, b) => a.id - b.id);
   for (const [index, voter] of voters.entries()) {

@@ -29,9 +29,8 @@ import { verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { CliContext } from '../cli-context.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { runs, usageError, wholeNumber } from '../global-options.ts';
-import { batchText, damageText, dumpedBatch, tailText } from './dumped-items.ts';
+import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';
 import { addDirectoryOptions, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
-import { verificationLines } from './verification-text.ts';
 
 /** Number of batches that --around shows before and after the requested one. */
 const NEIGHBOURS = 3;

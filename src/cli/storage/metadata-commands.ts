@@ -134,48 +134,34 @@ class Session {
   #print(said: Iterable<Said>): boolean {
     const { io, format, exitWith } = this.#context;
     const most = io.columns() === null ? Number.POSITIVE_INFINITY : MOST_LINES;
-    const printed = new GatheredText((text) => io.out(text));
+    let gathered = '';
+    const flush = (): void => {
+      if (gathered !== '') io.out(gathered);
+      gathered = '';
+    };
     let lines = 0;
     for (const each of said) {
       if (each.kind === 'exit') return true;
       if (each.kind === 'problem') {
-        printed.flush();
+        flush();
         const { code, message } = each;
         io.err(format === 'json' ? `${JSON.stringify({ error: { code, message } })}\n` : `${message}\n`);
         exitWith(exitCodeOf(code));
       } else if (lines === most) {
-        printed.flush();
+        flush();
         io.err(`note: only the first ${most} lines are shown: use a longer path, or write to a file or a pipe\n`);
         return false;
       } else {
-        if (format === 'text') printed.out(`${each.text()}\n`);
-        else if (each.data !== null) printed.out(this.#context.itemText(each.data(), each.text));
+        if (format === 'text') gathered += `${each.text()}\n`;
+        else if (each.data !== null) gathered += this.#context.itemText(each.data(), each.text);
+        if (gathered.length >= GATHERED_LETTERS) flush();
         lines++;
       }
     }
-    printed.flush();
+    flush();
     return false;
   }
 }
 
+/** Lines are collected up to this size before they are printed: printing a million lines one by one is slow. */
 const GATHERED_LETTERS = 64 * 1024;
-
-/** Collects lines before printing them: printing a million lines one by one is slow. */
-class GatheredText {
-  readonly #print: (text: string) => void;
-  #text = '';
-
-  constructor(print: (text: string) => void) {
-    this.#print = print;
-  }
-
-  out(text: string): void {
-    this.#text += text;
-    if (this.#text.length >= GATHERED_LETTERS) this.flush();
-  }
-
-  flush(): void {
-    if (this.#text !== '') this.#print(this.#text);
-    this.#text = '';
-  }
-}

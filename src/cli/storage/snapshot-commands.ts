@@ -1,12 +1,17 @@
-/** `quorate snapshot save|status|restore`: saves all metadata to a file, and starts a new quorum from it. */
+/** `quorate snapshot …`: saves all metadata to a file, starts a new quorum from it, and exchanges it with Kafka's controllers. */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
 import { randomUuid } from '../../base/uuid.ts';
+import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
 import { nodeConfig } from '../../config/node-config.ts';
+import { baseSnapshotId } from '../../engine/storage/base-snapshot.ts';
+import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
+import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { LOCK_FILE } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { baseOf, readSavedSnapshot, type SavedSnapshot } from '../../engine/storage/saved-snapshot.ts';
@@ -15,15 +20,14 @@ import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type MetadataForKafka, newKafkaDirectory, writeForKafka } from '../migration/kafka-controller.ts';
+import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkNotThere, isDirectory, writeNewLargeFile } from '../new-file.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readConfig } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { checkWritable, formatNode, namingDirectory } from './format-node.ts';
 import { type FormatOptions, planFormat } from './format-plan.ts';
-import { lacksSecrets, lackText } from './lacking-secrets.ts';
-import { addSnapshotExportCommand } from './snapshot-export-command.ts';
-import { addSnapshotImportCommand } from './snapshot-import-command.ts';
 import { contentText } from './state-text.ts';
 
 type RestoreOptions = GlobalOptions &
@@ -34,6 +38,7 @@ type RestoreOptions = GlobalOptions &
     readonly dryRun?: true;
   };
 
+/** `quorate snapshot save|status|restore`: saves all metadata to a file, and starts a new quorum from it. */
 export function addSnapshotCommands(snapshot: Command, context: CliContext): void {
   subcommand(snapshot, 'save', 'save all metadata of the running cluster to a file')
     .argument('<file>', 'must not exist yet')
@@ -41,8 +46,15 @@ export function addSnapshotCommands(snapshot: Command, context: CliContext): voi
   subcommand(snapshot, 'status', 'check a saved file, and show what it holds')
     .argument('<file>')
     .action((file: string) => status(context, file));
-  addSnapshotImportCommand(snapshot, context);
-  addSnapshotExportCommand(snapshot, context);
+  subcommand(snapshot, 'import', "save the metadata of Kafka's own controllers to a file; stop them first")
+    .argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs")
+    .argument('<file>', 'must not exist yet; snapshot restore takes it')
+    .option('--dry-run', 'read and check everything, write nothing')
+    .action(runs(context, importKafka));
+  subcommand(snapshot, 'export', 'write the metadata into the directory of a Kafka controller')
+    .argument('<from>', 'a saved file, or the directory of a stopped controller')
+    .argument('<kafka-directory>', 'a directory that kafka-storage has formatted, and that was never used')
+    .action((from: string, directory: string) => exportToKafka(context, from, directory));
   subcommand(snapshot, 'restore', "format a controller's directory with the metadata of a saved file")
     .argument('<file>', 'the saved file, the same for every controller')
     .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
@@ -154,4 +166,112 @@ async function restore({ io, print }: CliContext, options: RestoreOptions, file:
 function read(file: string): SavedSnapshot {
   const path = resolve(file);
   return namingDirectory(dirname(path), () => readSavedSnapshot(new NodeDisk(dirname(path)), basename(path)));
+}
+
+type ImportOptions = GlobalOptions & { readonly dryRun?: true };
+
+/** `quorate snapshot import`: saves the metadata of Apache Kafka's own controllers to a file. */
+function importKafka({ io, print }: CliContext, options: ImportOptions, from: string, file: string): void {
+  const [directory, path] = [resolve(from), resolve(file)];
+  checkNotThere(path);
+  if (!isDirectory(dirname(path))) throw usageError(`there is no directory ${dirname(path)}`);
+  if (!isDirectory(directory)) throw usageError(`there is no directory ${directory}`);
+  const holder = javaHolderOf(directory);
+  if (holder !== null) {
+    const what = `process ${holder} still uses ${directory}`;
+    throw new QuorateError('STORAGE_STATE', `${what}: stop all of Kafka's controllers first; brokers may keep running`);
+  }
+  const found = namingDirectory(directory, () => readKafkaMetadata(new NodeDisk(directory)));
+  checkLevel(found);
+  const { clusterId, nodeId, end, state, lastAppendMs } = found;
+  const isDry = options.dryRun === true;
+  const head = { endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
+  const part = `${basename(path)}.${randomUuid(io.random)}.part`;
+  const sizeBytes = isDry ? null : writeNewLargeFile(path, part, savedSnapshotBytes(state, head));
+  const lastAppend = timeText(lastAppendMs);
+  const summary = summaryOf(state);
+  const data = {
+    file: path,
+    clusterId,
+    nodeId,
+    endOffset: end.offset,
+    epoch: end.epoch,
+    lastAppend,
+    sizeBytes,
+    ...summary,
+  };
+  print({ ...data, dryRun: isDry }, () => [
+    `Controller ${nodeId} of cluster ${clusterId} has ${contentText(state)}.`,
+    `Its log ends at offset ${end.offset}, epoch ${end.epoch}; last append: ${lastAppend}.`,
+    ...(isDry
+      ? [
+          'Run this for each controller. Import from the one with the highest epoch; if several have it, from the one with the highest offset.',
+        ]
+      : [
+          `Saved to ${path}, ${sizeBytes} bytes. On each controller's machine, with an empty directory:`,
+          `    quorate snapshot restore ${shellWord(basename(path))} -t ${shellWord(clusterId)} -c controller.properties`,
+        ]),
+  ]);
+}
+
+/** `quorate snapshot export`: writes a cluster's metadata for controllers of Apache Kafka. The way back from `snapshot import`. */
+function exportToKafka({ print }: CliContext, source: string, target: string): void {
+  const [from, directory] = [resolve(source), resolve(target)];
+  if (!isDirectory(directory)) throw usageError(`there is no directory ${directory}`);
+  const disk = new NodeDisk(directory);
+  const { clusterId, nodeId } = namingDirectory(directory, () => newKafkaDirectory(disk));
+  const holder = javaHolderOf(directory);
+  if (holder !== null) throw new QuorateError('STORAGE_STATE', `process ${holder} uses ${directory}: stop it first`);
+  const { seen, state, lastContainedLogTimestampMs } = isDirectory(from) ? ofController(from, clusterId) : ofFile(from);
+  const id = baseSnapshotId(seen);
+  const leftOut = writeForKafka(disk, { id, state, lastContainedLogTimestampMs });
+  const data = { directory, clusterId, nodeId, from: seen, base: id, leftOut };
+  print(data, () => [
+    `${directory} has ${contentText(state)} for controller ${nodeId} of cluster ${clusterId}.`,
+    ...leftOut.map((what) => `Left out: ${what}.`),
+    "Export the same metadata to every Kafka controller, then start them. Quorate's controllers must not run any more.",
+  ]);
+}
+
+/** Metadata to write. */
+interface Source extends Omit<MetadataForKafka, 'id'> {
+  /** The last known position of the log. */
+  readonly seen: OffsetAndEpoch;
+}
+
+function ofFile(path: string): Source {
+  const { id, state, lastContainedLogTimestampMs } = read(path);
+  const missing = missingSecrets(state).map(secretText);
+  if (missing.length > 0) throw lacksSecrets(path, missing, 'export a file saved with the role admin');
+  return { seen: id, state, lastContainedLogTimestampMs };
+}
+
+function ofController(directory: string, clusterId: string): Source {
+  const holder = holderOf(directory);
+  if (holder !== null)
+    throw new QuorateError('STORAGE_STATE', `process ${holder} uses ${directory}: stop all controllers first`);
+  const { metaProperties, end, state, lastAppendMs } = namingDirectory(directory, () =>
+    foldDirectory(new NodeDisk(directory)),
+  );
+  if (metaProperties.clusterId !== clusterId) {
+    const clusters = `${directory} belongs to cluster ${metaProperties.clusterId}, the other directory to ${clusterId}`;
+    throw new QuorateError('STORAGE_STATE', `${clusters}: format that with -t ${shellWord(metaProperties.clusterId)}`);
+  }
+  return { seen: end, state, lastContainedLogTimestampMs: lastAppendMs ?? 0 };
+}
+
+// Messages about snapshots that lack secrets, because a user with the role readOnly saved them.
+
+/** Maximum number of secrets that a message names. */
+const MAX_NAMED = 10;
+
+/** `missing`: which secrets, in words. */
+function lackText(missing: readonly string[]): string {
+  const more = missing.length > MAX_NAMED ? ` and ${missing.length - MAX_NAMED} more` : '';
+  return `it lacks ${missing.slice(0, MAX_NAMED).join(', ')}${more}`;
+}
+
+/** The error of a command that needs complete metadata. */
+function lacksSecrets(file: string, missing: readonly string[], todo: string): QuorateError {
+  return new QuorateError('STORAGE_STATE', `${file} was saved with the role readOnly: ${lackText(missing)}; ${todo}`);
 }

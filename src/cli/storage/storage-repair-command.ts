@@ -2,6 +2,7 @@
  * `quorate storage repair`: moves a follower's damaged or wrong files aside, and formats its directory with a new directory id, so that
  * it copies the leader's data. The follower must be stopped, and the quorum must have a leader that can commit without it.
  */
+
 import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
@@ -19,7 +20,7 @@ import { type Verification, verifyDirectory } from '../../engine/storage/verify-
 import type { VoterSet } from '../../raft/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
-import { addGlobalOptions, type GlobalOptions, runs, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { checkIdentity, checkWritable } from './format-node.ts';
@@ -37,12 +38,10 @@ interface RepairOptions extends GlobalOptions {
 }
 
 export function addStorageRepairCommand(storage: Command, context: CliContext): void {
-  addGlobalOptions(
-    storage
-      .command('repair')
-      .description(
-        "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
-      ),
+  subcommand(
+    storage,
+    'repair',
+    "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
   )
     .option('--node-id <id>', 'the controller to repair; it must be stopped', wholeNumber(0, 2_147_483_647))
     .option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done')

@@ -19,7 +19,6 @@ import type {
 } from './api.ts';
 import { type Asker, unlessFailed } from './asker.ts';
 import { told } from './command-line.ts';
-import type { ConsoleNode } from './console-node.ts';
 import type { Query } from './query.ts';
 import { partitionRow } from './topic-rows.ts';
 
@@ -39,123 +38,118 @@ const SOURCES: Readonly<Partial<Record<ConfigSource, string>>> = {
 const UNCHANGED: ReadonlySet<ConfigSource> = new Set(['STATIC_BROKER_CONFIG', 'DEFAULT_CONFIG']);
 const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 
-export class AdminViews {
-  readonly #node: ConsoleNode;
-  readonly #asker: Asker;
+export async function moves(asker: Asker, query: Query): Promise<Page<Move>> {
+  const { topics } = await asker.execute({ kind: 'ListPartitionReassignments', topics: null });
+  const { state } = asker.node.driver.inspect();
+  const moves = topics.flatMap(({ name, partitions }) => {
+    const topic = state.topics.byName(name);
+    // This controller may not know a new topic yet.
+    const known = partitions.filter(({ partition }) => partition < (topic?.partitionCount ?? 0));
+    return topic === undefined
+      ? []
+      : known.map(
+          ({ partition }): Move => ({
+            topic: name,
+            ...partitionRow(state, asker.node.config.defaults, topic, partition),
+          }),
+        );
+  });
+  return page(asker, moves, query, 'partitions', 'reassign', 'list');
+}
 
-  constructor(node: ConsoleNode, asker: Asker) {
-    this.#node = node;
-    this.#asker = asker;
-  }
+export async function features(asker: Asker): Promise<FeatureList> {
+  const { features } = await asker.execute({ kind: 'DescribeFeatures' });
+  const items = features.map(({ name, level, minVersion, maxVersion }) => ({
+    name,
+    level,
+    levels: Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => {
+      const each = minVersion + index;
+      return { level: each, name: name === METADATA_VERSION ? metadataVersionName(each) : String(each) };
+    }),
+  }));
+  return { items, ...told(asker.node, 'features', 'describe') };
+}
 
-  async moves(query: Query): Promise<Page<Move>> {
-    const { topics } = await this.#asker.execute({ kind: 'ListPartitionReassignments', topics: null });
-    const { state } = this.#node.driver.inspect();
-    const moves = topics.flatMap(({ name, partitions }) => {
-      const topic = state.topics.byName(name);
-      // This controller may not know a new topic yet.
-      const known = partitions.filter(({ partition }) => partition < (topic?.partitionCount ?? 0));
-      return topic === undefined
-        ? []
-        : known.map(
-            ({ partition }): Move => ({
-              topic: name,
-              ...partitionRow(state, this.#node.config.defaults, topic, partition),
-            }),
-          );
-    });
-    return this.#page(moves, query, 'partitions', 'reassign', 'list');
-  }
+export function snapshot(asker: Asker): SnapshotState {
+  const { driver, metrics } = asker.node;
+  const { snapshot, log } = driver.inspect();
+  const found =
+    snapshot === null
+      ? null
+      : {
+          endOffset: snapshot.id.offset,
+          epoch: snapshot.id.epoch,
+          bytes: snapshot.sizeBytes,
+          wallMs: metrics.snapshotMs,
+        };
+  const { startOffset: logStartOffset, endOffset: logEndOffset } = log;
+  return {
+    snapshot: found,
+    logStartOffset,
+    logEndOffset,
+    ...told(asker.node, 'snapshot', 'save', 'metadata.checkpoint'),
+  };
+}
 
-  async features(): Promise<FeatureList> {
-    const { features } = await this.#asker.execute({ kind: 'DescribeFeatures' });
-    const items = features.map(({ name, level, minVersion, maxVersion }) => ({
-      name,
-      level,
-      levels: Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => {
-        const each = minVersion + index;
-        return { level: each, name: name === METADATA_VERSION ? metadataVersionName(each) : String(each) };
-      }),
-    }));
-    return { items, ...told(this.#node, 'features', 'describe') };
-  }
+/** Parameters `text`, `offset`, `limit`. */
+export async function users(asker: Asker, query: Query): Promise<Page<UserRow>> {
+  const { users } = await asker.execute({ kind: 'DescribeUserScramCredentials', users: null });
+  const rows = users.map(({ user, result }): UserRow => {
+    return { name: user, mechanisms: 'code' in result ? [] : result.credentials.map(({ mechanism }) => mechanism) };
+  });
+  rows.sort((a, b) => naturalOrder(a.name, b.name));
+  return page(
+    asker,
+    rows.filter(({ name }) => fits(query, name)),
+    query,
+    'users',
+    'list',
+  );
+}
 
-  snapshot(): SnapshotState {
-    const { driver, metrics } = this.#node;
-    const { snapshot, log } = driver.inspect();
-    const found =
-      snapshot === null
-        ? null
-        : {
-            endOffset: snapshot.id.offset,
-            epoch: snapshot.id.epoch,
-            bytes: snapshot.sizeBytes,
-            wallMs: metrics.snapshotMs,
-          };
-    const { startOffset: logStartOffset, endOffset: logEndOffset } = log;
-    return {
-      snapshot: found,
-      logStartOffset,
-      logEndOffset,
-      ...told(this.#node, 'snapshot', 'save', 'metadata.checkpoint'),
-    };
-  }
+/** Parameters `text`, `offset`, `limit`. */
+export async function acls(asker: Asker, query: Query): Promise<Page<Acl>> {
+  const { acls } = await asker.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
+  const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
+  return page(asker, found, query, 'acls', 'list');
+}
 
-  /** Parameters `text`, `offset`, `limit`. */
-  async users(query: Query): Promise<Page<UserRow>> {
-    const { users } = await this.#asker.execute({ kind: 'DescribeUserScramCredentials', users: null });
-    const rows = users.map(({ user, result }): UserRow => {
-      return { name: user, mechanisms: 'code' in result ? [] : result.credentials.map(({ mechanism }) => mechanism) };
-    });
-    rows.sort((a, b) => naturalOrder(a.name, b.name));
-    return this.#page(
-      rows.filter(({ name }) => fits(query, name)),
-      query,
-      'users',
-      'list',
-    );
-  }
+/** Throws the controllers' errors, such as UNKNOWN_TOPIC_OR_PARTITION. */
+export async function settings(
+  asker: Asker,
+  resourceType: keyof typeof FLAGS,
+  resourceName: string,
+): Promise<SettingList> {
+  const resources = [{ resourceType, resourceName, names: null }];
+  const reply = await asker.execute({ kind: 'DescribeConfigs', resources, includeDocumentation: true });
+  const { configs } = unlessFailed(reply.resources[0]?.result);
+  const items = configs.map(({ name, value, isSensitive, source, documentation }) => ({
+    name,
+    value,
+    isSecret: isSensitive,
+    source: SOURCES[source] ?? source.toLowerCase().replaceAll('_', ' '),
+    isChanged: !UNCHANGED.has(source),
+    documentation: documentation ?? null,
+  }));
+  return { items, ...told(asker.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
+}
 
-  /** Parameters `text`, `offset`, `limit`. */
-  async acls(query: Query): Promise<Page<Acl>> {
-    const { acls } = await this.#asker.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
-    const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
-    return this.#page(found, query, 'acls', 'list');
-  }
+/** Throws BROKER_ID_NOT_REGISTERED. */
+export async function explainBroker(asker: Asker, id: number): Promise<ExplainedBroker> {
+  const { brokers } = await asker.execute({ kind: 'Explain', brokerIds: [id], partitions: [] });
+  return { ...unlessFailed(brokers[0]), ...told(asker.node, 'brokers', 'explain', `${id}`) };
+}
 
-  /** Throws the controllers' errors, such as UNKNOWN_TOPIC_OR_PARTITION. */
-  async settings(resourceType: keyof typeof FLAGS, resourceName: string): Promise<SettingList> {
-    const resources = [{ resourceType, resourceName, names: null }];
-    const reply = await this.#asker.execute({ kind: 'DescribeConfigs', resources, includeDocumentation: true });
-    const { configs } = unlessFailed(reply.resources[0]?.result);
-    const items = configs.map(({ name, value, isSensitive, source, documentation }) => ({
-      name,
-      value,
-      isSecret: isSensitive,
-      source: SOURCES[source] ?? source.toLowerCase().replaceAll('_', ' '),
-      isChanged: !UNCHANGED.has(source),
-      documentation: documentation ?? null,
-    }));
-    return { items, ...told(this.#node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
-  }
+/** Throws UNKNOWN_TOPIC_OR_PARTITION. */
+export async function explainPartition(asker: Asker, topic: string, partition: number): Promise<ExplainedPartition> {
+  const asked = [{ topic, partition }];
+  const { partitions } = await asker.execute({ kind: 'Explain', brokerIds: [], partitions: asked });
+  return { ...unlessFailed(partitions[0]), ...told(asker.node, 'partitions', 'explain', `${topic}-${partition}`) };
+}
 
-  /** Throws BROKER_ID_NOT_REGISTERED. */
-  async explainBroker(id: number): Promise<ExplainedBroker> {
-    const { brokers } = await this.#asker.execute({ kind: 'Explain', brokerIds: [id], partitions: [] });
-    return { ...unlessFailed(brokers[0]), ...told(this.#node, 'brokers', 'explain', `${id}`) };
-  }
-
-  /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-  async explainPartition(topic: string, partition: number): Promise<ExplainedPartition> {
-    const asked = [{ topic, partition }];
-    const { partitions } = await this.#asker.execute({ kind: 'Explain', brokerIds: [], partitions: asked });
-    return { ...unlessFailed(partitions[0]), ...told(this.#node, 'partitions', 'explain', `${topic}-${partition}`) };
-  }
-
-  #page<T>(all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
-    const { offset, limit } = query.page();
-    return { total: all.length, items: all.slice(offset, offset + limit), ...told(this.#node, ...command) };
-  }
+function page<T>(asker: Asker, all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
+  const { offset, limit } = query.page();
+  return { total: all.length, items: all.slice(offset, offset + limit), ...told(asker.node, ...command) };
 }
 
 function fits(query: Query, text: string): boolean {

@@ -2,8 +2,10 @@
  * Sends each question to a controller that can answer it: this one if possible, else others, through the client. If no leader is known,
  * questions for the leader fail at once.
  */
-import { type Failure, QuorateError } from '../../base/error.ts';
+
+import { errorOf, type Failure, QuorateError } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type {
   ControllerDescription,
@@ -13,7 +15,7 @@ import type {
   QuorumDescription,
 } from '../../schema/descriptions.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
-import { addressOf, type OwnClient } from './own-client.ts';
+import type { OwnClient } from './own-client.ts';
 
 /** Controllers that do not answer within this time are shown as silent. */
 const PATIENCE_MS = 1_000;
@@ -21,31 +23,31 @@ const PATIENCE_MS = 1_000;
 const COMMAND_PATIENCE_MS = 10_000;
 
 export class Asker implements HealthAdmin {
-  readonly #node: ConsoleNode;
-  readonly #client: OwnClient;
+  readonly node: ConsoleNode;
+  readonly client: OwnClient;
 
   constructor(node: ConsoleNode, client: OwnClient) {
-    this.#node = node;
-    this.#client = client;
+    this.node = node;
+    this.client = client;
   }
 
   /** Whether this controller leads. */
   get leads(): boolean {
-    return this.#node.driver.inspect().raft.role === 'leader';
+    return this.node.driver.inspect().raft.role === 'leader';
   }
 
   /** Runs a command on the active controller. `origin`: who asked for it. */
   async execute<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
     if (!this.leads) {
       this.#mustKnowLeader();
-      return this.#client.get().execute(command, { timeoutMs: COMMAND_PATIENCE_MS });
+      return this.client.get().execute(command, { timeoutMs: COMMAND_PATIENCE_MS });
     }
     return new Promise((resolve, reject) => {
-      this.#node.service.submit(
+      this.node.service.submit(
         command,
         (result) => {
           if (result.kind === 'reply') resolve(result.reply as Replies[C['kind']]);
-          else reject(new QuorateError(result.failure.code, result.failure.message));
+          else reject(errorOf(result.failure));
         },
         origin,
       );
@@ -56,14 +58,14 @@ export class Asker implements HealthAdmin {
   async transferLeadership(to: number | null, dryRun: boolean, origin: Origin): Promise<LeadershipTransfer> {
     if (!this.leads) {
       this.#mustKnowLeader();
-      return this.#client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_PATIENCE_MS });
+      return this.client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_PATIENCE_MS });
     }
     return new Promise((resolve, reject) => {
-      this.#node.service.transferLeadership(
+      this.node.service.transferLeadership(
         to,
         dryRun,
         (result) => {
-          if ('code' in result) reject(new QuorateError(result.code, result.message));
+          if ('code' in result) reject(errorOf(result));
           else resolve(result);
         },
         origin,
@@ -74,38 +76,38 @@ export class Asker implements HealthAdmin {
   async describeQuorum(): Promise<QuorumDescription> {
     if (this.leads) return this.describeQuorumHere();
     this.#mustKnowLeader();
-    const quorum = await this.#client.get().describeQuorum({ timeoutMs: PATIENCE_MS });
-    this.#client.learn(quorum.observers.flatMap(({ endpoints }) => addressOf(endpoints)));
+    const quorum = await this.client.get().describeQuorum({ timeoutMs: PATIENCE_MS });
+    this.client.learn(quorum.observers.flatMap(({ endpoints }) => quorateAddresses(endpoints)));
     return quorum;
   }
 
   /** What this controller knows. Only the leader knows the progress of the others. */
   describeQuorumHere(): Promise<QuorumDescription> {
     return new Promise((resolve, reject) => {
-      this.#node.service.describeQuorum((result) => {
-        if ('code' in result) reject(new QuorateError(result.code, result.message));
+      this.node.service.describeQuorum((result) => {
+        if ('code' in result) reject(errorOf(result));
         else resolve(result);
       }, 'local');
     });
   }
 
   async describeCluster({ address }: { readonly address: string }): Promise<ControllerDescription> {
-    const { service, metrics, bounds } = this.#node;
+    const { service, metrics, bounds } = this.node;
     if (this.#isOwn(address)) return { ...service.status(), bounds: bounds(), flushP99Ms: metrics.flushP99Ms };
-    return this.#client.get().describeCluster({ address, timeoutMs: PATIENCE_MS });
+    return this.client.get().describeCluster({ address, timeoutMs: PATIENCE_MS });
   }
 
   async describeElectionHistory({ address }: { readonly address: string }): Promise<ElectionHistory> {
-    if (!this.#isOwn(address)) return this.#client.get().describeElectionHistory({ address, timeoutMs: PATIENCE_MS });
-    return { nodeId: this.#node.config.nodeId, wallMs: Date.now(), changes: this.#node.history.changes };
+    if (!this.#isOwn(address)) return this.client.get().describeElectionHistory({ address, timeoutMs: PATIENCE_MS });
+    return { nodeId: this.node.config.nodeId, wallMs: Date.now(), changes: this.node.history.changes };
   }
 
   #isOwn(address: string): boolean {
-    return addressOf(this.#node.config.endpoints).includes(address);
+    return quorateAddresses(this.node.config.endpoints).includes(address);
   }
 
   #mustKnowLeader(): void {
-    if (leaderOf(this.#node) === null) throw new QuorateError('UNREACHABLE', 'no leader is known here');
+    if (leaderOf(this.node) === null) throw new QuorateError('UNREACHABLE', 'no leader is known here');
   }
 }
 

@@ -11,7 +11,6 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
-import type { ConsoleNode } from './console-node.ts';
 import type { Query } from './query.ts';
 import { SharedAnswer } from './shared-answer.ts';
 
@@ -24,14 +23,12 @@ interface Sessions {
 }
 
 export class BrokersView {
-  readonly #node: ConsoleNode;
   readonly #asker: Asker;
   readonly #sessions = new SharedAnswer(FRESH_MS, () => this.#ask());
 
-  constructor(node: ConsoleNode, asker: Asker) {
-    this.#node = node;
+  constructor(asker: Asker) {
     this.#asker = asker;
-    node.history.watch(() => this.#sessions.forget());
+    asker.node.history.watch(() => this.#sessions.forget());
   }
 
   /** Parameters `state`, `text`, `offset`, `limit`. */
@@ -40,7 +37,7 @@ export class BrokersView {
     const text = query.text('text').toLowerCase();
     const { offset, limit } = query.page();
     const { brokers, problem } = await this.#sessions.get();
-    const fitting = this.#node.driver
+    const fitting = this.#asker.node.driver
       .inspect()
       .state.brokers.all()
       .filter((broker) => (wanted === null || stateOf(broker) === wanted) && isFound(broker, text));
@@ -48,14 +45,14 @@ export class BrokersView {
       total: fitting.length,
       items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers)),
       problem,
-      ...told(this.#node, 'brokers', 'list'),
+      ...told(this.#asker.node, 'brokers', 'list'),
     };
   }
 
   /** Throws BROKER_ID_NOT_REGISTERED. */
   async describe(id: number): Promise<BrokerDetail> {
     const { brokers, problem } = await this.#sessions.get();
-    const broker = this.#node.driver.inspect().state.brokers.get(id);
+    const broker = this.#asker.node.driver.inspect().state.brokers.get(id);
     if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${id} is not registered`);
     return {
       broker: this.#row(broker, brokers),
@@ -63,7 +60,7 @@ export class BrokersView {
       features: broker.features.map(({ name, minVersion, maxVersion }) => ({ name, min: minVersion, max: maxVersion })),
       directories: broker.logDirs,
       problem,
-      ...told(this.#node, 'brokers', 'describe', '--id', String(id)),
+      ...told(this.#asker.node, 'brokers', 'describe', '--id', String(id)),
     };
   }
 
@@ -79,8 +76,8 @@ export class BrokersView {
 
   #row(broker: BrokerRegistration, told: Sessions['brokers']): BrokerRow {
     const { brokerId: id, brokerEpoch, listeners, logDirs, rack } = broker;
-    const { partitions } = this.#node.driver.inspect().state;
-    const { brokerSessionTimeoutMs: sessionTimeoutMs } = this.#node.config.timers;
+    const { partitions } = this.#asker.node.driver.inspect().state;
+    const { brokerSessionTimeoutMs: sessionTimeoutMs } = this.#asker.node.config.timers;
     const its = told.get(id);
     // The broker may have registered again since then.
     const session = its?.brokerEpoch === brokerEpoch ? its : null;

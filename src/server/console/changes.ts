@@ -2,152 +2,157 @@
  * POST /api/changes: changes that people make in the console. The active controller makes them: this one, or another one that gets the
  * request from here. A dry run says what would happen.
  */
+
 import { assertNever } from '../../base/assert.ts';
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
-import type { CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import { ELR_FEATURE } from '../../metadata/features.ts';
+import { replicasProblem } from '../../metadata/replica-checks.ts';
+import type { Acl, AclResourceType } from '../../metadata/security-records.ts';
+import { newCredential } from '../../net/tls/scram-keys.ts';
+import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
 import type { Origin } from '../../schema/descriptions.ts';
 import type { HttpRequest } from '../http/http-route.ts';
-import { AdminChanges, type Change } from './admin-changes.ts';
-import type { ChangeAnswer, ChangeRequest } from './api.ts';
+import type { ChangeAnswer, ChangeRequest, PartitionRow } from './api.ts';
 import { type Asker, unlessFailed } from './asker.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
-import type { ConsoleNode } from './console-node.ts';
-import { addressOf } from './own-client.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
+import { partitionRow } from './topic-rows.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
 const MAX_NAMES = 10;
 
-export class Changes {
-  readonly #node: ConsoleNode;
-  readonly #asker: Asker;
-  readonly #slices: Slices;
-  readonly #others: AdminChanges;
-
-  constructor(node: ConsoleNode, asker: Asker, slices: Slices) {
-    this.#node = node;
-    this.#asker = asker;
-    this.#slices = slices;
-    this.#others = new AdminChanges(node, asker);
+export async function makeChange(
+  asker: Asker,
+  slices: Slices,
+  { body, principal, address }: HttpRequest,
+): Promise<ChangeAnswer> {
+  const change = readChange(body);
+  const origin = { principal, address };
+  const isPassedOn = !asker.leads;
+  try {
+    const answer = await carryOut(asker, slices, change, origin);
+    // The active controller logs the change, but sees only this controller as the client.
+    if (isPassedOn && !change.dryRun)
+      asker.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
+    return answer;
+  } catch (thrown) {
+    if (!isPassedOn || !(thrown instanceof QuorateError) || !refusedCaller(thrown)) throw thrown;
+    throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', whereElse(asker), { cause: thrown });
   }
+}
 
-  async carryOut({ body, principal, address }: HttpRequest): Promise<ChangeAnswer> {
-    const change = readChange(body);
-    const origin = { principal, address };
-    const isPassedOn = !this.#asker.leads;
-    try {
-      const answer = await this.#carryOut(change, origin);
-      // The active controller logs the change, but sees only this controller as the client.
-      if (isPassedOn && !change.dryRun)
-        this.#node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
-      return answer;
-    } catch (thrown) {
-      if (!isPassedOn || !(thrown instanceof QuorateError) || !refusedCaller(thrown)) throw thrown;
-      throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', this.#whereElse(), { cause: thrown });
-    }
+function carryOut(asker: Asker, slices: Slices, change: ChangeRequest, origin: Origin): Promise<ChangeAnswer> {
+  switch (change.kind) {
+    case 'create-topic':
+      return createTopic(asker, change, origin);
+    case 'elect-leaders':
+      return electLeaders(asker, slices, change, origin);
+    case 'transfer-leadership':
+      return transferLeadership(asker, change, origin);
+    case 'move-partition':
+      return movePartition(asker, change, origin);
+    case 'set-feature':
+      return setFeature(asker, change, origin);
+    case 'set-setting':
+      return setSetting(asker, change, origin);
+    case 'set-password':
+      return setPassword(asker, change, origin);
+    case 'remove-user':
+      return removeUser(asker, change, origin);
+    case 'add-acl':
+    case 'remove-acl':
+      return changeAcl(asker, change, origin);
+    default:
+      return assertNever(change);
   }
+}
 
-  #carryOut(change: ChangeRequest, origin: Origin): Promise<ChangeAnswer> {
-    switch (change.kind) {
-      case 'create-topic':
-        return this.#createTopic(change, origin);
-      case 'elect-leaders':
-        return this.#electLeaders(change, origin);
-      case 'transfer-leadership':
-        return this.#transferLeadership(change, origin);
-      case 'move-partition':
-        return this.#others.movePartition(change, origin);
-      case 'set-feature':
-        return this.#others.setFeature(change, origin);
-      case 'set-setting':
-        return this.#others.setSetting(change, origin);
-      case 'set-password':
-        return this.#others.setPassword(change, origin);
-      case 'remove-user':
-        return this.#others.removeUser(change, origin);
-      case 'add-acl':
-      case 'remove-acl':
-        return this.#others.changeAcl(change, origin);
-      default:
-        return assertNever(change);
-    }
-  }
+async function createTopic(asker: Asker, change: Change<'create-topic'>, origin: Origin): Promise<ChangeAnswer> {
+  const { name, partitions, replicationFactor, dryRun } = change;
+  const topic: NewTopic = { name, partitions, replicationFactor, assignments: null, configs: [] };
+  const command = { kind: 'CreateTopics', topics: [topic], validateOnly: dryRun } as const;
+  const created = unlessFailed((await asker.execute(command, origin)).topics[0]?.result);
+  const flags = [
+    ...(partitions === -1 ? [] : ['--partitions', String(partitions)]),
+    ...(replicationFactor === -1 ? [] : ['--replication-factor', String(replicationFactor)]),
+  ];
+  return {
+    command: commandLine(asker.node.config, 'topics', 'create', '--topic', name, ...flags),
+    message: `Topic ${name} ${dryRun ? 'gets' : 'was created with'} ${sizeOf(created)}.`,
+  };
+}
 
-  async #createTopic(change: Change<'create-topic'>, origin: Origin): Promise<ChangeAnswer> {
-    const { name, partitions, replicationFactor, dryRun } = change;
-    const topic: NewTopic = { name, partitions, replicationFactor, assignments: null, configs: [] };
-    const command = { kind: 'CreateTopics', topics: [topic], validateOnly: dryRun } as const;
-    const created = unlessFailed((await this.#asker.execute(command, origin)).topics[0]?.result);
-    const flags = [
-      ...(partitions === -1 ? [] : ['--partitions', String(partitions)]),
-      ...(replicationFactor === -1 ? [] : ['--replication-factor', String(replicationFactor)]),
-    ];
+async function electLeaders(
+  asker: Asker,
+  slices: Slices,
+  { topic, partition, dryRun }: Change<'elect-leaders'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  const which =
+    topic === null ? ['--all'] : ['--topic', topic, ...(partition === null ? [] : ['--partition', String(partition)])];
+  const command = commandLine(asker.node.config, 'partitions', 'elect', '--type', 'preferred', ...which);
+  const { electable, others } = await notPreferred(asker, slices, topic, partition);
+  if (dryRun || electable.length === 0) {
+    const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
     return {
-      command: commandLine(this.#node.config, 'topics', 'create', '--topic', name, ...flags),
-      message: `Topic ${name} ${dryRun ? 'gets' : 'was created with'} ${sizeOf(created)}.`,
+      command,
+      message: `${electable.length === 0 ? 'No partition would get another leader' : will}${left(others)}.`,
     };
   }
+  const partitions = topic === null ? null : electable;
+  const reply = await asker.execute({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }, origin);
+  const elected = reply.partitions.filter(({ failure }) => failure === null);
+  const refused = reply.partitions.filter(({ failure }) => failure !== null && failure.code !== 'ELECTION_NOT_NEEDED');
+  const what = `${counted(elected.length, 'partition')} went back to the preferred leader`;
+  return { command, message: `${what}${left(topic === null ? refused : others)}.` };
+}
 
-  async #electLeaders({ topic, partition, dryRun }: Change<'elect-leaders'>, origin: Origin): Promise<ChangeAnswer> {
-    const which =
-      topic === null
-        ? ['--all']
-        : ['--topic', topic, ...(partition === null ? [] : ['--partition', String(partition)])];
-    const command = commandLine(this.#node.config, 'partitions', 'elect', '--type', 'preferred', ...which);
-    const { electable, others } = await this.#ledByOthers(topic, partition);
-    if (dryRun || electable.length === 0) {
-      const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
-      return {
-        command,
-        message: `${electable.length === 0 ? 'No partition would get another leader' : will}${left(others)}.`,
-      };
-    }
-    const partitions = topic === null ? null : electable;
-    const reply = await this.#asker.execute({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }, origin);
-    const elected = reply.partitions.filter(({ failure }) => failure === null);
-    const refused = reply.partitions.filter(
-      ({ failure }) => failure !== null && failure.code !== 'ELECTION_NOT_NEEDED',
-    );
-    const what = `${counted(elected.length, 'partition')} went back to the preferred leader`;
-    return { command, message: `${what}${left(topic === null ? refused : others)}.` };
+/** Throws UNKNOWN_TOPIC_OR_PARTITION. */
+function notPreferred(
+  asker: Asker,
+  slices: Slices,
+  name: string | null,
+  partition: number | null,
+): Promise<LedByOthers> {
+  const { state } = asker.node.driver.inspect();
+  if (name === null) return slices.run(ledByOthers(state, [{ firstRow: 0, count: state.partitions.rowEnd }]));
+  const topic = state.topics.byName(name);
+  const row = partition === null ? null : (topic?.rowOf(partition) ?? -1);
+  if (topic === undefined || row === -1) {
+    const what = topic === undefined ? `there is no topic '${name}'` : `topic ${name} has no partition ${partition}`;
+    throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', what);
   }
+  return slices.run(ledByOthers(state, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
+}
 
-  /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-  #ledByOthers(name: string | null, partition: number | null): Promise<LedByOthers> {
-    const { state } = this.#node.driver.inspect();
-    if (name === null) return this.#slices.run(ledByOthers(state, [{ firstRow: 0, count: state.partitions.rowEnd }]));
-    const topic = state.topics.byName(name);
-    const row = partition === null ? null : (topic?.rowOf(partition) ?? -1);
-    if (topic === undefined || row === -1) {
-      const what = topic === undefined ? `there is no topic '${name}'` : `topic ${name} has no partition ${partition}`;
-      throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', what);
-    }
-    return this.#slices.run(ledByOthers(state, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
-  }
+async function transferLeadership(
+  asker: Asker,
+  { to, dryRun }: Change<'transfer-leadership'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  const leader = asker.node.driver.inspect().raft.leader?.id;
+  const transfer = await asker.transferLeadership(to, dryRun, origin);
+  const flags = to === null ? [] : ['--to', String(to)];
+  return {
+    command: commandLine(asker.node.config, 'quorum', 'transfer-leader', ...flags),
+    message: `Controller ${transfer.to} ${dryRun ? 'takes over' : 'is taking over'} from controller ${leader}. Commands wait until then, and brokers keep running.`,
+  };
+}
 
-  async #transferLeadership({ to, dryRun }: Change<'transfer-leadership'>, origin: Origin): Promise<ChangeAnswer> {
-    const leader = this.#node.driver.inspect().raft.leader?.id;
-    const transfer = await this.#asker.transferLeadership(to, dryRun, origin);
-    const flags = to === null ? [] : ['--to', String(to)];
-    return {
-      command: commandLine(this.#node.config, 'quorum', 'transfer-leader', ...flags),
-      message: `Controller ${transfer.to} ${dryRun ? 'takes over' : 'is taking over'} from controller ${leader}. Commands wait until then, and brokers keep running.`,
-    };
-  }
-
-  #whereElse(): string {
-    const { leader } = this.#node.driver.inspect().raft;
-    const [address] = addressOf(leader?.endpoints ?? []);
-    const where =
-      leader === null
-        ? 'the active controller'
-        : `the active controller, which is controller ${leader.id}${address === undefined ? '' : ` (${address})`}`;
-    return `the other controllers reject changes from this one, because its certificate does not have the role admin: use the console of ${where}`;
-  }
+function whereElse(asker: Asker): string {
+  const { leader } = asker.node.driver.inspect().raft;
+  const [address] = quorateAddresses(leader?.endpoints ?? []);
+  const where =
+    leader === null
+      ? 'the active controller'
+      : `the active controller, which is controller ${leader.id}${address === undefined ? '' : ` (${address})`}`;
+  return `the other controllers reject changes from this one, because its certificate does not have the role admin: use the console of ${where}`;
 }
 
 /** Replacements for the fields that must not be logged. */
@@ -171,4 +176,185 @@ function left(partitions: readonly TopicPartition[]): string {
 
 function counted(count: number, what: string): string {
   return `${count} ${what}${count === 1 ? '' : 's'}`;
+}
+
+type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
+
+const MECHANISM = 'SCRAM-SHA-512';
+const PLAN = 'move.json';
+const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
+  TOPIC: '--topic',
+  GROUP: '--group',
+  CLUSTER: '--cluster',
+  TRANSACTIONAL_ID: '--transactional-id',
+  DELEGATION_TOKEN: '--delegation-token',
+  USER: '--user-principal',
+};
+
+async function movePartition(asker: Asker, change: Change<'move-partition'>, origin: Origin): Promise<ChangeAnswer> {
+  const { topic, partition, replicas, dryRun } = change;
+  const name = `${topic}-${partition}`;
+  const { replicas: now, adding, removing } = partitionNamed(asker, topic, partition);
+  if (replicas === null && adding.length + removing.length === 0)
+    throw new QuorateError('NO_REASSIGNMENT_IN_PROGRESS', `partition ${name} is not being moved`);
+  const { brokers } = asker.node.driver.inspect().state;
+  const problem = replicas === null ? null : replicasProblem(replicas, 0, replicas.length);
+  if (problem !== null) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', problem);
+  const unknown = replicas?.find((id) => brokers.get(id) === undefined);
+  if (unknown !== undefined)
+    throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', `broker ${unknown} is not registered`);
+  if (!dryRun) {
+    const topics = [{ name: topic, partitions: [{ partition, replicas }] }];
+    const command = { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true } as const;
+    const reply = await asker.execute(command, origin);
+    throwFailure(reply.topics[0]?.partitions[0]?.failure);
+  }
+  if (replicas === null) {
+    const which = ['--topic', topic, '--partition', String(partition)];
+    return {
+      command: commandLine(asker.node.config, 'partitions', 'reassign', 'cancel', ...which),
+      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.`,
+    };
+  }
+  const added = replicas.filter((id) => !now.includes(id));
+  const copies = added.length === 0 ? 'No data is copied' : `The data is copied to ${listOf(added)} first`;
+  const plan = JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
+  const execute = ['partitions', 'reassign', 'execute', '--reassignment-json-file', PLAN];
+  return {
+    command: `echo ${shellWord(plan)} > ${PLAN} && ${commandLine(asker.node.config, ...execute)}`,
+    message: `Partition ${name} ${dryRun ? 'moves' : 'is moving'} from ${listOf(now)} to ${listOf(replicas)}. ${copies}.`,
+  };
+}
+
+/** Throws UNKNOWN_TOPIC_OR_PARTITION. */
+function partitionNamed(asker: Asker, name: string, partition: number): PartitionRow {
+  const { state } = asker.node.driver.inspect();
+  const topic = state.topics.byName(name);
+  if (topic === undefined || partition >= topic.partitionCount)
+    throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no partition ${name}-${partition}`);
+  return partitionRow(state, asker.node.config.defaults, topic, partition);
+}
+
+async function setFeature(
+  asker: Asker,
+  { feature, level, dryRun }: Change<'set-feature'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  const { features } = await asker.execute({ kind: 'DescribeFeatures' });
+  const isUp = level >= (features.find(({ name }) => name === feature)?.level ?? 0);
+  const upgradeType = isUp ? 'UPGRADE' : 'SAFE_DOWNGRADE';
+  const updates = [{ feature, maxVersionLevel: level, upgradeType }] as const;
+  await asker.execute({ kind: 'UpdateFeatures', updates, validateOnly: dryRun }, origin);
+  const verb = isUp ? 'upgrade' : 'downgrade';
+  const more =
+    feature === ELR_FEATURE && isUp && level > 0
+      ? ` With it, all brokers have the same min.insync.replicas, whatever their own files say.`
+      : '';
+  return {
+    command: commandLine(asker.node.config, 'features', verb, '--feature', `${feature}=${level}`),
+    message: `${feature} ${dryRun ? 'can be' : 'was'} ${verb}d to ${level}.${more}`,
+  };
+}
+
+async function setSetting(asker: Asker, change: Change<'set-setting'>, origin: Origin): Promise<ChangeAnswer> {
+  const { resourceType, resourceName, name, value, dryRun } = change;
+  const configs = [{ name, operation: value === null ? 'DELETE' : 'SET', value }] as const;
+  const resources = [{ resourceType, resourceName, configs }];
+  const reply = await asker.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun }, origin);
+  throwFailure(reply.resources[0]?.failure);
+  const whose = resourceType === 'TOPIC' ? 'topic' : 'broker';
+  const flags = value === null ? ['--delete-config', name] : ['--add-config', `${name}=[${value}]`];
+  const done = value === null ? 'its default value' : `the value ${value}`;
+  return {
+    command: commandLine(asker.node.config, 'configs', 'alter', `--${whose}`, resourceName, ...flags),
+    message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.`,
+  };
+}
+
+async function setPassword(
+  asker: Asker,
+  { user, password, dryRun }: Change<'set-password'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  const isKnown = await hasPassword(asker, user);
+  const credential = await newCredential({ name: user, mechanism: MECHANISM } as const, password);
+  if (!dryRun) await alterUsers(asker, { deletions: [], upsertions: [credential] }, origin);
+  const replaced = isKnown ? ', in place of the old one' : '';
+  return {
+    command: commandLine(asker.node.config, 'users', 'add', user, '--password-file', '-'),
+    message: `User ${user} ${dryRun ? 'gets' : 'has'} a password for ${MECHANISM}${replaced}.`,
+  };
+}
+
+async function removeUser(
+  asker: Asker,
+  { user, dryRun }: Change<'remove-user'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  if (!(await hasPassword(asker, user)))
+    throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${MECHANISM}`);
+  if (!dryRun) await alterUsers(asker, { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] }, origin);
+  return {
+    command: commandLine(asker.node.config, 'users', 'remove', user),
+    message: `User ${user} ${dryRun ? 'will not be able to' : 'cannot'} log in with ${MECHANISM} any more.`,
+  };
+}
+
+async function hasPassword(asker: Asker, user: string): Promise<boolean> {
+  const { users } = await asker.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
+  return users.some(
+    ({ result }) => !('code' in result) && result.credentials.some(({ mechanism }) => mechanism === MECHANISM),
+  );
+}
+
+async function alterUsers(
+  asker: Asker,
+  alteration: Omit<AlterUserScramCredentialsCommand, 'kind'>,
+  origin: Origin,
+): Promise<void> {
+  const reply = await asker.execute({ kind: 'AlterUserScramCredentials', ...alteration }, origin);
+  throwFailure(reply.results[0]?.failure);
+}
+
+async function changeAcl(
+  asker: Asker,
+  { kind, acl, dryRun }: Change<'add-acl' | 'remove-acl'>,
+  origin: Origin,
+): Promise<ChangeAnswer> {
+  const isNew = kind === 'add-acl';
+  if (isNew) {
+    const reply = await asker.execute({ kind: 'CreateAcls', acls: [acl], validateOnly: dryRun }, origin);
+    throwFailure(reply.results[0]?.failure);
+  } else {
+    const reply = await asker.execute({ kind: 'DeleteAcls', filters: [acl], validateOnly: dryRun }, origin);
+    if (reply.results[0]?.acls.length === 0) throw new QuorateError('RESOURCE_NOT_FOUND', 'there is no such ACL');
+  }
+  const verb = isNew ? (dryRun ? 'will be added' : 'was added') : dryRun ? 'will be removed' : 'was removed';
+  return {
+    command: commandLine(asker.node.config, 'acls', isNew ? 'add' : 'remove', ...aclFlags(acl)),
+    message: `This ACL ${verb}: ${aclText(acl)}.`,
+  };
+}
+
+function listOf(brokers: readonly number[]): string {
+  return `${brokers.length === 1 ? 'broker' : 'brokers'} ${brokers.join(', ')}`;
+}
+
+function aclFlags(acl: Acl): readonly string[] {
+  const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
+  const who = permissionType.toLowerCase();
+  return [
+    ...[ACL_FLAGS[resourceType], ...(resourceType === 'CLUSTER' ? [] : [resourceName])],
+    ...(patternType === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
+    ...[`--${who}-principal`, principal, ...(host === '*' ? [] : [`--${who}-host`, host])],
+    ...['--operation', operation],
+  ];
+}
+
+function aclText(acl: Acl): string {
+  const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
+  const verb = permissionType === 'ALLOW' ? 'may' : 'may not';
+  const names = patternType === 'PREFIXED' ? `names that begin with ${resourceName}` : resourceName;
+  const from = host === '*' ? '' : ` from ${host}`;
+  return `${principal} ${verb} ${operation} on ${resourceType} ${names}${from}`;
 }

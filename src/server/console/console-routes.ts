@@ -1,18 +1,19 @@
 /** The paths of the console's API. `api.ts` describes the answers. */
+
 import { QuorateError } from '../../base/error.ts';
 import type { HttpAnswer, HttpEvents, HttpRequest, Route } from '../http/http-route.ts';
 import { json } from '../http/json-answer.ts';
-import { AdminViews } from './admin-views.ts';
+import * as admin from './admin-views.ts';
 import { Asker } from './asker.ts';
 import { BrokersView } from './brokers-view.ts';
-import { Changes } from './changes.ts';
+import { makeChange } from './changes.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { ElectionsView } from './elections-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
-import { LogView } from './log-view.ts';
+import { logPage } from './log-view.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
-import { PartitionMapView } from './partition-map.ts';
+import { partitionMap } from './partition-map.ts';
 import { Query } from './query.ts';
 import { QuorumView } from './quorum-view.ts';
 import { Slices } from './slices.ts';
@@ -25,21 +26,17 @@ const PAGE = ['offset', 'limit'] as const;
 const TOPICS = ['text', 'only', 'order', ...PAGE] as const;
 
 export function consoleRoutes(node: ConsoleNode): readonly Route[] {
-  const client = new OwnClient(node);
-  const asker = new Asker(node, client);
+  const asker = new Asker(node, new OwnClient(node));
   const slices = new Slices();
   const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
-  const verdicts = new Verdicts(node, asker, client, () => ticks.tellSoon());
-  const quorum = new QuorumView(node, asker);
-  const elections = new ElectionsView(node, asker, client);
-  const brokers = new BrokersView(node, asker);
+  const verdicts = new Verdicts(asker, () => ticks.tellSoon());
+  const quorum = new QuorumView(asker);
+  const elections = new ElectionsView(asker);
+  const brokers = new BrokersView(asker);
   const topics = new TopicsView(node, slices, order);
-  const map = new PartitionMapView(node, slices, order);
-  const log = new LogView(node, slices);
-  const admin = new AdminViews(node, asker);
+  const map = partitionMap(node, slices, order);
   const kafka = new KafkaViews(node);
-  const changes = new Changes(node, asker, slices);
   return [
     {
       method: 'GET',
@@ -52,31 +49,33 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     reading('/api/elections', ['from', 'to'], (query) => elections.get(query)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
     reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
-    reading('/api/explain/brokers/:id', [], (_, { id = '' }) => admin.explainBroker(wholeNumber(id, "a broker's id"))),
+    reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
+      admin.explainBroker(asker, wholeNumber(id, "a broker's id")),
+    ),
     reading('/api/explain/partitions/:topic/:partition', [], (_, { topic = '', partition = '' }) =>
-      admin.explainPartition(topic, wholeNumber(partition, 'a partition')),
+      admin.explainPartition(asker, topic, wholeNumber(partition, 'a partition')),
     ),
     reading('/api/topics', TOPICS, (query) => topics.list(query)),
     reading('/api/topics/:name', ['only', ...PAGE], (query, { name = '' }) => topics.describe(name, query)),
     reading('/api/partitions/map', [], () => map.get()),
-    reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => log.get(query)),
-    reading('/api/moves', PAGE, (query) => admin.moves(query)),
-    reading('/api/features', [], () => admin.features()),
-    reading('/api/snapshot', [], () => admin.snapshot()),
-    reading('/api/users', ['text', ...PAGE], (query) => admin.users(query)),
-    reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(query)),
-    reading('/api/settings/topics/:name', [], (_, { name = '' }) => admin.settings('TOPIC', name)),
-    reading('/api/settings/brokers/:id', [], (_, { id = '' }) => admin.settings('BROKER', id)),
-    reading('/api/kafka/groups', ['text', ...PAGE], (query, _, asker) => kafka.groups(query, asker)),
-    reading('/api/kafka/groups/:id', [], (_, { id = '' }, asker) => kafka.group(id, asker)),
-    reading('/api/kafka/sizes', TOPICS, async (query, _, asker) =>
-      kafka.sizes((await topics.list(query)).items, asker),
+    reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
+    reading('/api/moves', PAGE, (query) => admin.moves(asker, query)),
+    reading('/api/features', [], () => admin.features(asker)),
+    reading('/api/snapshot', [], () => admin.snapshot(asker)),
+    reading('/api/users', ['text', ...PAGE], (query) => admin.users(asker, query)),
+    reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(asker, query)),
+    reading('/api/settings/topics/:name', [], (_, { name = '' }) => admin.settings(asker, 'TOPIC', name)),
+    reading('/api/settings/brokers/:id', [], (_, { id = '' }) => admin.settings(asker, 'BROKER', id)),
+    reading('/api/kafka/groups', ['text', ...PAGE], (query, _, request) => kafka.groups(query, request)),
+    reading('/api/kafka/groups/:id', [], (_, { id = '' }, request) => kafka.group(id, request)),
+    reading('/api/kafka/sizes', TOPICS, async (query, _, request) =>
+      kafka.sizes((await topics.list(query)).items, request),
     ),
-    reading('/api/kafka/sizes/:topic', [], async (query, { topic = '' }, asker) =>
-      kafka.sizes([(await topics.describe(topic, query)).topic], asker),
+    reading('/api/kafka/sizes/:topic', [], async (query, { topic = '' }, request) =>
+      kafka.sizes([(await topics.describe(topic, query)).topic], request),
     ),
-    reading('/api/kafka/messages/:topic/:partition', ['before', 'limit'], (query, named, asker) =>
-      kafka.messages(named.topic ?? '', wholeNumber(named.partition ?? '', 'a partition'), query, asker),
+    reading('/api/kafka/messages/:topic/:partition', ['before', 'limit'], (query, named, request) =>
+      kafka.messages(named.topic ?? '', wholeNumber(named.partition ?? '', 'a partition'), query, request),
     ),
     // `quorate dev` handles this path itself. Other controllers have no lab.
     reading('/api/lab', [], () => null),
@@ -84,7 +83,7 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
       method: 'POST',
       path: '/api/changes',
       role: 'admin',
-      handle: async (request) => json(await changes.carryOut(request)),
+      handle: async (request) => json(await makeChange(asker, slices, request)),
     },
   ];
 }

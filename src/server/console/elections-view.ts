@@ -8,8 +8,6 @@ import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { ElectionChange, ElectionLane, Elections } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
-import type { ConsoleNode } from './console-node.ts';
-import type { OwnClient } from './own-client.ts';
 import type { Query } from './query.ts';
 import { SharedAnswer } from './shared-answer.ts';
 
@@ -24,18 +22,14 @@ interface Told {
 }
 
 export class ElectionsView {
-  readonly #node: ConsoleNode;
   readonly #asker: Asker;
-  readonly #client: OwnClient;
   /** The last answer of each controller, by id. */
   readonly #told = new Map<number, Told>();
   readonly #asked = new SharedAnswer(FRESH_MS, () => this.#ask());
 
-  constructor(node: ConsoleNode, asker: Asker, client: OwnClient) {
-    this.#node = node;
+  constructor(asker: Asker) {
     this.#asker = asker;
-    this.#client = client;
-    node.history.watch(() => this.#asked.forget());
+    asker.node.history.watch(() => this.#asked.forget());
   }
 
   /** Parameters `from`, `to`: times by this node's clock. */
@@ -44,15 +38,15 @@ export class ElectionsView {
     const to = query.number('to') ?? Number.POSITIVE_INFINITY;
     await this.#asked.get();
     const lanes = [...this.#told].sort(([a], [b]) => a - b).map(([nodeId, told]) => laneOf(nodeId, told, from, to));
-    return { lanes, ...told(this.#node, 'quorum', 'history') };
+    return { lanes, ...told(this.#asker.node, 'quorum', 'history') };
   }
 
   async #ask(): Promise<void> {
-    const found = await Promise.all(this.#client.addresses().map((address) => this.#historyAt(address)));
+    const found = await Promise.all(this.#asker.client.addresses().map((address) => this.#historyAt(address)));
     const answering = new Map(
       found.flatMap((history) => (history === null ? [] : [[history.nodeId, history] as const])),
     );
-    const { voters } = this.#node.driver.inspect().raft;
+    const { voters } = this.#asker.node.driver.inspect().raft;
     for (const id of [...voters.map((voter) => voter.id), ...this.#told.keys()]) {
       if (answering.has(id)) continue;
       this.#told.set(id, { ...(this.#told.get(id) ?? { changes: [], clockAheadMs: 0 }), isSilent: true });

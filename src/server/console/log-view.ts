@@ -19,49 +19,44 @@ const PATIENCE_MS = 100;
 const BULK_AND_CONTROL = ['Partitions', 'PartitionChanges', 'LeaderChange', 'KRaftVersion', 'Voters'];
 const TYPES: readonly string[] = [...Object.keys(RECORDS), ...BULK_AND_CONTROL];
 
-export class LogView {
-  readonly #node: ConsoleNode;
-  readonly #slices: Slices;
+/** Parameters `before`, `after`, `limit`, `type`, `text`, `noOps`. */
+export async function logPage(node: ConsoleNode, slices: Slices, query: Query): Promise<LogPage> {
+  const { log, stableOffset } = node.driver.inspect();
+  const { startOffset: logStartOffset } = log;
+  const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));
+  const type = query.choice('type', TYPES);
+  const wanted: WantedRecords = {
+    limit: query.number('limit', 1, MAX_PAGE) ?? DEFAULT_LIMIT,
+    type,
+    text: query.text('text').toLowerCase(),
+    noOps: query.choice('noOps', ['true', 'false']) === 'true',
+    from: Math.min(to, Math.max(query.number('after') ?? 0, logStartOffset)),
+    to,
+  };
+  const { records, startOffset } = await search(node, slices, log, wanted);
+  const command = offlineCommandLine(node.config, 'log', 'dump', '--from', String(startOffset));
+  return { asOf: asOf(node), records, startOffset, endOffset: to, logStartOffset, command };
+}
 
-  constructor(node: ConsoleNode, slices: Slices) {
-    this.#node = node;
-    this.#slices = slices;
+async function search(
+  node: ConsoleNode,
+  slices: Slices,
+  log: Log,
+  wanted: WantedRecords,
+): Promise<Pick<LogPage, 'records' | 'startOffset'>> {
+  const found = new FoundRecords(wanted, (topicId) => {
+    return node.driver.inspect().state.topics.byId(topicId)?.name ?? null;
+  });
+  const reader = new BackwardReader(log);
+  const giveUpMs = performance.now() + PATIENCE_MS;
+  let end = wanted.to > wanted.from ? await reader.endOfBatch(wanted.to - 1) : wanted.from;
+  while (end > wanted.from && !found.isFull && performance.now() < giveUpMs) {
+    const batches = await reader.before(end);
+    await slices.run(found.take(batches));
+    const [first] = batches;
+    if (first !== undefined) end = readBatchHeader(first).baseOffset;
   }
-
-  /** Parameters `before`, `after`, `limit`, `type`, `text`, `noOps`. */
-  async get(query: Query): Promise<LogPage> {
-    const { log, stableOffset } = this.#node.driver.inspect();
-    const { startOffset: logStartOffset } = log;
-    const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));
-    const type = query.choice('type', TYPES);
-    const wanted: WantedRecords = {
-      limit: query.number('limit', 1, MAX_PAGE) ?? DEFAULT_LIMIT,
-      type,
-      text: query.text('text').toLowerCase(),
-      noOps: query.choice('noOps', ['true', 'false']) === 'true',
-      from: Math.min(to, Math.max(query.number('after') ?? 0, logStartOffset)),
-      to,
-    };
-    const { records, startOffset } = await this.#search(log, wanted);
-    const command = offlineCommandLine(this.#node.config, 'log', 'dump', '--from', String(startOffset));
-    return { asOf: asOf(this.#node), records, startOffset, endOffset: to, logStartOffset, command };
-  }
-
-  async #search(log: Log, wanted: WantedRecords): Promise<Pick<LogPage, 'records' | 'startOffset'>> {
-    const found = new FoundRecords(wanted, (topicId) => {
-      return this.#node.driver.inspect().state.topics.byId(topicId)?.name ?? null;
-    });
-    const reader = new BackwardReader(log);
-    const giveUpMs = performance.now() + PATIENCE_MS;
-    let end = wanted.to > wanted.from ? await reader.endOfBatch(wanted.to - 1) : wanted.from;
-    while (end > wanted.from && !found.isFull && performance.now() < giveUpMs) {
-      const batches = await reader.before(end);
-      await this.#slices.run(found.take(batches));
-      const [first] = batches;
-      if (first !== undefined) end = readBatchHeader(first).baseOffset;
-    }
-    const { records } = found;
-    const lookedThrough = found.isFull ? (records.at(-1)?.offset ?? end) : end;
-    return { records, startOffset: Math.max(wanted.from, lookedThrough) };
-  }
+  const { records } = found;
+  const lookedThrough = found.isFull ? (records.at(-1)?.offset ?? end) : end;
+  return { records, startOffset: Math.max(wanted.from, lookedThrough) };
 }

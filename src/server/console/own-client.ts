@@ -2,12 +2,13 @@
  * The client with which this controller asks others. It uses the controller's own certificate. Its connections are closed some time after
  * the last question.
  */
+
 import { AdminClient } from '../../client/admin-client.ts';
 import type { ClientTls } from '../../client/client-tls.ts';
 import { addressText } from '../../config/address.ts';
-import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
 import { ownUser } from '../../config/node-config.ts';
-import type { Endpoint } from '../../raft/voters.ts';
 import type { ConsoleNode } from './console-node.ts';
 
 const IDLE_MS = 60_000;
@@ -59,7 +60,7 @@ export class OwnClient {
   addresses(): readonly string[] {
     const { config, driver } = this.#node;
     const known = [...driver.inspect().raft.voters, ...config.controllers].flatMap(({ endpoints }) =>
-      addressOf(endpoints),
+      quorateAddresses(endpoints),
     );
     return [...new Set([...known, ...config.bootstrapServers.map(addressText), ...this.#observers])];
   }
@@ -69,11 +70,6 @@ export class OwnClient {
     void this.#client?.close();
     this.#client = null;
   }
-}
-
-/** The address at which a controller accepts commands; empty: unknown. */
-export function addressOf(endpoints: readonly Endpoint[]): readonly string[] {
-  return endpoints.filter(({ name }) => name === QUORATE).map(addressText);
 }
 
 function tlsOf({ security }: NodeConfig): ClientTls | null {

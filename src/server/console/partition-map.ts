@@ -28,30 +28,15 @@ interface Layout {
   readonly places: Int32Array;
 }
 
-export class PartitionMapView {
-  readonly #node: ConsoleNode;
-  readonly #slices: Slices;
-  readonly #order: TopicOrder;
-  readonly #map = new SharedAnswer(FRESH_MS, () => this.#make());
-
-  constructor(node: ConsoleNode, slices: Slices, order: TopicOrder) {
-    this.#node = node;
-    this.#slices = slices;
-    this.#order = order;
-  }
-
-  get(): Promise<PartitionMap> {
-    return this.#map.get();
-  }
-
-  async #make(): Promise<PartitionMap> {
-    const topics = await this.#order.get();
-    const { state } = this.#node.driver.inspect();
-    const layout = await this.#slices.run(layOut(state, topics));
-    await this.#slices.run(countProblems(state, this.#node.config.defaults, layout));
-    const command = told(this.#node, 'topics', 'describe', '--unavailable-partitions');
+export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrder): SharedAnswer<PartitionMap> {
+  return new SharedAnswer(FRESH_MS, async () => {
+    const topics = await order.get();
+    const { state } = node.driver.inspect();
+    const layout = await slices.run(layOut(state, topics));
+    await slices.run(countProblems(state, node.config.defaults, layout));
+    const command = told(node, 'topics', 'describe', '--unavailable-partitions');
     return { total: layout.total, cells: layout.cells, ...command };
-  }
+  });
 }
 
 function* layOut(state: MetadataState, topics: readonly Topic[]): Generator<void, Layout> {

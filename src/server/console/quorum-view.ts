@@ -6,12 +6,12 @@
 import { orWhy } from '../../client/health/survey.ts';
 import { msSince, replicaState } from '../../client/health/voter-states.ts';
 import { addressText } from '../../config/address.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
 import type { ControllerDescription, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { Quorum, QuorumReplica } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
-import { type ConsoleNode, leaderOf } from './console-node.ts';
-import { addressOf } from './own-client.ts';
+import { leaderOf } from './console-node.ts';
 import { SharedAnswer } from './shared-answer.ts';
 
 const FRESH_MS = 1_000;
@@ -27,15 +27,13 @@ interface Asked {
 }
 
 export class QuorumView {
-  readonly #node: ConsoleNode;
   readonly #asker: Asker;
   readonly #asked = new SharedAnswer(FRESH_MS, () => this.#ask());
 
-  constructor(node: ConsoleNode, asker: Asker) {
-    this.#node = node;
+  constructor(asker: Asker) {
     this.#asker = asker;
     // Answers of the old leader are outdated.
-    node.history.watch(() => this.#asked.forget());
+    asker.node.history.watch(() => this.#asked.forget());
   }
 
   async get(): Promise<Quorum> {
@@ -47,11 +45,11 @@ export class QuorumView {
     return {
       leaderId: quorum.leaderId === -1 ? null : quorum.leaderId,
       epoch: quorum.leaderEpoch,
-      logEndOffset: leaderEnd ?? this.#node.driver.inspect().raft.logEndOffset,
+      logEndOffset: leaderEnd ?? this.#asker.node.driver.inspect().raft.logEndOffset,
       highWatermark: quorum.highWatermark,
       problem,
       replicas: [...quorum.voters.map(describe(true)), ...quorum.observers.map(describe(false))],
-      ...told(this.#node, 'quorum', 'describe', '--replication', '--human-readable'),
+      ...told(this.#asker.node, 'quorum', 'describe', '--replication', '--human-readable'),
     };
   }
 
@@ -70,7 +68,7 @@ export class QuorumView {
     const here = await this.#asker.describeQuorumHere();
     // The leader may have failed during the request. Then report that, and not how the request failed.
     const failure = typeof quorum === 'string' ? quorum : 'leadership has just changed';
-    const leader = leaderOf(this.#node);
+    const leader = leaderOf(this.#asker.node);
     const why = leader === null ? 'no leader is known here' : failure;
     const problem = `The leader does not answer (${why}): this page shows what this controller knows.`;
     return { quorum: { ...here, leaderId: leader?.id ?? -1 }, problem };
@@ -78,7 +76,7 @@ export class QuorumView {
 
   /** null: it does not answer. */
   async #statusOf({ id, endpoints }: ReplicaDescription): Promise<ControllerDescription | null> {
-    const [address] = addressOf(endpoints);
+    const [address] = quorateAddresses(endpoints);
     if (address === undefined) return null;
     const status = await orWhy(() => this.#asker.describeCluster({ address }));
     // Another controller may answer at this address.

@@ -4,10 +4,8 @@
  */
 const SLICE_MS = 2;
 
-interface Walk {
-  /** Returns true when the scan has ended. */
-  readonly step: () => boolean;
-}
+/** Takes one step. Returns true when the scan has ended. */
+type Walk = () => boolean;
 
 export class Slices {
   readonly #walks: Walk[] = [];
@@ -25,7 +23,7 @@ export class Slices {
           return true;
         }
       };
-      if (this.#walks.push({ step }) === 1) setImmediate(() => this.#work());
+      if (this.#walks.push(step) === 1) setImmediate(() => this.#work());
     });
   }
 
@@ -33,8 +31,8 @@ export class Slices {
     const walk = this.#walks.shift();
     if (walk === undefined) return;
     const endMs = performance.now() + SLICE_MS;
-    let isOver = walk.step();
-    while (!isOver && performance.now() < endMs) isOver = walk.step();
+    let isOver = walk();
+    while (!isOver && performance.now() < endMs) isOver = walk();
     if (!isOver) this.#walks.push(walk);
     if (this.#walks.length > 0) setImmediate(() => this.#work());
   }

@@ -9,8 +9,7 @@ import { judgeHealth, type Proposal } from '../../client/health/health-verdict.t
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
 import type { Verdict } from './api.ts';
 import type { Asker } from './asker.ts';
-import { asOf, type ConsoleNode, logFault } from './console-node.ts';
-import type { OwnClient } from './own-client.ts';
+import { asOf, logFault } from './console-node.ts';
 
 const INTERVAL_MS = 5_000;
 /** Checks continue for this long after the last request. */
@@ -21,9 +20,7 @@ const COMMIT_LOOK_MS = 100;
 const MANY_PARTITIONS = 50_000;
 
 export class Verdicts {
-  readonly #node: ConsoleNode;
   readonly #asker: Asker;
-  readonly #client: OwnClient;
   readonly #made: () => void;
   #last: Verdict | null = null;
   /** Leader and epoch at the time of the last verdict. */
@@ -33,12 +30,10 @@ export class Verdicts {
   #isBeingMade = false;
 
   /** `made` is called after each new verdict. */
-  constructor(node: ConsoleNode, asker: Asker, client: OwnClient, made: () => void) {
-    this.#node = node;
+  constructor(asker: Asker, made: () => void) {
     this.#asker = asker;
-    this.#client = client;
     this.#made = made;
-    node.history.watch(() => void setImmediate(() => this.#renew()));
+    asker.node.history.watch(() => void setImmediate(() => this.#renew()));
   }
 
   /** The last verdict; null: none yet, or one that the present leader contradicts. */
@@ -75,13 +70,13 @@ export class Verdicts {
 
   async #judge(): Promise<Omit<Verdict, 'judgedMs'>> {
     try {
-      const survey = await surveyControllers(this.#asker, this.#client.addresses());
+      const survey = await surveyControllers(this.#asker, this.#asker.client.addresses());
       const { healthy, problems, remarks, canLose } = judgeHealth(
         await findHealth(this.#asker, survey, () => this.#propose()),
       );
       return { healthy, problems, remarks, canLose };
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) logFault(this.#node, 'verdict', thrown);
+      if (!(thrown instanceof QuorateError)) logFault(this.#asker.node, 'verdict', thrown);
       const message = `the cluster cannot be checked from here: ${messageOf(thrown)}`;
       return { healthy: false, problems: [{ code: 'not-judged', message }], remarks: [], canLose: null };
     }
@@ -93,7 +88,7 @@ export class Verdicts {
    * records.
    */
   async #propose(): Promise<NonNullable<Proposal>> {
-    if (this.#node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();
+    if (this.#asker.node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();
     try {
       return await proposed(this.#asker, () => performance.now());
     } catch (thrown) {
@@ -103,8 +98,8 @@ export class Verdicts {
   }
 
   async #watchCommit(): Promise<NonNullable<Proposal>> {
-    const { noOpIntervalMs } = this.#node.config.timers;
-    const committed = (): number => this.#node.driver.inspect().raft.highWatermark ?? 0;
+    const { noOpIntervalMs } = this.#asker.node.config.timers;
+    const committed = (): number => this.#asker.node.driver.inspect().raft.highWatermark ?? 0;
     const before = committed();
     const endMs = performance.now() + noOpIntervalMs + COMMIT_PATIENCE_MS;
     while (noOpIntervalMs > 0 && committed() === before) {
@@ -112,7 +107,7 @@ export class Verdicts {
         return { failed: `nothing was committed for ${noOpIntervalMs + COMMIT_PATIENCE_MS} ms` };
       await setTimeout(COMMIT_LOOK_MS);
     }
-    const { survey } = this.#node.metrics;
+    const { survey } = this.#asker.node.metrics;
     await survey.counted();
     const { total, offline, underReplicated, underMinIsr } = survey.counts();
     const partitions = { partitions: total, offlinePartitions: offline };
@@ -121,7 +116,7 @@ export class Verdicts {
   }
 
   #reign(): string {
-    const { leaderId, epoch } = asOf(this.#node);
+    const { leaderId, epoch } = asOf(this.#asker.node);
     return `${leaderId ?? 'none'} ${epoch}`;
   }
 }

@@ -1,8 +1,11 @@
 /** The page of the console, as built by console/vite.config.mjs. Its views have their own addresses, which all return the same file. */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { extname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../base/package-files.ts';
-import type { Route } from './http-route.ts';
-import { staticRoutes } from './static-files.ts';
+import { type HttpAnswer, REST, type Route } from './http-route.ts';
+import { nothingAt } from './json-answer.ts';
 
 const FOLDER = fileURLToPath(packageFile('dist/console/page'));
 const VIEWS = [
@@ -22,4 +25,55 @@ const VIEWS = [
 
 export function consolePage(): readonly Route[] {
   return staticRoutes(FOLDER, VIEWS);
+}
+
+// Serves a folder of built files for browsers, which is read once. Browsers cache files with a hash in their name forever.
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.ico': 'image/x-icon',
+};
+const HASHED = /-[\w-]{8}\.\w+$/;
+/** Programs ask for these paths: if one does not exist, the answer is an error in JSON, not the page. */
+const FOR_PROGRAMS = /^(api|assets)\//;
+const FOR_GOOD = { 'Cache-Control': 'public, max-age=31536000, immutable' };
+
+/**
+ * One route for each file, and `index.html` for `/` and all `pages`, which are views of one page. Other addresses get the same page with
+ * status 404. If `folder` is missing, the page says how to build it.
+ */
+export function staticRoutes(folder: string, pages: readonly string[]): readonly Route[] {
+  if (!existsSync(join(folder, 'index.html'))) {
+    const body = 'The console is not built here: run `npm run build` in the checkout.\n';
+    return [page('/', { status: 503, type: 'text/plain; charset=utf-8', body })];
+  }
+  const routes = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry): Route => {
+      const file = join(entry.parentPath, entry.name);
+      const path = `/${relative(folder, file).split(sep).join('/')}`;
+      return page(path, {
+        type: TYPES[extname(file)] ?? 'application/octet-stream',
+        body: readFileSync(file),
+        ...(HASHED.test(file) && { headers: FOR_GOOD }),
+      });
+    });
+  const index = { type: TYPES['.html'] as string, body: readFileSync(join(folder, 'index.html')) };
+  const elsewhere: Route = {
+    method: 'GET',
+    path: REST,
+    role: null,
+    handle: ({ parameters: { '*': path = '' } }) =>
+      FOR_PROGRAMS.test(path) ? nothingAt(`/${path}`) : { ...index, status: 404 },
+  };
+  return [...routes, ...['/', ...pages].map((path) => page(path, index)), elsewhere];
+}
+
+/** The page itself contains no data of the cluster; its requests need a role. */
+function page(path: string, answer: HttpAnswer): Route {
+  return { method: 'GET', path, role: null, handle: () => answer };
 }

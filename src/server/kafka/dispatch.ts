@@ -18,12 +18,18 @@ import { featuresTold, updateFeatures } from './requests/feature.ts';
 import { fetch } from './requests/fetch.ts';
 import { fetchSnapshot } from './requests/fetch-snapshot.ts';
 import { describeTopicPartitions, metadata } from './requests/metadata.ts';
-import { describeCluster, describeQuorum, unregisterBroker } from './requests/quorum.ts';
+import {
+  addRaftVoter,
+  describeCluster,
+  describeQuorum,
+  removeRaftVoter,
+  unregisterBroker,
+  unregisterController,
+} from './requests/quorum.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './requests/reassignment.ts';
 import { createDelegationToken, expireDelegationToken, renewDelegationToken } from './requests/token.ts';
 import { createPartitions, createTopics, deleteTopics, electLeaders } from './requests/topic.ts';
 import { alterClientQuotas, alterUserScramCredentials, describeUserScramCredentials } from './requests/user.ts';
-import { addRaftVoter, removeRaftVoter, unregisterController } from './requests/voter.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import type { Context, Handler } from './serving.ts';
 

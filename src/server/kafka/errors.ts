@@ -35,3 +35,12 @@ function standIn(code: ErrorCode): ErrorCode {
       return 'UNKNOWN_SERVER_ERROR';
   }
 }
+
+/** The error fields that most answers have for a topic, a partition or a resource. */
+export function problemOf(failure: Failure | null): {
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+} {
+  if (failure === null || failure.code === 'NONE') return { errorCode: ERROR_NUMBERS.NONE, errorMessage: null };
+  return { errorCode: kafkaError(failure), errorMessage: failure.message };
+}

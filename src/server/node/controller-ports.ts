@@ -7,8 +7,8 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
-import { certificatePurposes } from '../../config/certificate-purposes.ts';
 import { type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
+import { certificatePurposes } from '../../config/node-config.ts';
 import type { PortLog } from '../../net/port/failed-handshakes.ts';
 import { type Arrival, clientOf, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';

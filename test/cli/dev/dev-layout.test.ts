@@ -1,17 +1,14 @@
 /** What `quorate dev` plans for a directory. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { type DevOptions, planDevLayout, writeDevLayout } from '../../../src/cli/dev/dev-layout.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 
-let parent = '';
-beforeEach(() => {
-  parent = mkdtempSync(join(tmpdir(), 'quorate-dev-'));
-});
-afterEach(() => rmSync(parent, { recursive: true }));
+const parent = scratchForEachTest();
 
 const plan = (options: Partial<DevOptions> = {}) =>
   planDevLayout(

@@ -1,17 +1,17 @@
 /** The log commands on real files, as golden transcripts: `{tmp}` stands for the test's directory. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { writeLogDirectory } from '../log-directory.ts';
 import { run } from '../run-in-process.ts';
 
-let dir = '';
+const dir = scratchForEachTest();
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-log-'));
   writeFileSync(
     join(dir, 'cluster.yaml'),
     'controllers:\n  - {id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}\n',
@@ -19,7 +19,6 @@ beforeEach(() => {
   mkdirSync(join(dir, 'c1'));
   writeLogDirectory(join(dir, 'c1'));
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 const c1 = (): string => join(dir, 'c1');
 const lines = (text: string): Record<string, unknown>[] =>

@@ -1,8 +1,8 @@
 /** `quorate metadata shell` on files of its own, and on a cluster that is made up. */
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
@@ -15,6 +15,7 @@ import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Question } from '../../../src/schema/commands/commands.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
@@ -33,11 +34,10 @@ async function snapshot(): Promise<MetadataSnapshot> {
   return foldMetadata(messages(), offset(2));
 }
 
-let dir = '';
+const dir = scratchForAllTests();
 const shell = (...args: string[]): Promise<Outcome> => run(['metadata', 'shell', ...args]);
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-shell-'));
   const controller = `{id: 1, dir: ${join(dir, 'c1')}, listeners: {QUORATE: "127.0.0.1:1"}}`;
   writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n  - ${controller}\n`);
   writeFileSync(join(dir, 'saved'), Buffer.concat([...(await snapshot()).bytes]));
@@ -53,7 +53,6 @@ beforeAll(async () => {
   ];
   expect(await run(format)).toMatchObject({ exitCode: 0 });
 });
-afterAll(() => rmSync(dir, { recursive: true }));
 
 describe('metadata shell, of files', () => {
   test('a saved snapshot: one command after the options, by --command, by a pipe', async () => {

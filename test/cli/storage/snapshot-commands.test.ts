@@ -1,8 +1,8 @@
 /** Backups, from a cluster that is made up, on real files. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { HIDDEN } from '../../../src/base/secret-settings.ts';
@@ -11,6 +11,7 @@ import { foldMetadata, type MetadataSnapshot } from '../../../src/client/metadat
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
@@ -20,18 +21,16 @@ const RECORDS: readonly MetadataRecord[] = [
   { kind: 'Topic', name: 'kept', topicId: 'tbxQsAZZS_mF1CNrPQw4cA' as Uuid },
 ];
 
-let dir = '';
+const dir = scratchForEachTest();
 let file = '';
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
   file = join(dir, 'saved');
   writeFileSync(
     join(dir, 'cluster.yaml'),
     'controllers:\n  - {id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}\n',
   );
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 /** A cluster that has two records, and then some of a transaction that does not end. */
 async function snapshot(first: readonly MetadataRecord[] = RECORDS): Promise<MetadataSnapshot> {

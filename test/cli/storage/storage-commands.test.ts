@@ -1,30 +1,21 @@
 /** The storage commands on real directories, as golden transcripts: `{tmp}` stands for the test's directory. */
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseInitialControllers } from '../../../src/cli/storage/format-plan.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { DIRECTORY_IDS, FakeAdmin, openSilentAdmin } from '../fake-admin.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { run } from '../run-in-process.ts';
 
-let dir = '';
+const dir = scratchForEachTest();
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const OTHER = 'tbxQsAZZS_mF1CNrPQw4cA';
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
   const controllers = [1, 2, 3].map(
     (id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`,
   );
@@ -32,7 +23,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   chmodSync(dir, 0o755);
-  rmSync(dir, { recursive: true });
 });
 
 const files = (): string[] => readdirSync(dir, { recursive: true, encoding: 'utf8' }).sort();

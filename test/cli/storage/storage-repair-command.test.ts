@@ -1,7 +1,6 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
@@ -10,6 +9,7 @@ import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { QuorumDescription } from '../../../src/schema/descriptions.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { writeLogDirectory } from '../log-directory.ts';
 import { type Outcome, run } from '../run-in-process.ts';
@@ -24,12 +24,10 @@ const HEALTH = {
 /** In the middle of the first segment. */
 const DAMAGED_BYTE = 150;
 
-let dir = '';
-let own = '';
+const dir = scratchForEachTest();
+const own = join(dir, 'c1');
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-repair-'));
-  own = join(dir, 'c1');
   const controllers = [1, 2, 3].map(
     (id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`,
   );
@@ -37,7 +35,6 @@ beforeEach(() => {
   mkdirSync(own);
   writeLogDirectory(own);
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 function firstSegment(): string {
   const [name = ''] = readdirSync(join(own, LOG_DIRECTORY)).filter((file) => file.endsWith('.log'));

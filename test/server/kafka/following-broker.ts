@@ -1,3 +1,5 @@
+import { expect } from 'vitest';
+import { randomUuid } from '../../../src/base/uuid.ts';
 import { describeState } from '../../../src/metadata/describe-state.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
@@ -149,4 +151,44 @@ export class FollowingBroker {
     }
     return this.#connection.link;
   }
+}
+
+export function registration(
+  cluster: SmallCluster,
+  brokerId: number,
+  clusterId = CLUSTER_ID,
+): RequestFields<'BrokerRegistration'> {
+  return {
+    brokerId,
+    clusterId,
+    incarnationId: randomUuid(cluster.random),
+    listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 0 }],
+    features: [
+      { name: 'metadata.version', minSupportedVersion: 1, maxSupportedVersion: 25 },
+      { name: 'kraft.version', minSupportedVersion: 0, maxSupportedVersion: 1 },
+    ],
+    rack: null,
+    logDirs: [randomUuid(cluster.random)],
+  };
+}
+
+/** Registers a Kafka broker and gives its epoch. */
+export function register(cluster: SmallCluster, brokerId: number): number {
+  const { errorCode, brokerEpoch } = ask(cluster, 'BrokerRegistration', 4, registration(cluster, brokerId));
+  expect(errorCode).toBe(0);
+  return brokerEpoch;
+}
+
+export function unfence(cluster: SmallCluster, brokerId: number): number {
+  const brokerEpoch = register(cluster, brokerId);
+  const answer = ask(cluster, 'BrokerHeartbeat', 1, {
+    brokerId,
+    brokerEpoch,
+    currentMetadataOffset: brokerEpoch + 100,
+    wantFence: false,
+    wantShutDown: false,
+    offlineLogDirs: [],
+  });
+  expect(answer).toMatchObject({ errorCode: 0, isFenced: false });
+  return brokerEpoch;
 }

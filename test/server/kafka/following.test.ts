@@ -1,44 +1,12 @@
 /** Kafka brokers follow the log at real controllers. A broker that would have died throws, and so does the test. */
-import { describe, expect, test } from 'vitest';
-import { randomUuid } from '../../../src/base/uuid.ts';
-import { CLUSTER_ID, SmallCluster } from '../../engine/driver/small-cluster.ts';
-import { ask, FollowingBroker } from './following-broker.ts';
 
-const FEATURES = [
-  { name: 'metadata.version', minSupportedVersion: 1, maxSupportedVersion: 25 },
-  { name: 'kraft.version', minSupportedVersion: 0, maxSupportedVersion: 1 },
-];
+import { describe, expect, test } from 'vitest';
+import { SmallCluster } from '../../engine/driver/small-cluster.ts';
+import { ask, FollowingBroker, register, unfence } from './following-broker.ts';
+
 /** More than 25 fetch timeouts, twice. */
 const SNAPSHOT_GRACE_MS = 21_000;
 const NOTHING_OFFLINE = { wantShutDown: false, offlineLogDirs: [] };
-
-/** Registers a Kafka broker and gives its epoch. */
-function register(cluster: SmallCluster, brokerId: number): number {
-  const { errorCode, brokerEpoch } = ask(cluster, 'BrokerRegistration', 4, {
-    brokerId,
-    clusterId: CLUSTER_ID,
-    incarnationId: randomUuid(cluster.random),
-    listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 0 }],
-    features: FEATURES,
-    rack: null,
-    logDirs: [randomUuid(cluster.random)],
-  });
-  expect(errorCode).toBe(0);
-  return brokerEpoch;
-}
-
-function unfence(cluster: SmallCluster, brokerId: number): number {
-  const brokerEpoch = register(cluster, brokerId);
-  const answer = ask(cluster, 'BrokerHeartbeat', 1, {
-    brokerId,
-    brokerEpoch,
-    currentMetadataOffset: brokerEpoch + 100,
-    wantFence: false,
-    ...NOTHING_OFFLINE,
-  });
-  expect(answer).toMatchObject({ errorCode: 0, isFenced: false });
-  return brokerEpoch;
-}
 
 function createTopic(cluster: SmallCluster, name: string, partitions = 1): void {
   const common = { replicationFactor: 1, assignments: null };

@@ -3,32 +3,12 @@
 import { expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import { ONE_UUID, randomUuid } from '../../../src/base/uuid.ts';
-import type { RequestFields } from '../../../src/net/kafka/wire/apis.ts';
 import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { CLUSTER_ID, SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { registerCommand } from '../../fixtures/records.ts';
-import { ask, FollowingBroker, TestConnection } from './following-broker.ts';
+import { ask, FollowingBroker, registration, TestConnection } from './following-broker.ts';
 
 const LISTENER = { name: 'PLAINTEXT', host: 'localhost', port: 9092 };
-
-function registration(
-  cluster: SmallCluster,
-  brokerId: number,
-  clusterId = CLUSTER_ID,
-): RequestFields<'BrokerRegistration'> {
-  return {
-    brokerId,
-    clusterId,
-    incarnationId: randomUuid(cluster.random),
-    listeners: [{ ...LISTENER, securityProtocol: 0 }],
-    features: [
-      { name: 'metadata.version', minSupportedVersion: 1, maxSupportedVersion: 25 },
-      { name: 'kraft.version', minSupportedVersion: 0, maxSupportedVersion: 1 },
-    ],
-    rack: null,
-    logDirs: [randomUuid(cluster.random)],
-  };
-}
 
 function registerNative(cluster: SmallCluster, brokerId: number): void {
   cluster.run(

@@ -1,9 +1,9 @@
 /** What clients and tools ask controllers by Kafka's protocol, at a real state machine. */
+
 import { beforeEach, describe, expect, test } from 'vitest';
-import { randomUuid } from '../../../src/base/uuid.ts';
 import type { ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
-import { CLUSTER_ID, SmallCluster } from '../../engine/driver/small-cluster.ts';
-import { ask } from './following-broker.ts';
+import { SmallCluster } from '../../engine/driver/small-cluster.ts';
+import { ask, unfence } from './following-broker.ts';
 import { ownNode } from './own-node.ts';
 
 const BROKER = 101;
@@ -11,21 +11,7 @@ let cluster: SmallCluster;
 
 beforeEach(() => {
   cluster = new SmallCluster([1], []);
-  const { brokerEpoch } = ask(cluster, 'BrokerRegistration', 4, {
-    brokerId: BROKER,
-    clusterId: CLUSTER_ID,
-    incarnationId: randomUuid(cluster.random),
-    listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 0 }],
-    features: [
-      { name: 'metadata.version', minSupportedVersion: 1, maxSupportedVersion: 25 },
-      { name: 'kraft.version', minSupportedVersion: 0, maxSupportedVersion: 1 },
-    ],
-    rack: null,
-    logDirs: [randomUuid(cluster.random)],
-  });
-  const position = { brokerId: BROKER, brokerEpoch, currentMetadataOffset: brokerEpoch + 100 };
-  const heartbeat = { ...position, wantFence: false, wantShutDown: false, offlineLogDirs: [] };
-  expect(ask(cluster, 'BrokerHeartbeat', 1, heartbeat)).toMatchObject({ errorCode: 0, isFenced: false });
+  unfence(cluster, BROKER);
 });
 
 describe('CreateTopics', () => {

@@ -1,11 +1,12 @@
 /** The files for Prometheus and Grafana: they ask for metrics that exist, and each alert fires when it should. */
+
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { CONTROLLER_METRICS } from '../../../src/server/metrics/controller-metrics.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { FIRING, type Firing } from './firing-alerts.ts';
 import { isInstalled, promtool } from './tools.ts';
 
@@ -38,8 +39,7 @@ function namesIn(expr: string): string[] {
   return [...expr.matchAll(/\b(?:quorate|process)_\w+/g)].map(([name]) => name.replace(/_(bucket|sum|count)$/, ''));
 }
 
-const dir = mkdtempSync(join(tmpdir(), 'quorate-rules-'));
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
+const dir = scratchForAllTests();
 
 test.each([
   ['alerts', alerts.map(({ expr }) => expr)],

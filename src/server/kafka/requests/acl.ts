@@ -1,4 +1,5 @@
 /** ACL requests in Kafka's protocol. */
+
 import { type Failure, failure } from '../../../base/error.ts';
 import {
   ACL_OPERATIONS,
@@ -9,8 +10,8 @@ import {
 } from '../../../metadata/security-records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { AclFilter } from '../../../schema/commands/commands.ts';
+import { problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
-import { problemOf } from './topic.ts';
 
 /** Matches everything in a filter. */
 const ANY = 1;

@@ -1,6 +1,6 @@
 /** Requests for settings of topics, brokers, groups and client metrics. */
-import type { Failure } from '../../../base/error.ts';
-import { failure } from '../../../base/error.ts';
+
+import { type Failure, failure } from '../../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../../metadata/records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type {
@@ -11,9 +11,9 @@ import type {
   ConfigResource,
 } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
+import { problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
 import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnSettings } from './own-node.ts';
-import { problemOf } from './topic.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
 const TYPE_NAMES = new Map(

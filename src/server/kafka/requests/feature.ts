@@ -1,10 +1,11 @@
 /** Features: the levels that the controllers support, the finalized levels, and changes of these. */
+
 import { failure } from '../../../base/error.ts';
 import { KRAFT_VERSION, METADATA_VERSION, SUPPORTED_FEATURES } from '../../../metadata/features.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { FeatureUpgradeType } from '../../../schema/commands/features.ts';
+import { problemOf } from '../errors.ts';
 import { type Context, type Handler, run } from '../serving.ts';
-import { problemOf } from './topic.ts';
 
 /** Kafka's numbers begin at 1. */
 const UPGRADE_TYPES: readonly (FeatureUpgradeType | undefined)[] = [

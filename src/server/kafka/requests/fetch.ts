@@ -15,7 +15,7 @@ import { type Answer, type Context, endpointOf, type Handler } from '../serving.
 import { finalizedVersion, tooOldFor } from './feature.ts';
 
 /** The name and id of the metadata log as a topic. */
-const LOG_TOPIC = '__cluster_metadata';
+export const LOG_TOPIC = '__cluster_metadata';
 const LOG_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
 /** Maximum time for which a request is held, whatever it asks for. */
 const MAX_WAIT_MS = 30_000;

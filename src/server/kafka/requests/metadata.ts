@@ -8,11 +8,16 @@
  */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import type { SecurityProtocol } from '../../../metadata/records.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
-import type { DescribeTopicsReply, PartitionDescription, TopicSelector } from '../../../schema/commands/commands.ts';
+import type {
+  DescribeBrokersReply,
+  DescribeTopicsReply,
+  PartitionDescription,
+  TopicSelector,
+} from '../../../schema/commands/commands.ts';
 import { kafkaError } from '../errors.ts';
 import { type Answer, type Context, describeBrokers, endpointOf, type Handler, run } from '../serving.ts';
-import { brokerNodes, type KafkaNode } from './nodes.ts';
 
 const LEADER_NOT_AVAILABLE = 5;
 /** Kafka's brokers create these topics on demand. */
@@ -178,4 +183,26 @@ function cursorAfter({ name, partitions }: MetadataTopic, end: number, names: re
   if (name !== null && end < partitions.length) return { topicName: name, partitionIndex: end };
   const next = names[names.indexOf(name ?? '') + 1];
   return next === undefined ? null : { topicName: next, partitionIndex: 0 };
+}
+
+/** A broker in the form for Kafka's clients: with one address. */
+export interface KafkaNode {
+  readonly nodeId: number;
+  readonly host: string;
+  readonly port: number;
+  readonly rack: string | null;
+  readonly isFenced: boolean;
+}
+
+/** A broker has several listeners. The client gets the one with the security protocol of its own connection, or else the first. */
+export function brokerNodes({ brokers }: DescribeBrokersReply, { isSecure, sasl }: Context): readonly KafkaNode[] {
+  const protocol: SecurityProtocol = `${sasl === null ? '' : 'SASL_'}${isSecure ? 'SSL' : 'PLAINTEXT'}`;
+  return brokers.flatMap((broker) => {
+    if ('code' in broker) return [];
+    const fits = broker.listeners.find(({ securityProtocol }) => securityProtocol === protocol);
+    const listener = fits ?? broker.listeners[0];
+    if (listener === undefined) return [];
+    const { brokerId: nodeId, rack, fenced: isFenced } = broker;
+    return [{ nodeId, host: listener.host, port: listener.port, rack, isFenced }];
+  });
 }

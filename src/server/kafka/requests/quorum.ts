@@ -1,15 +1,16 @@
 /** Requests of Kafka's tools about the quorum and the brokers. */
-import { ERROR_NUMBERS, type Failure } from '../../../base/error.ts';
+
+import { ERROR_NUMBERS, type Failure, failure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
-import type { Endpoint } from '../../../raft/voters.ts';
+import { METADATA_VERSION } from '../../../metadata/features.ts';
+import type { VoterChange } from '../../../raft/voter-changes.ts';
+import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
-import { kafkaError } from '../errors.ts';
+import { kafkaError, problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';
 import { type Context, describeBrokers, type Handler, isNotLeading, run } from '../serving.ts';
-import { brokerNodes } from './nodes.ts';
-import { problemOf } from './topic.ts';
-
-const LOG_TOPIC = '__cluster_metadata';
+import { LOG_TOPIC } from './fetch.ts';
+import { brokerNodes } from './metadata.ts';
 
 export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, answer) => {
   service.describeQuorum((result) => {
@@ -62,7 +63,7 @@ export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, a
       if ('code' in result) fail(result);
       else
         answer({
-          ...NO_ERROR,
+          ...problemOf(null),
           endpointType,
           clusterId,
           controllerId: result.leaderId,
@@ -78,11 +79,9 @@ export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, a
     }
     const nodes = brokerNodes(reply, context).filter(({ isFenced }) => body.includeFencedBrokers || !isFenced);
     const brokers = nodes.map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node }));
-    answer({ ...NO_ERROR, endpointType, clusterId, controllerId: nodes[0]?.nodeId ?? -1, brokers });
+    answer({ ...problemOf(null), endpointType, clusterId, controllerId: nodes[0]?.nodeId ?? -1, brokers });
   });
 };
-
-const NO_ERROR = { errorCode: ERROR_NUMBERS.NONE, errorMessage: null };
 
 function controllers({ voters }: QuorumDescription, { listenerName }: Context) {
   return voters.flatMap(({ id, endpoints }) => {
@@ -94,3 +93,65 @@ function controllers({ voters }: QuorumDescription, { listenerName }: Context) {
 export const unregisterBroker: Handler<'UnregisterBroker'> = ({ body }, context, answer) => {
   run(context, { kind: 'UnregisterBroker', brokerId: body.brokerId }, (_reply, failure) => answer(problemOf(failure)));
 };
+
+// Changes of the voters by Kafka's tools. Only Quorate's controllers can become voters, and each advertises its own addresses.
+
+export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, answer) => {
+  const { clusterId, voterId: id, voterDirectoryId: directoryId, listeners } = body;
+  const done = (problem: Failure | null): void => answer(problemOf(problem));
+  context.service.describeQuorum((quorum) => {
+    if ('code' in quorum) {
+      if (isNotLeading(quorum)) context.notLeading?.();
+      done(quorum);
+      return;
+    }
+    const known = quorum.observers.find((observer) => observer.id === id && observer.directoryId === directoryId);
+    // A Kafka configuration does not name all listeners of a controller.
+    const endpoints = known === undefined || known.endpoints.length === 0 ? listeners : known.endpoints;
+    const voter = { id, directoryId, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
+    change(context, clusterId, { kind: 'add', voter }, done);
+  });
+};
+
+export const removeRaftVoter: Handler<'RemoveRaftVoter'> = ({ body }, context, answer) => {
+  const { clusterId, voterId: id, voterDirectoryId: directoryId } = body;
+  change(context, clusterId, { kind: 'remove', id, directoryId }, (problem) => answer(problemOf(problem)));
+};
+
+/** The first level at which Kafka's controllers support the request. */
+const CONTROLLER_UNREGISTRATION = 33;
+
+/** Controllers are not registered here. Kafka's tool gets the same answer as for an unknown one there. */
+export const unregisterController: Handler<'UnregisterController'> = ({ body }, { service }, answer) => {
+  const [, level = 0] = service.finalizedFeatures().levels.find(([name]) => name === METADATA_VERSION) ?? [];
+  const problem =
+    level < CONTROLLER_UNREGISTRATION
+      ? failure(
+          'UNSUPPORTED_VERSION',
+          `that needs metadata.version ${CONTROLLER_UNREGISTRATION}; the cluster has ${level}`,
+        )
+      : failure(
+          'CONTROLLER_ID_NOT_REGISTERED',
+          `controller ${body.controllerId} has no registration: Quorate's controllers need none`,
+        );
+  answer(problemOf(problem));
+};
+
+function change(
+  context: Context,
+  clusterId: string | null,
+  wanted: VoterChange,
+  done: (problem: Failure | null) => void,
+): void {
+  const { service, origin } = context;
+  const ours = service.status().clusterId;
+  if (clusterId !== null && clusterId !== ours) {
+    done(failure('INCONSISTENT_CLUSTER_ID', `this is cluster ${ours}, not ${clusterId}`));
+    return;
+  }
+  const changed = (problem: Failure | null): void => {
+    if (isNotLeading(problem)) context.notLeading?.();
+    done(problem);
+  };
+  service.changeVoters(wanted, false, changed, origin);
+}

@@ -1,7 +1,6 @@
 /** Requests to reassign partitions. */
-import { kafkaError } from '../errors.ts';
+import { kafkaError, problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
-import { problemOf } from './topic.ts';
 
 export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, answer) => {
   const { allowReplicationFactorChange } = body;

@@ -6,7 +6,7 @@ import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.t
 import type { ConfigDescription, CreateTopicsReply, TopicSelector } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES } from '../../../schema/commands/configs.ts';
 import { mutationClient } from '../../access/mutation-client.ts';
-import { kafkaError } from '../errors.ts';
+import { kafkaError, problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
 import { INTERNAL_TOPICS } from './metadata.ts';
 
@@ -148,15 +148,6 @@ export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, answer)
     });
   });
 };
-
-/** The error fields that most answers have for a topic, a partition or a resource. */
-export function problemOf(failure: Failure | null): {
-  readonly errorCode: number;
-  readonly errorMessage: string | null;
-} {
-  if (failure === null || failure.code === 'NONE') return { errorCode: ERROR_NUMBERS.NONE, errorMessage: null };
-  return { errorCode: kafkaError(failure), errorMessage: failure.message };
-}
 
 function idOf(topic: TopicSelector) {
   return 'topicId' in topic ? topic.topicId : null;

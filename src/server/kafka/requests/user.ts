@@ -1,4 +1,5 @@
 /** Requests for quotas and SCRAM credentials in Kafka's protocol. */
+
 import { type Failure, failure } from '../../../base/error.ts';
 import {
   QUOTA_ENTITY_TYPES,
@@ -11,8 +12,8 @@ import {
 import type { RequestBody } from '../../../net/kafka/wire/apis.ts';
 import { keysOf } from '../../../net/tls/scram-keys.ts';
 import type { AlterClientQuotasCommand } from '../../../schema/commands/commands.ts';
+import { problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
-import { problemOf } from './topic.ts';
 
 const MECHANISMS = new Map(
   (Object.entries(SCRAM_MECHANISMS) as [ScramMechanism, number][]).map(([name, number]) => [number, name]),

@@ -1,11 +1,15 @@
-/** What `quorate log dump` shows of batches, damage and incomplete ends: as data, and as text. */
+/** What `quorate log` shows of batches, damage and files: as data, and as text. */
+
+import { assertNever } from '../../base/assert.ts';
 import type { Offset } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log-inspection.ts';
+import type { BatchesFound, FileFound, Verification } from '../../engine/storage/verify-directory.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
 import { unfoldBatch } from '../../schema/bytes/unfold.ts';
+import { textTable } from '../text-table.ts';
 
 /** Longer values are cut in text, but complete in data. */
 const MAX_VALUE_LENGTH = 120;
@@ -18,24 +22,11 @@ interface DumpedRecord {
 }
 
 /** A batch as it is stored, with its records decoded. */
-export interface DumpedBatch {
+export interface DumpedBatch extends Omit<WalkedBatch['header'], 'length' | 'recordCount'> {
   readonly kind: 'batch';
   readonly file: string;
   readonly position: number;
   readonly sizeBytes: number;
-  readonly baseOffset: number;
-  /** Exclusive. */
-  readonly endOffset: number;
-  readonly epoch: number;
-  readonly appendTimeMs: number;
-  readonly metadataVersion: number;
-  readonly control: boolean;
-  readonly transactional: boolean;
-  /** End of what the node had flushed when it wrote the batch. */
-  readonly durableEndOffset: number;
-  readonly bodyCrc: number;
-  /** `bodyCrc` of the batch before it; 0: not known. */
-  readonly prevBodyCrc: number;
   readonly records: readonly DumpedRecord[];
 }
 
@@ -94,4 +85,49 @@ export function damageText({ path, position, offset, what }: Damage): string {
 export function tailText({ path, position, offset, sizeBytes, what }: TornTail): string {
   const where = `the last ${sizeBytes} bytes of ${path}, from byte ${position} (offset ${offset}) on`;
   return `torn tail: ${where}: ${what}; a write that is still running, or that a crash interrupted: the next start removes it`;
+}
+
+/** Formats the findings of `quorate log verify` as text. */
+export function verificationLines({ files, damage, tail }: Verification): string[] {
+  const count = damage.length === 1 ? '1 problem' : `${damage.length} problems`;
+  const verdict =
+    damage.length === 0
+      ? 'sound'
+      : `${count}. Do not edit the files: restore this node from the others (quorate storage repair), or from a backup`;
+  return [
+    ...textTable(
+      ['FILE', 'CONTENT'],
+      files.map((file) => [file.path, content(file)]),
+    ),
+    ...(tail === null ? [] : [tailText(tail)]),
+    ...damage.map(damageText),
+    verdict,
+  ];
+}
+
+function content(file: FileFound): string {
+  switch (file.kind) {
+    case 'properties':
+      return `cluster ${file.clusterId}, node ${file.nodeId}, directory ${file.directoryId}`;
+    case 'quorumState': {
+      const vote = file.votedId === null ? 'no vote' : `voted for ${file.votedId}`;
+      return `epoch ${file.leaderEpoch}, ${file.leaderId === null ? 'no leader known' : `leader ${file.leaderId}`}, ${vote}`;
+    }
+    case 'snapshot':
+      return `${file.records} records, epoch ${file.lastEpoch}, ${file.batches} batches, ${file.sizeBytes} bytes`;
+    case 'segment':
+      return segment(file);
+    case 'cleanStop':
+      return `closed cleanly at offset ${file.endOffset}`;
+    case 'unfinished':
+      return `${file.sizeBytes} bytes, being written or left by a crash`;
+    default:
+      return assertNever(file);
+  }
+}
+
+function segment({ startOffset, endOffset, firstEpoch, lastEpoch, ...found }: BatchesFound): string {
+  if (startOffset === null || endOffset === null) return `no batches, ${found.sizeBytes} bytes`;
+  const epochs = firstEpoch === lastEpoch ? `epoch ${firstEpoch}` : `epochs ${firstEpoch} to ${lastEpoch}`;
+  return `offsets ${startOffset} to ${endOffset - 1}, ${epochs}, ${found.batches} batches, ${found.sizeBytes} bytes`;
 }
