@@ -1,26 +1,24 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { pause, until } from '../e2e/until.ts';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { type ProcessEnd, SupervisedProcess } from './supervised-process.ts';
 
 /** Prints numbers, and ends normally on SIGTERM. */
 const COUNTS =
   "let n = 0; setInterval(() => console.log(n++), 10); process.on('SIGTERM', () => process.exit(0)); console.log('up')";
 
-let dir = '';
+const dir = scratchForEachTest();
 let ends: ProcessEnd[] = [];
 const processes: SupervisedProcess[] = [];
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-supervised-'));
   ends = [];
 });
 
 afterEach(async () => {
   await Promise.all(processes.splice(0).map((process) => process.stop('SIGKILL')));
-  rmSync(dir, { recursive: true, force: true });
 });
 
 function supervise(script: string, mayEnd = (_code: number | null, _lastWords: string) => false): SupervisedProcess {

@@ -18,7 +18,7 @@ import { Client } from './world/actor.ts';
 import { simEndpoint } from './world/network.ts';
 import { pick, uniform } from './world/random-streams.ts';
 import { CONNECTION_REFUSED, type RpcConnection } from './world/rpc.ts';
-import { isRecovering, type WrongIsr, wrongIsrCommand } from './wrong-isr.ts';
+import { isRecovering, type WrongIsr, wrongIsrCommand } from './wrong-requests.ts';
 
 /** Time limit for an attempt. After it, the outcome is unknown. */
 const ATTEMPT_MS = 6_000;

@@ -1,14 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import { sealBatch } from '../../../src/schema/bytes/batch.ts';
+import { sealed } from '../../fixtures/stored.ts';
 import { checkStreams, SeenStream } from './seen-stream.ts';
 
 /** A batch of one record at this offset. Batches with different `content` differ. */
 function batch(baseOffset: number, content = 0, inEpoch = 1): Uint8Array {
-  return sealBatch({
-    ...{ baseOffset, offsetSpan: 1, epoch: inEpoch, recordCount: 1, appendTimeMs: content, metadataVersion: 1 },
-    ...{ control: false, transactional: false, prevBodyCrc: 0, durableEndOffset: 0, payload: new Uint8Array(4) },
-  });
+  return sealed({ baseOffset, epoch: inEpoch, appendTimeMs: content });
 }
 
 /** A stream that received these batches, each in its own frame. */

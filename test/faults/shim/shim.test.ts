@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import type { CrashMode } from '../../sim/world/sim-file.ts';
 import { losePower, type PowerLoss } from './power-loss.ts';
 import { buildShim, ShimSide } from './shim.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'quorate-shim-'));
+const scratch = scratchForAllTests();
 const shim = buildShim(scratch);
 if ('reason' in shim) console.warn(`the shim is not tested: ${shim.reason}`);
 
@@ -33,8 +33,6 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     mkdirSync(join(dir, 'root'), { recursive: true });
     side = new ShimSide('library' in shim ? shim.library : '', join(dir, 'root'), join(dir, 'side'));
   });
-
-  afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
   function run(script: string): string {
     const text = `${PRELUDE}(async () => {${script}})();`;

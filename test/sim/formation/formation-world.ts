@@ -5,12 +5,6 @@
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import {
-  decodeRaftRequest,
-  decodeRaftResponse,
-  encodeRaftRequest,
-  encodeRaftResponse,
-} from '../../../src/net/peer/raft-messages.ts';
 import { tryReadBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { format } from '../../fixtures/stored.ts';
@@ -19,6 +13,7 @@ import { LogBook } from '../oracles/log-book.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { SimClock } from '../world/clock.ts';
+import { RAFT_CODEC, UNWATCHED } from '../world/connection.ts';
 import { SimDiskPort } from '../world/disk.ts';
 import { driverOptions } from '../world/driver-options.ts';
 import { Links } from '../world/links.ts';
@@ -32,19 +27,6 @@ import { Timeline } from '../world/timeline.ts';
 import { Ledger } from './ledger.ts';
 import { type Plan, WAIT_MS } from './plan.ts';
 
-const CODEC = {
-  encodeRequest: encodeRaftRequest,
-  decodeRequest: decodeRaftRequest,
-  encodeResponse: encodeRaftResponse,
-  decodeResponse: decodeRaftResponse,
-};
-const UNWATCHED = {
-  request: () => {},
-  response: () => {},
-  requestArrives: (_to: NodeId, _request: unknown, take: () => void) => take(),
-  responseArrives: (_to: NodeId, _asked: unknown, _response: unknown, take: () => void) => take(),
-  cancelled: () => {},
-};
 const NO_CLIENTS = {
   submitted: () => () => {},
   carried: () => {},
@@ -71,16 +53,10 @@ export class FormationWorld implements NodeHost {
     this.ledger = new Ledger(plan);
     this.#streams = new RandomStreams(plan.seed);
     this.#clusterId = randomUuid(this.#streams.stream('cluster'));
-    const scenario = scenarioSchema.parse({
-      profile: 'lite',
-      seed: plan.seed,
-      config: { voters: plan.voters },
-      ops: [],
-      faults: [],
-    });
+    const scenario = scenarioSchema.parse({ profile: 'lite', seed: plan.seed, config: { voters: plan.voters } });
     const { timeline, counters } = this;
     const links = new Links(scenario.config.network, this.#streams, counters);
-    const network = new SimNetwork(timeline, links, CODEC, UNWATCHED);
+    const network = new SimNetwork(timeline, links, RAFT_CODEC, UNWATCHED);
     const rpc = new RpcLinks(timeline, links, () => null, NO_CLIENTS);
     const ids = plan.firstStartsMs.map((_, index) => index + 1);
     this.nodes = new Map(ids.map((id) => [id, this.#newNode(id, scenario, links, network, rpc)]));
@@ -96,10 +72,7 @@ export class FormationWorld implements NodeHost {
       id,
       timeline,
       disk: new SimDisk(timeline, scenario.config.disk, latency, platter, links.counters),
-      book: new LogBook(
-        () => {},
-        () => null,
-      ),
+      book: new LogBook(),
       clock: new SimClock(timeline, 1, 1000 * id, 0),
       network,
       rpc,

@@ -6,30 +6,8 @@ import { AnsweredElections } from './answered-elections.ts';
 import { answer, CommittedLog, change, partitionChange, question } from './committed-log.ts';
 import { BrokerContents, PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
-import { type PlacedRecord, RecordLaw } from './oracle.ts';
 
 const STALE_MS = 100;
-
-class Kept extends RecordLaw {
-  readonly id = 'M30';
-  readonly law = 'none';
-  readonly #contents: PartitionContents;
-  readonly #brokers: BrokerContents;
-
-  constructor(contents: PartitionContents, brokers: BrokerContents) {
-    super();
-    this.#contents = contents;
-    this.#brokers = brokers;
-  }
-
-  override after(placed: PlacedRecord, state: CommittedLog['state']): void {
-    this.#contents.after(placed, state);
-  }
-
-  override unit(_records: Parameters<RecordLaw['unit']>[0], state: CommittedLog['state']): void {
-    this.#brokers.note(state);
-  }
-}
 
 let log: CommittedLog;
 let law: AnsweredElections;
@@ -38,7 +16,7 @@ beforeEach(() => {
   const contents = new PartitionContents({ now });
   const brokers = new BrokerContents(now);
   law = new AnsweredElections({ contents, brokers, mostStaleMs: STALE_MS });
-  log = new CommittedLog(new Kept(contents, brokers));
+  log = new CommittedLog(contents, { unit: (_, state) => brokers.note(state) });
   log.topic();
   log.nowMs = 1000;
 });

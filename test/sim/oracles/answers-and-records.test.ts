@@ -1,4 +1,5 @@
 /** Laws that compare messages with committed records: the smallest history that breaks each one. */
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type Failure, failure } from '../../../src/base/error.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
@@ -13,13 +14,14 @@ import {
   question,
   register,
   registration,
+  replied,
   TOPIC,
   uuid,
 } from './committed-log.ts';
 import { PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
 import { HonestAnswers } from './honest-answers.ts';
-import type { Answer, Question, RecordLaw } from './oracle.ts';
+import type { Answer, Question } from './oracle.ts';
 
 describe('life of a broker', () => {
   let ledSinceMs = 0;
@@ -126,14 +128,7 @@ describe('answers', () => {
   beforeEach(() => {
     contents = new PartitionContents({ now: () => log.nowMs });
     law = new HonestAnswers(contents);
-    const both: RecordLaw<unknown> = Object.assign(Object.create(law) as RecordLaw, {
-      before: () => {},
-      after: (...placed: Parameters<RecordLaw['after']>) => {
-        contents.after(...placed);
-        law.after(...placed);
-      },
-    });
-    log = new CommittedLog(both);
+    log = new CommittedLog(contents, law);
     log.topic();
   });
   const create = (
@@ -145,7 +140,7 @@ describe('answers', () => {
     const topics = [{ name, partitions, replicationFactor, assignments: null, configs }];
     const result = { topicId, partitions, replicationFactor };
     const reply = { kind: 'CreateTopics', topics: [{ name, result }] } as const;
-    return answer(question({ kind: 'CreateTopics', topics, validateOnly }), { kind: 'reply', reply });
+    return replied({ kind: 'CreateTopics', topics, validateOnly }, reply);
   };
 
   test('M27: created without records, or with fewer partitions: fires; with them: silent', () => {
@@ -171,10 +166,7 @@ describe('answers', () => {
     });
     const said = (topics: { name: string; result: Failure }[]): void =>
       law.answered(
-        answer(question({ kind: 'CreateTopics', topics: asked, validateOnly: false }), {
-          kind: 'reply',
-          reply: { kind: 'CreateTopics', topics },
-        }),
+        replied({ kind: 'CreateTopics', topics: asked, validateOnly: false }, { kind: 'CreateTopics', topics }),
       );
     said(refusals('a', 'b'));
     breaks('M27', () => said(refusals('a')));
@@ -182,7 +174,7 @@ describe('answers', () => {
     const deletions = (...names: string[]): Answer => {
       const topics = names.map((name) => ({ name, topicId: null, failure: why }));
       const command = { kind: 'DeleteTopics', topics: [{ name: 'a' }, { name: 'b' }] } as const;
-      return answer(question(command), { kind: 'reply', reply: { kind: 'DeleteTopics', topics } });
+      return replied(command, { kind: 'DeleteTopics', topics });
     };
     law.answered(deletions('a', 'b'));
     breaks('M27', () => law.answered(deletions('a')));
@@ -196,7 +188,7 @@ describe('answers', () => {
 
   test('M27: deleted, grown, registered, unfenced, unregistered without records: fires', () => {
     const said = (command: Question['command'], reply: Extract<CommandResult, { kind: 'reply' }>['reply']): void =>
-      law.answered(answer(question(command), { kind: 'reply', reply }));
+      law.answered(replied(command, reply));
     const deleted = { kind: 'DeleteTopics', topics: [{ name: 't', topicId: TOPIC, failure: null }] } as const;
     breaks('M27', () => said({ kind: 'DeleteTopics', topics: [{ name: 't' }] }, deleted));
     const grow = {
@@ -226,97 +218,26 @@ describe('answers', () => {
 
   test('M8: an ISR change by a member with an old epoch, at an old partition epoch, to another ISR: fires', () => {
     log.commit(partitionChange({ isr: [1, 2] }));
-    const alter = (isr: [number, number][], partitionEpoch: number, brokerId = 1, brokerEpoch = 0): Answer => {
-      const newIsr = isr.map(([id, ofMember]) => ({ brokerId: id, brokerEpoch: ofMember }));
-      const wanted = {
-        partition: 0,
-        leaderEpoch: 0,
-        partitionEpoch,
-        newIsr,
-        leaderRecoveryState: 'RECOVERED',
-      } as const;
-      const altered = {
-        leader: 1,
-        leaderEpoch: 0,
-        isr: [1, 2],
-        leaderRecoveryState: 'RECOVERED',
-        partitionEpoch: 1,
-      } as const;
+    /** `isr` has the epoch of each member. */
+    const alter = (isr: Record<number, number>, partitionEpoch: number, brokerId = 1, brokerEpoch = 0): Answer => {
+      const newIsr = Object.entries(isr).map(([id, ofMember]) => ({ brokerId: Number(id), brokerEpoch: ofMember }));
+      const same = { leaderEpoch: 0, leaderRecoveryState: 'RECOVERED' } as const;
+      const wanted = { ...same, partition: 0, partitionEpoch, newIsr };
+      const altered = { ...same, leader: 1, isr: [1, 2], partitionEpoch: 1 };
       const topics = [{ topicId: TOPIC, partitions: [wanted] }];
       const reply = {
         kind: 'AlterPartition',
         topics: [{ topicId: TOPIC, partitions: [{ partition: 0, result: altered }] }],
       } as const;
-      return answer(question({ kind: 'AlterPartition', brokerId, brokerEpoch, topics }), { kind: 'reply', reply });
+      return replied({ kind: 'AlterPartition', brokerId, brokerEpoch, topics }, reply);
     };
-    law.answered(
-      alter(
-        [
-          [1, 0],
-          [2, 2],
-        ],
-        0,
-      ),
-    );
-    law.answered(
-      alter(
-        [
-          [1, -1],
-          [2, -1],
-        ],
-        0,
-      ),
-    );
-    breaks('M8', () =>
-      law.answered(
-        alter(
-          [
-            [1, 0],
-            [2, 7],
-          ],
-          0,
-        ),
-      ),
-    );
-    breaks('M8', () =>
-      law.answered(
-        alter(
-          [
-            [1, 0],
-            [3, 4],
-          ],
-          0,
-        ),
-      ),
-    );
-    breaks('M8', () =>
-      law.answered(
-        alter(
-          [
-            [1, 0],
-            [2, 2],
-          ],
-          5,
-        ),
-      ),
-    );
-    breaks('M8', () =>
-      law.answered(
-        alter(
-          [
-            [1, 0],
-            [2, 2],
-          ],
-          0,
-          2,
-        ),
-      ),
-    );
-    const ofAnother = [
-      [1, 0],
-      [2, 2],
-    ] satisfies [number, number][];
-    breaks('M8', () => law.answered(alter(ofAnother, 0, 1, 7)));
+    law.answered(alter({ 1: 0, 2: 2 }, 0));
+    law.answered(alter({ 1: -1, 2: -1 }, 0));
+    breaks('M8', () => law.answered(alter({ 1: 0, 2: 7 }, 0)));
+    breaks('M8', () => law.answered(alter({ 1: 0, 3: 4 }, 0)));
+    breaks('M8', () => law.answered(alter({ 1: 0, 2: 2 }, 5)));
+    breaks('M8', () => law.answered(alter({ 1: 0, 2: 2 }, 0, 2)));
+    breaks('M8', () => law.answered(alter({ 1: 0, 2: 2 }, 0, 1, 7)));
     expect(contents.at(TOPIC, 0, 1)).toMatchObject({ leader: 1, isr: [1, 2] });
   });
 });

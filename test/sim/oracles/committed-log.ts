@@ -4,7 +4,7 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord, PartitionChangeRecord, PartitionRecord } from '../../../src/metadata/records.ts';
-import type { BrokerHeartbeatCommand } from '../../../src/schema/commands/commands.ts';
+import type { BrokerHeartbeatCommand, Reply } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import {
   partitionChange as changeRecord,
@@ -21,15 +21,15 @@ export const TOPIC = uuid();
 export const DIRECTORIES = [uuid(), uuid(), uuid(), uuid()];
 export const INCARNATIONS = [uuid(), uuid(), uuid(), uuid()];
 
-/** A committed log that a test writes, checked by one law. */
+/** A committed log that a test writes, checked by some laws. */
 export class CommittedLog {
   readonly state = new MetadataState();
-  readonly #law: RecordLaw<unknown>;
+  readonly #laws: readonly Partial<RecordLaw<unknown>>[];
   nowMs = 0;
   offset = 0;
 
-  constructor(law: RecordLaw<unknown>) {
-    this.#law = law;
+  constructor(...laws: Partial<RecordLaw<unknown>>[]) {
+    this.#laws = laws;
   }
 
   /** Commits the records as one batch. */
@@ -37,17 +37,21 @@ export class CommittedLog {
     const unitStart = this.offset;
     for (const record of records) {
       const placed = { record, offset: this.offset, epoch: 1, appendTimeMs: this.nowMs, unitStart };
-      this.#law.before(placed, this.state);
+      for (const law of this.#laws) law.before?.(placed, this.state);
       this.state.apply(record, this.offset++);
-      this.#law.after(placed, this.state);
+      for (const law of this.#laws) law.after?.(placed, this.state);
     }
-    this.#law.unit(records, this.state);
+    for (const law of this.#laws) law.unit?.(records, this.state);
   }
 
   /** Registers a broker and unfences it. */
   broker(id: number, rack = `rack-${id % 2}`): void {
     this.commit(register(id, this.offset, { rack }));
     this.commit(change(id, this.offset - 1, { fenced: false }));
+  }
+
+  unregistration(brokerId: number): MetadataRecord {
+    return { kind: 'UnregisterBroker', brokerId, brokerEpoch: this.state.brokers.get(brokerId)?.brokerEpoch ?? -1 };
   }
 
   /** Creates brokers 1, 2 and 3, and a topic with one partition on them. */
@@ -108,6 +112,11 @@ export function question(command: Question['command'], askedMs = 0, controller =
 
 export function answer(from: Question, result: CommandResult, answeredMs = from.askedMs): Answer {
   return { ...from, result, answeredMs };
+}
+
+/** A command that was answered at once. */
+export function replied(command: Question['command'], reply: Reply, atMs = 0): Answer {
+  return answer(question(command, atMs), { kind: 'reply', reply });
 }
 
 export function heartbeat(brokerId: number, brokerEpoch: number, metadataEndOffset: number): BrokerHeartbeatCommand {

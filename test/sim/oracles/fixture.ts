@@ -14,7 +14,7 @@ import { SimDirectory } from '../world/sim-directory.ts';
 import { History } from './history.ts';
 import { LogBook } from './log-book.ts';
 import { LogMatching } from './log-laws.ts';
-import { type NodeView, Violation, type Witness } from './oracle.ts';
+import type { NodeView, Witness } from './oracle.ts';
 
 export const SEGMENT = segmentPath(offset(0));
 
@@ -71,6 +71,13 @@ export class Fixture implements Witness {
   }
 }
 
+export const VOTERS = [1, 2, 3].map((id) => ({
+  id,
+  directoryId: null,
+  endpoints: [],
+  kraftVersion: { min: 0, max: 1 },
+}));
+
 export function node(id: number, raft: Partial<RaftStatus>, epochs: readonly number[] = [], incarnation = 1): NodeView {
   const status: RaftStatus = {
     role: 'follower',
@@ -85,12 +92,7 @@ export function node(id: number, raft: Partial<RaftStatus>, epochs: readonly num
     epochStartOffset: null,
     removedVoters: [],
     votersOffset: null,
-    voters: [1, 2, 3].map((voter) => ({
-      id: voter,
-      directoryId: null,
-      endpoints: [],
-      kraftVersion: { min: 0, max: 1 },
-    })),
+    voters: [...VOTERS],
     isVoter: true,
     kraftVersion: 1,
     generation: 0,
@@ -141,17 +143,17 @@ export function voteRequest(from: number, inEpoch: number): RaftRequest {
   });
 }
 
+/** Node 1 ends epoch 1, and names its successors. */
+export function endOfEpoch(successors: readonly number[]): RaftRequest {
+  const { clusterId, replica, incarnationId } = fetch(1, 0);
+  const preferredCandidates = successors.map((id) => ({ id, directoryId: null }));
+  return { kind: 'EndQuorumEpoch', clusterId, replica, incarnationId, epoch: epoch(1), preferredCandidates };
+}
+
 export function vote(inEpoch: number, granted: boolean): RaftResponse {
   return { kind: 'Vote', error: 'NONE', epoch: epoch(inEpoch), leader: null, preVote: false, voteGranted: granted };
 }
 
 export function breaks(law: string, run: () => void): void {
-  let caught: unknown = null;
-  try {
-    run();
-  } catch (error) {
-    caught = error;
-  }
-  expect(caught).toBeInstanceOf(Violation);
-  expect(caught).toMatchObject({ oracle: law });
+  expect(run).toThrow(expect.objectContaining({ name: 'Violation', oracle: law }));
 }

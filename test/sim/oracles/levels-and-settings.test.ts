@@ -1,9 +1,10 @@
 /** Feature levels and settings: the smallest history that breaks each law, and a valid one. */
+
 import { beforeEach, describe, test } from 'vitest';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { FeatureUpgradeType } from '../../../src/schema/commands/features.ts';
-import { answer, CommittedLog, question, uuid } from './committed-log.ts';
+import { CommittedLog, question, replied, uuid } from './committed-log.ts';
 import { FeatureLevels } from './feature-laws.ts';
 import { breaks } from './fixture.ts';
 import { Settled } from './settings-laws.ts';
@@ -59,7 +60,7 @@ describe('feature levels', () => {
     const describes = (is: number): void => {
       const features = [{ name: 'metadata.version', minVersion: 17, maxVersion: 33, level: is }];
       const reply = { kind: 'DescribeFeatures', features, endOffset: 1 } as const;
-      law.answered(answer(question({ kind: 'DescribeFeatures' }), { kind: 'reply', reply }));
+      law.answered(replied({ kind: 'DescribeFeatures' }, reply));
     };
     describes(29);
     breaks('M19', () => describes(30));
@@ -96,7 +97,7 @@ describe('settings', () => {
         validateOnly: false,
       };
       const reply = { kind: 'IncrementalAlterConfigs', resources: [{ ...resource, failure: null }] } as const;
-      law.answered(answer(question(command), { kind: 'reply', reply }));
+      law.answered(replied(command, reply));
     };
     log.commit(set('45000'));
     said('45000');

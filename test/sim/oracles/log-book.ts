@@ -43,7 +43,7 @@ export class LogBook {
   /** How many batches, from the first on, are known to be durable. */
   #durableCount = 0;
 
-  constructor(sink: BatchSink, committedBefore: CommittedBefore) {
+  constructor(sink: BatchSink = () => {}, committedBefore: CommittedBefore = () => null) {
     this.#sink = sink;
     this.#committedBefore = committedBefore;
   }

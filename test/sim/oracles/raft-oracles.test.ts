@@ -1,16 +1,21 @@
 /** Each oracle must report the smallest history that breaks its law, and accept a similar valid one. */
-import { test } from 'vitest';
+
+import { beforeEach, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 import type { VoterSet } from '../../../src/raft/voters.ts';
 import { TWIN_ID } from '../scenario.ts';
-import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
+import { breaks, endOfEpoch, Fixture, fetch, node, VOTERS, vote, voteRequest } from './fixture.ts';
 import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';
 import { CommitLedger, DurableMajority, HighWatermarkRises, OwnEpochFirst, VouchedOffsets } from './log-laws.ts';
 import type { NodeView } from './oracle.ts';
+import { RemovedVoters } from './voter-laws.ts';
 
-const VOTERS = [1, 2, 3].map((id) => ({ id, directoryId: null, endpoints: [], kraftVersion: { min: 0, max: 1 } }));
+let world: Fixture;
+beforeEach(() => {
+  world = new Fixture();
+});
 
 test('R1: two leaders of one epoch: fires; of two epochs: silent', () => {
   const oracle = new OneLeaderPerEpoch({ now: () => 0 });
@@ -20,7 +25,6 @@ test('R1: two leaders of one epoch: fires; of two epochs: silent', () => {
 });
 
 test('R2: a second candidate in the same epoch: fires; the same one again: silent', () => {
-  const world = new Fixture();
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -32,7 +36,6 @@ test('R2: a second candidate in the same epoch: fires; the same one again: silen
 });
 
 test('R2: the vote of an epoch once more, to another disk under the same id: fires; refused: silent', () => {
-  const world = new Fixture();
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -41,7 +44,6 @@ test('R2: the vote of an epoch once more, to another disk under the same id: fir
 });
 
 test('R2: a vote that is not on disk: fires; on disk, or the disk knows a later epoch: silent', () => {
-  const world = new Fixture();
   const oracle = new OneVotePerEpoch(world);
   world.saveEpoch(1, 3, 3);
   breaks('R2', () => oracle.response(1, 2, vote(3, true), voteRequest(2, 3)));
@@ -52,7 +54,6 @@ test('R2: a vote that is not on disk: fires; on disk, or the disk knows a later 
 });
 
 test('R2: a voter that asks for votes of an epoch it gave its own away in: fires', () => {
-  const world = new Fixture();
   const oracle = new OneVotePerEpoch(world);
   world.saveEpoch(1, 3, 2);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -60,7 +61,6 @@ test('R2: a voter that asks for votes of an epoch it gave its own away in: fires
 });
 
 test('R2: a leader that granted its vote to another: fires', () => {
-  const world = new Fixture();
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -68,7 +68,6 @@ test('R2: a leader that granted its vote to another: fires', () => {
 });
 
 test('R2: a leader without the votes of a majority: fires; with them: silent', () => {
-  const world = new Fixture();
   for (const voter of [1, 2]) world.saveEpoch(voter, 3, 1);
   const leader = node(1, { role: 'leader', epoch: epoch(3), voters: VOTERS });
   breaks('R2', () => new OneVotePerEpoch(world).afterEvent(leader));
@@ -78,7 +77,6 @@ test('R2: a leader without the votes of a majority: fires; with them: silent', (
 });
 
 test('R2: a vote where the voter knew of a leader as it was asked: fires; where it learned of one later: silent', () => {
-  const world = new Fixture();
   for (const voter of [1, 2]) world.saveEpoch(voter, 3, 3);
   const oracle = new OneVotePerEpoch(world);
   const leader = { id: 2, endpoints: [] };
@@ -91,7 +89,6 @@ test('R2: a vote where the voter knew of a leader as it was asked: fires; where 
 });
 
 test('R3: a message above the durable epoch: fires; at it: silent; an epoch that falls: fires', () => {
-  const world = new Fixture();
   const oracle = new DurableEpochs(world);
   world.saveEpoch(1, 4);
   oracle.request(1, 2, fetch(1, 0, 4));
@@ -103,7 +100,6 @@ test('R3: a message above the durable epoch: fires; at it: silent; an epoch that
 });
 
 test('R4: another batch under the same offset and epoch: fires; the same: silent', () => {
-  const world = new Fixture();
   world.write(1, 0, 1);
   world.write(2, 0, 1);
   world.write(3, 0, 2, 9);
@@ -116,7 +112,6 @@ test('R4: another batch under the same offset and epoch: fires; the same: silent
 });
 
 test('R4: equal batches on other histories: fires', () => {
-  const world = new Fixture();
   world.write(1, 0, 1, 1);
   world.write(1, 1, 3, 5);
   world.write(2, 0, 2, 2);
@@ -124,7 +119,6 @@ test('R4: equal batches on other histories: fires', () => {
 });
 
 test('R5: a leader without the committed end: fires; with it: silent', () => {
-  const world = new Fixture();
   const ledger = new CommitLedger(world);
   world.write(1, 0, 1);
   ledger.afterEvent(node(1, { highWatermark: offset(1) }, [1]));
@@ -139,7 +133,6 @@ test('R5: a leader without the committed end: fires; with it: silent', () => {
 });
 
 test('R6: another batch committed at the same end: fires', () => {
-  const world = new Fixture();
   const oracle = new CommitLedger(world);
   world.write(1, 0, 1);
   world.write(2, 0, 2, 7);
@@ -149,7 +142,6 @@ test('R6: another batch committed at the same end: fires', () => {
 });
 
 test('R6: a longer history that does not go on from the ledger: fires', () => {
-  const world = new Fixture();
   const oracle = new CommitLedger(world);
   world.write(1, 0, 1);
   oracle.afterEvent(node(1, { highWatermark: offset(1) }, [1]));
@@ -159,7 +151,6 @@ test('R6: a longer history that does not go on from the ledger: fires', () => {
 });
 
 test('R7: committed on one durable disk of three: fires; on two: silent', () => {
-  const world = new Fixture();
   const oracle = new DurableMajority(world);
   world.write(1, 0, 1);
   world.write(2, 0, 1, 1, false);
@@ -170,7 +161,6 @@ test('R7: committed on one durable disk of three: fires; on two: silent', () => 
 });
 
 test('R7: counted by voters that change in the same event: silent; in a later one: fires', () => {
-  const world = new Fixture();
   for (const voter of [1, 2]) world.write(voter, 0, 1);
   const of = (voters: VoterSet, end: number): NodeView =>
     node(1, { role: 'leader', voters, highWatermark: end === 0 ? null : offset(end) }, [1]);
@@ -194,7 +184,6 @@ test('R8: a high watermark that falls, or a log cut below it: fires; after a res
 });
 
 test('R8: a leader of the newest epoch that has committed less than anybody: fires; of an older one: silent', () => {
-  const world = new Fixture();
   world.write(1, 0, 1);
   world.write(1, 1, 1);
   new CommitLedger(world).afterEvent(node(1, { highWatermark: offset(2) }, [1, 1]));
@@ -212,7 +201,6 @@ test('R9: a leader that commits nothing of its own epoch: fires', () => {
 });
 
 test('R14: vouching for what is not durable: fires; a shorter log after a restart: fires', () => {
-  const world = new Fixture();
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
@@ -223,7 +211,6 @@ test('R14: vouching for what is not durable: fires; a shorter log after a restar
 });
 
 test('R14: a log cut while running: no longer vouched for', () => {
-  const world = new Fixture();
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
@@ -234,15 +221,7 @@ test('R14: a log cut while running: no longer vouched for', () => {
 test('R18: a successor before one with more of the log, or none named: fires; the most first: silent', () => {
   const oracle = new Succession();
   const leads = { role: 'leader', epoch: epoch(1) } as const;
-  const end = (...named: number[]): void =>
-    oracle.request(1, 2, {
-      kind: 'EndQuorumEpoch',
-      clusterId: 'c',
-      replica: { id: 1, directoryId: ONE_UUID },
-      incarnationId: null,
-      epoch: epoch(1),
-      preferredCandidates: named.map((id) => ({ id, directoryId: null })),
-    });
+  const end = (...named: number[]): void => oracle.request(1, 2, endOfEpoch(named));
   const fetched = (from: number, at: number, directoryId = ONE_UUID): void => {
     const place = { replica: { id: from, directoryId }, lastFetchedEpoch: epoch(at === 0 ? 0 : 1) };
     oracle.arrived(1, { ...fetch(from, at), ...place } as RaftRequest);
@@ -272,3 +251,20 @@ test('R18: a successor before one with more of the log, or none named: fires; th
   fetched(2, 0);
   end(2, 3);
 });
+
+const voter = { id: 3, directoryId: ONE_UUID, endpoints: [], kraftVersion: { min: 0, max: 1 } };
+
+for (const isAdded of [false, true])
+  test(`R24: who was removed votes again: ${isAdded ? 'somebody has added it: silent' : 'fires'}`, () => {
+    let voters = [1, 2, 3];
+    const oracle = new RemovedVoters({ committed: () => voters });
+    const becomes = (next: number[]): void => {
+      voters = next;
+      oracle.afterEvent();
+    };
+    becomes([1, 2]);
+    becomes([1, 2, 4]);
+    if (isAdded) oracle.changeAsked({ kind: 'add', voter });
+    if (isAdded) becomes([1, 2, 3, 4]);
+    else breaks('R24', () => becomes([1, 2, 3, 4]));
+  });

@@ -1,25 +1,29 @@
 /** Laws on committed records: the smallest history that breaks each one, and a valid one. */
 
 import { beforeEach, describe, test } from 'vitest';
+import type { Uuid } from '../../../src/base/uuid.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
-import { ForeignBrokers } from './broker-laws.ts';
+import { Departures, ForeignBrokers } from './broker-laws.ts';
 import {
   answer,
   CommittedLog,
   change,
+  DIRECTORIES,
   newPartition,
   partitionChange,
   question,
   register,
   registration,
+  replied,
   TOPIC,
+  uuid,
 } from './committed-log.ts';
 import { PartitionContents } from './contents.ts';
 import { Elections, EligibleReplicas } from './election-laws.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-laws.ts';
 import { breaks } from './fixture.ts';
 import type { RecordLaw } from './oracle.ts';
-import { Placement } from './placement-laws.ts';
+import { LostDirectories, Placement, ReplicaDirectories } from './placement-laws.ts';
 import { Reassignments } from './reassignment-laws.ts';
 import { SoundConfigs } from './settings-laws.ts';
 
@@ -65,10 +69,10 @@ describe('epochs', () => {
     log.commit({ kind: 'ProducerIds', brokerId: 1, brokerEpoch: 7, nextProducerId: 1000 });
     const told = (brokerEpoch: number): void =>
       law.answered(
-        answer(question({ kind: 'AllocateProducerIds', brokerId: 1, brokerEpoch }), {
-          kind: 'reply',
-          reply: { kind: 'AllocateProducerIds', producerIdStart: 0, producerIdLen: 1000 },
-        }),
+        replied(
+          { kind: 'AllocateProducerIds', brokerId: 1, brokerEpoch },
+          { kind: 'AllocateProducerIds', producerIdStart: 0, producerIdLen: 1000 },
+        ),
       );
     breaks('M17', () => told(8));
     told(7);
@@ -90,7 +94,7 @@ describe('epochs', () => {
     } as const;
     const topics = [{ name: 't', partitions: [{ partition: 0, failure: null }] }];
     const reply = { kind: 'AlterPartitionReassignments', topics } as const;
-    breaks('M13', () => law.answered(answer(question(command), { kind: 'reply', reply })));
+    breaks('M13', () => law.answered(replied(command, reply)));
   });
 
   test('M28: bootstrap records a second time, or not first: fires', () => {
@@ -143,11 +147,7 @@ describe('elections', () => {
     log.commit(last, register(3, log.offset, { incarnation: 1 }));
     log.commit(partitionChange({ isr: [2, 3], leader: 2, leaderRecoveryState: 'RECOVERED' }));
     log.commit(leaderless);
-    log.commit(last, {
-      kind: 'UnregisterBroker',
-      brokerId: 3,
-      brokerEpoch: log.state.brokers.get(3)?.brokerEpoch ?? -1,
-    });
+    log.commit(last, log.unregistration(3));
   });
 
   test('M7: a leader from outside that is not alone in the ISR: fires', () => {
@@ -221,12 +221,7 @@ describe('eligible replicas', () => {
   });
 
   test('M3: unregistered: eligible nowhere', () => {
-    const gone: MetadataRecord = {
-      kind: 'UnregisterBroker',
-      brokerId: 3,
-      brokerEpoch: log.state.brokers.get(3)?.brokerEpoch ?? -1,
-    };
-    breaks('M3', () => log.commit(shrunk, gone));
+    breaks('M3', () => log.commit(shrunk, log.unregistration(3)));
   });
 });
 
@@ -247,12 +242,8 @@ describe('placement and settings', () => {
     breaks('M15', () => newTopic({ replicas: [2, 3], isr: [2] }));
     breaks('M15', () => newTopic({ replicas: [1], isr: [1] }));
     const log = new CommittedLog(new Placement());
-    for (const [id, rack] of [
-      ['1', 'a'],
-      ['2', 'a'],
-      ['3', 'b'],
-    ] as const)
-      log.broker(Number(id), rack);
+    for (const id of [1, 2]) log.broker(id, 'a');
+    log.broker(3, 'b');
     breaks('M15', () => log.commit({ kind: 'Topic', name: 't', topicId: TOPIC }, newPartition({ replicas: [1, 2] })));
   });
 
@@ -280,4 +271,124 @@ describe('placement and settings', () => {
     law.asked(question({ ...registration(1), clusterId: 'theirs' }));
     breaks('R15', () => new CommittedLog(law).commit(register(1, 0)));
   });
+});
+
+describe('departures', () => {
+  test('M11: a broker is fenced and leads on, or stays in the ISR: fires; its partitions go with it: silent', () => {
+    const log = new CommittedLog(new Departures());
+    log.topic();
+    breaks('M11', () => log.commit(change(1, 0, { fenced: true })));
+    breaks('M11', () => log.commit(change(2, 2, { leaving: true })));
+    const other = new CommittedLog(new Departures());
+    other.topic();
+    other.commit(partitionChange({ isr: [2, 3], leader: 2 }), change(1, 0, { fenced: true }));
+  });
+
+  test('M14: a topic goes, and a setting of it stays: fires', () => {
+    const log = new CommittedLog(new Departures());
+    log.topic();
+    const config: MetadataRecord = {
+      kind: 'Config',
+      resourceType: 'TOPIC',
+      resourceName: 't',
+      name: 'min.insync.replicas',
+      value: '2',
+    };
+    log.commit(config);
+    const { configs } = log.state;
+    const all = configs.all.bind(configs);
+    const before = [...all()];
+    configs.all = () => before.values();
+    breaks('M14', () => log.commit({ kind: 'RemoveTopic', topicId: TOPIC }));
+    configs.all = all;
+  });
+
+  test("M12: a replica in another broker's directory, or in none: fires", () => {
+    const log = new CommittedLog(new ReplicaDirectories());
+    log.topic();
+    const [, first, second, third] = DIRECTORIES as [Uuid, Uuid, Uuid, Uuid];
+    breaks('M12', () => log.commit(partitionChange({ directories: [second, first, third] })));
+    breaks('M12', () => log.commit(partitionChange({ directories: [first, second] })));
+    log.commit(partitionChange({ directories: [first, second, third] }));
+  });
+});
+
+describe('reassignments', () => {
+  test('M13: a replica leaves without a new leader epoch, or the move ends too early: fires; taken back: silent', () => {
+    const log = new CommittedLog(new Reassignments(new PartitionContents({ now: () => 0 })));
+    log.topic({ replicas: [1, 2] });
+    log.commit(partitionChange({ replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [1] }));
+    const over = { addingReplicas: [], removingReplicas: [] };
+    breaks('M13', () => log.commit(partitionChange({ ...over, replicas: [3, 2], leader: 2 })));
+    breaks('M13', () => log.commit(partitionChange({ ...over, replicas: [1, 2] })));
+    log.commit(partitionChange({ ...over, replicas: [1, 2], leader: 1 }));
+  });
+});
+
+describe('designated leaders', () => {
+  test('M7: another one than was designated leads uncleanly: fires', () => {
+    const law = new Elections();
+    const log = new CommittedLog(law);
+    log.topic({ isr: [1] });
+    const partitions = [{ topic: 't', partition: 0, leader: 3 }];
+    const asked = question({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions });
+    law.asked(asked);
+    const unclean = (leader: number): MetadataRecord =>
+      partitionChange({ leader, isr: [leader], leaderRecoveryState: 'RECOVERING' });
+    breaks('M7', () => log.commit(unclean(2)));
+    log.commit(unclean(3));
+    law.answered(answer(asked, { kind: 'reply', reply: { kind: 'ElectLeaders', partitions: [] } }));
+    breaks('M7', () => log.commit(unclean(2)));
+  });
+});
+
+const SECOND = uuid();
+
+/** Broker 1 has two directories, with a replica of partition 0 in the first, and of partition 1 in the second. */
+function cluster(): { readonly log: CommittedLog; loses(directory: Uuid): MetadataRecord } {
+  const log = new CommittedLog(new LostDirectories());
+  const first = DIRECTORIES[1] as Uuid;
+  log.commit(register(1, 0, { logDirs: [first, SECOND] }));
+  log.commit(change(1, 0, { fenced: false }));
+  log.broker(2);
+  log.commit(
+    { kind: 'Topic', name: 't', topicId: TOPIC },
+    newPartition({ replicas: [1, 2] }),
+    newPartition({ partition: 1, replicas: [1, 2], directories: [SECOND, DIRECTORIES[2] as Uuid] }),
+  );
+  return {
+    log,
+    loses: (directory) => change(1, 0, { logDirs: directory === first ? [SECOND] : [first] }),
+  };
+}
+
+const moves = partitionChange({ isr: [2], leader: 2 });
+
+test('its replicas move with its loss: silent; they lead on, or stay in an ISR: fires', () => {
+  const sound = cluster();
+  sound.log.commit(moves, sound.loses(DIRECTORIES[1] as Uuid));
+  const leads = cluster();
+  breaks('M11', () => leads.log.commit(leads.loses(DIRECTORIES[1] as Uuid)));
+  const stays = cluster();
+  breaks('M11', () => stays.log.commit(partitionChange({ leader: 2 }), stays.loses(DIRECTORIES[1] as Uuid)));
+});
+
+test('replicas in another directory move with its loss: fires', () => {
+  const { log, loses } = cluster();
+  breaks('M11', () => log.commit(moves, { ...moves, partition: 1 }, loses(DIRECTORIES[1] as Uuid)));
+});
+
+test('the last member of an ISR stays, without leading: silent', () => {
+  const { log, loses } = cluster();
+  log.commit(partitionChange({ isr: [1] }));
+  log.commit(partitionChange({ leader: -1 }), loses(DIRECTORIES[1] as Uuid));
+});
+
+test('a replica in it is elected: fires; one in another directory: silent', () => {
+  const { log, loses } = cluster();
+  log.commit(moves, loses(DIRECTORIES[1] as Uuid));
+  log.commit(partitionChange({ partition: 1, leader: 2 }));
+  log.commit(partitionChange({ partition: 1, leader: 1 }));
+  log.commit(partitionChange({ isr: [1, 2] }));
+  breaks('M11', () => log.commit(partitionChange({ leader: 1 })));
 });

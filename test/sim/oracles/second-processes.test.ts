@@ -1,12 +1,11 @@
 /** Laws on two processes of one replica: the smallest history that breaks each one, and a valid one. */
 
 import { beforeEach, test } from 'vitest';
-import { epoch } from '../../../src/base/ids.ts';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';
 import { FIRST_COPY_ID } from '../scenario.ts';
-import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
+import { breaks, endOfEpoch, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
 import { OneVotePerEpoch, Succession } from './leader-laws.ts';
 import { OneProcessServed, RefusedProcessStops } from './second-processes.ts';
 
@@ -105,16 +104,8 @@ test('R18: what a refused process claims to have does not count: silent', () => 
   }
   oracle.arrived(1, fetchBy(SECOND, 1));
   oracle.afterEvent(leader);
-  const names = (...ids: number[]): RaftRequest => ({
-    kind: 'EndQuorumEpoch',
-    clusterId: 'c',
-    replica: { id: 1, directoryId: ONE_UUID },
-    incarnationId: null,
-    epoch: epoch(1),
-    preferredCandidates: ids.map((id) => ({ id, directoryId: ONE_UUID })),
-  });
-  oracle.request(1, 2, names(2, 3));
+  oracle.request(1, 2, endOfEpoch([2, 3]));
   oracle.arrived(1, fetchBy(FIRST, 3));
   oracle.afterEvent(leader);
-  breaks('R18', () => oracle.request(1, 2, names(3, 2)));
+  breaks('R18', () => oracle.request(1, 2, endOfEpoch([3, 2])));
 });

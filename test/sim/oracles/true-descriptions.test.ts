@@ -1,46 +1,31 @@
 /** Answers to reads, compared field by field with the committed log. */
+
 import { beforeEach, test } from 'vitest';
 import type { BrokerDescription, PartitionDescription, Reply } from '../../../src/schema/commands/commands.ts';
-import { answer, CommittedLog, change, newPartition, partitionChange, question, TOPIC, uuid } from './committed-log.ts';
+import {
+  answer,
+  CommittedLog,
+  change,
+  newPartition,
+  partitionChange,
+  question,
+  replied,
+  TOPIC,
+  uuid,
+} from './committed-log.ts';
 import { BrokerContents, PartitionContents } from './contents.ts';
 import { breaks } from './fixture.ts';
-import { type PlacedRecord, RecordLaw } from './oracle.ts';
 import { TrueDescriptions } from './true-descriptions.ts';
 
 const STALE_MS = 100;
 
-/** Runs both laws, because one stores what the other compares with. */
-class Both extends RecordLaw {
-  readonly id = 'M29';
-  readonly law = 'both';
-  readonly contents: PartitionContents;
-  readonly descriptions: TrueDescriptions;
-
-  constructor(now: () => number) {
-    super();
-    this.contents = new PartitionContents({ now });
-    this.descriptions = new TrueDescriptions({
-      contents: this.contents,
-      brokers: new BrokerContents(now),
-      mostStaleMs: STALE_MS,
-    });
-  }
-
-  override after(placed: PlacedRecord, state: CommittedLog['state']): void {
-    this.contents.after(placed, state);
-    this.descriptions.after(placed, state);
-  }
-
-  override unit(records: Parameters<RecordLaw['unit']>[0], state: CommittedLog['state']): void {
-    this.descriptions.unit(records, state);
-  }
-}
-
 let log: CommittedLog;
-let law: Both;
+let law: TrueDescriptions;
 beforeEach(() => {
-  law = new Both(() => log.nowMs);
-  log = new CommittedLog(law);
+  const now = (): number => log.nowMs;
+  const contents = new PartitionContents({ now });
+  law = new TrueDescriptions({ contents, brokers: new BrokerContents(now), mostStaleMs: STALE_MS });
+  log = new CommittedLog(contents, law);
 });
 
 const { kind: _, topicId: _topicId, ...first } = newPartition();
@@ -58,14 +43,14 @@ const topics = (partition: Partial<PartitionDescription> = {}, name = 't', confi
     ],
   };
   const from = question({ kind: 'DescribeTopics', topics: [{ name: 't' }] }, log.nowMs);
-  law.descriptions.answered(answer(from, { kind: 'reply', reply }));
+  law.answered(answer(from, { kind: 'reply', reply }));
 };
 const list = (...listed: [name: string, topicId: typeof TOPIC, partitions: number][]): void => {
   const reply: Reply = {
     kind: 'ListTopics',
     topics: listed.map(([name, topicId, partitions]) => ({ name, topicId, partitions })),
   };
-  law.descriptions.answered(answer(question({ kind: 'ListTopics' }), { kind: 'reply', reply }));
+  law.answered(replied({ kind: 'ListTopics' }, reply));
 };
 const broker = (id: number, to: Partial<BrokerDescription> = {}): BrokerDescription => {
   const registration = log.state.brokers.get(id);
@@ -78,7 +63,7 @@ const broker = (id: number, to: Partial<BrokerDescription> = {}): BrokerDescript
 };
 const brokers = (...described: BrokerDescription[]): void => {
   const from = question({ kind: 'DescribeBrokers', brokerIds: null }, log.nowMs);
-  law.descriptions.answered(answer(from, { kind: 'reply', reply: { kind: 'DescribeBrokers', brokers: described } }));
+  law.answered(answer(from, { kind: 'reply', reply: { kind: 'DescribeBrokers', brokers: described } }));
 };
 
 test('M29: a partition with any field that its epoch never had: fires; as the log has it, even what it was: silent', () => {

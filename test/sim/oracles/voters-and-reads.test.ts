@@ -9,7 +9,7 @@ import type { RaftStatus } from '../../../src/raft/status.ts';
 import type { VoterSet } from '../../../src/raft/voters.ts';
 import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
 import { sealed } from '../../fixtures/stored.ts';
-import { answer, question } from './committed-log.ts';
+import { answer, question, replied } from './committed-log.ts';
 import { breaks, fetch, node } from './fixture.ts';
 import { History } from './history.ts';
 import { LocalAnswers, ProvenReads } from './read-laws.ts';
@@ -239,7 +239,7 @@ describe('local answers', () => {
   const local = (law: LocalAnswers, endOffset: number, names: readonly string[], nodeId = 1): void => {
     const topics = names.map((name) => ({ name, topicId: ONE_UUID, partitions: 0 }));
     const reply = { kind: 'ListTopics', topics, readFrom: { nodeId, endOffset, msSinceLeader: null } } as const;
-    law.answered(answer(question({ kind: 'ListTopics', consistency: 'local' }), { kind: 'reply', reply }));
+    law.answered(replied({ kind: 'ListTopics', consistency: 'local' }, reply));
   };
 
   test('R20: what was committed at its offset: silent; too much for it, or too little: fires', () => {

@@ -3,9 +3,16 @@
  * codecs. When it breaks, requests without an answer fail at the client and are cancelled at the server. Some messages on their way may
  * still arrive.
  */
+
 import { crc32c } from '../../../src/base/crc32c.ts';
 import { epoch, type NodeId } from '../../../src/base/ids.ts';
 import type { RaftInbox } from '../../../src/engine/driver/ports.ts';
+import {
+  decodeRaftRequest,
+  decodeRaftResponse,
+  encodeRaftRequest,
+  encodeRaftResponse,
+} from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { describeMessage } from './describe-message.ts';
@@ -24,6 +31,13 @@ export interface RaftCodec {
   decodeResponse(bytes: Uint8Array): RaftResponse;
 }
 
+export const RAFT_CODEC: RaftCodec = {
+  encodeRequest: encodeRaftRequest,
+  decodeRequest: decodeRaftRequest,
+  encodeResponse: encodeRaftResponse,
+  decodeResponse: decodeRaftResponse,
+};
+
 /** Watches all messages when they are sent. When they arrive, `take` runs the receiver's code. */
 export interface NetworkTap {
   request(from: NodeId, to: NodeId, request: RaftRequest): void;
@@ -35,6 +49,14 @@ export interface NetworkTap {
   /** The connection of a request that waited at its server is gone. */
   cancelled(at: NodeId, request: RaftRequest): void;
 }
+
+export const UNWATCHED: NetworkTap = {
+  request: () => {},
+  response: () => {},
+  cancelled: () => {},
+  requestArrives: (_to, _request, take) => take(),
+  responseArrives: (_to, _asked, _response, take) => take(),
+};
 
 /** A process at one end of a connection. */
 export interface Peer {

@@ -38,10 +38,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
       id: host,
       timeline,
       disk,
-      book: new LogBook(
-        () => {},
-        () => null,
-      ),
+      book: new LogBook(),
       clock: new SimClock(timeline, 1, 1000 * host, 0),
       network,
       rpc,

@@ -7,7 +7,7 @@ import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { fetchRequest, fetchResponse } from '../../fixtures/raft-messages.ts';
 import { Counters } from '../counters.ts';
-import type { NetworkTap, RaftCodec } from './connection.ts';
+import { type RaftCodec, UNWATCHED } from './connection.ts';
 import { Links } from './links.ts';
 import { SimNetwork, simEndpoint } from './network.ts';
 import { SimProcess } from './process.ts';
@@ -67,14 +67,7 @@ class TestWorld {
   constructor(seed: number) {
     const parameters = { delayMs: 1, longestDelayMs: 50, keepAliveMs: 300, connectTimeoutMs: 200 };
     this.links = new Links(parameters, new RandomStreams(seed), this.counters);
-    const tap: NetworkTap = {
-      request: () => {},
-      response: () => {},
-      cancelled: () => {},
-      requestArrives: (_to, _request, take) => take(),
-      responseArrives: (_to, _asked, _response, take) => take(),
-    };
-    this.network = new SimNetwork(this.timeline, this.links, JSON_CODEC, tap);
+    this.network = new SimNetwork(this.timeline, this.links, JSON_CODEC, UNWATCHED);
   }
 
   runFor(ms: number): void {

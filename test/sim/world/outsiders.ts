@@ -5,6 +5,7 @@ import { randomUuid } from '../../../src/base/uuid.ts';
 import type { CorrelationId } from '../../../src/raft/events.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 import type { RegisterBrokerCommand } from '../../../src/schema/commands/commands.ts';
+import { fetchRequest } from '../../fixtures/raft-messages.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { durableBallot } from '../oracles/quorum-state-on-disk.ts';
 import { type ClientOp, OUTSIDER_ID } from '../scenario.ts';
@@ -74,21 +75,14 @@ export class Stranger extends Outsider {
       case 'EndQuorumEpoch':
         return { ...head, kind: 'EndQuorumEpoch', preferredCandidates: [] };
       case 'Fetch':
-        return {
+        return fetchRequest({
           ...head,
-          kind: 'Fetch',
           fetchOffset: offset(1_000_000),
           lastFetchedEpoch: epoch(inEpoch),
-          highWatermark: null,
           maxBytes: 1024,
           maxWaitMs: 0,
-          readRound: 0,
-          joins: false,
-          stateHashes: [],
-          committedVoters: [],
-          newestMetadataVersion: 0,
           endpoints,
-        };
+        });
     }
   }
 

@@ -5,16 +5,9 @@
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import {
-  decodeRaftRequest,
-  decodeRaftResponse,
-  encodeRaftRequest,
-  encodeRaftResponse,
-} from '../../../src/net/peer/raft-messages.ts';
 import { AdminClient } from '../admin-client.ts';
 import { Counters } from '../counters.ts';
 import { FaultAtlas } from '../fault-atlas.ts';
-import { type LateHeartbeat, lateHeartbeat } from '../late-heartbeat.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { OracleBench } from '../oracles/oracle-bench.ts';
 import {
@@ -28,9 +21,11 @@ import {
   STRANGER_ID,
   TWIN_ID,
 } from '../scenario.ts';
+import { type LateHeartbeat, lateHeartbeat } from '../wrong-requests.ts';
 import { Addresses } from './addresses.ts';
 import { BrokerFleet } from './broker-fleet.ts';
 import { SimClock } from './clock.ts';
+import { RAFT_CODEC } from './connection.ts';
 import { CopiedDirectories } from './copied-directories.ts';
 import { driverOptions } from './driver-options.ts';
 import type { SimEvent } from './event-heap.ts';
@@ -292,10 +287,3 @@ export class World {
     });
   }
 }
-
-const RAFT_CODEC = {
-  encodeRequest: encodeRaftRequest,
-  decodeRequest: decodeRaftRequest,
-  encodeResponse: encodeRaftResponse,
-  decodeResponse: decodeRaftResponse,
-};

@@ -1,12 +1,15 @@
-/** Creates AlterPartition requests with one error, in the name of a broker. They must have no effect, whatever else is happening. */
+/** Requests in the name of a broker that the controller must reject. */
 
 import { partitionView } from '../../src/metadata/image-readers.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { NO_LEADER, type PartitionRecord } from '../../src/metadata/records.ts';
 import { rowOf } from '../../src/metadata/topics.ts';
-import type { AlterPartitionCommand } from '../../src/schema/commands/commands.ts';
+import type { AlterPartitionCommand, BrokerHeartbeatCommand } from '../../src/schema/commands/commands.ts';
+import { heartbeatCommand } from '../fixtures/records.ts';
 import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
+
+// Creates AlterPartition requests with one error, in the name of a broker. They must have no effect, whatever else is happening.
 
 export type WrongIsr = Extract<ClientOp, { kind: 'wrongIsr' }>;
 type Wish = AlterPartitionCommand['topics'][number]['partitions'][number];
@@ -94,4 +97,27 @@ function draftOf(flaw: WrongIsr['flaw'], partition: Viewed, state: MetadataState
       return stray === undefined ? null : { ...sound, newIsr: [...members, memberOf(stray.brokerId)] };
     }
   }
+}
+
+// A heartbeat that arrives after its broker has registered again. It must be rejected.
+
+export type LateHeartbeat = Extract<ClientOp, { kind: 'lateHeartbeat' }>;
+
+/** Uses the first broker, from `op.brokerId` on, that has registered more than once; null: there is none. */
+export function lateHeartbeat(
+  op: LateHeartbeat,
+  state: MetadataState,
+  formerEpochOf: (broker: number) => number | null,
+): BrokerHeartbeatCommand | null {
+  const ids = [...state.brokers.all()].map(({ brokerId }) => brokerId).sort((a, b) => a - b);
+  const inOrder = [...ids.filter((id) => id >= op.brokerId), ...ids.filter((id) => id < op.brokerId)];
+  for (const brokerId of inOrder) {
+    const brokerEpoch = formerEpochOf(brokerId);
+    const present = state.brokers.get(brokerId)?.brokerEpoch ?? -1;
+    if (brokerEpoch === null || brokerEpoch >= present) continue;
+    const { wantFence, wantShutDown } = op;
+    const metadataEndOffset = state.appliedEndOffset;
+    return heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset, wantFence, wantShutDown });
+  }
+  return null;
 }

@@ -1,0 +1,133 @@
+/** Laws on messages between controllers: the smallest history that breaks each one, and a valid one. */
+import { test } from 'vitest';
+import { epoch, MAX_EPOCH, offset } from '../../../src/base/ids.ts';
+import type { RaftRequest, RaftResponse, StoredBatch, VoteRequest } from '../../../src/raft/messages.ts';
+import type { RaftStatus } from '../../../src/raft/status.ts';
+import { fetchResponse } from '../../fixtures/raft-messages.ts';
+import { breaks, fetch, node, vote, voteRequest } from './fixture.ts';
+import { ForeignEpochs, HeededAnswers } from './message-laws.ts';
+import { PatientAsking } from './node-laws.ts';
+import type { NodeView } from './oracle.ts';
+import { FreshReadOffsets } from './read-laws.ts';
+
+const OUTSIDER = 9;
+const FOLLOWER = 2;
+
+/** Node 1 leads epoch 1. Node 2 follows it, and has just received an answer. */
+function led(leader: Partial<RaftStatus> = {}) {
+  let nowMs = 0;
+  const views = new Map<number, NodeView>([
+    [1, node(1, { role: 'leader', ...leader })],
+    [FOLLOWER, node(FOLLOWER, { leader: { id: 1, endpoints: [] } })],
+  ]);
+  const oracle = new ForeignEpochs({ view: (id) => views.get(id) ?? null, now: () => nowMs });
+  oracle.requestArrives(1, fetch(FOLLOWER, 0), () => {});
+  oracle.answerArrives(FOLLOWER, fetchResponse());
+  return {
+    oracle,
+    later: (ms: number) => {
+      nowMs += ms;
+    },
+    take: () => views.set(FOLLOWER, node(FOLLOWER, { role: 'unattached', epoch: epoch(5) })),
+  };
+}
+
+test('R25: a follower takes the epoch of who has no vote, right after its leader has answered: fires', () => {
+  const { oracle, take } = led();
+  breaks('R25', () => oracle.requestArrives(FOLLOWER, voteRequest(OUTSIDER, 5), take));
+});
+
+test('R25: … of a voter, or some time after the answer, or when the leader leads no more: silent', () => {
+  const first = led();
+  first.oracle.requestArrives(FOLLOWER, voteRequest(3, 5), first.take);
+  const second = led();
+  second.later(100);
+  second.oracle.requestArrives(FOLLOWER, voteRequest(OUTSIDER, 5), second.take);
+  const third = led({ role: 'resigned' });
+  third.oracle.requestArrives(FOLLOWER, voteRequest(OUTSIDER, 5), third.take);
+});
+
+test('R25: the last epoch there is: fires; the one before it: silent', () => {
+  const { oracle } = led();
+  oracle.afterEvent(node(1, { epoch: epoch(MAX_EPOCH - 1) }));
+  breaks('R25', () => oracle.afterEvent(node(1, { epoch: epoch(MAX_EPOCH) })));
+});
+
+const own = node(1, { role: 'leader', epoch: epoch(4), logEndOffset: offset(9), logEndEpoch: epoch(3) });
+const law = new HeededAnswers({ view: () => own });
+
+test('a pre-vote for a log that is behind: fires; for an equal one, or denied: silent', () => {
+  const of = (lastOffset: number, lastOffsetEpoch: number): RaftRequest => ({
+    ...(voteRequest(2, 4) as VoteRequest),
+    preVote: true,
+    lastOffset: offset(lastOffset),
+    lastOffsetEpoch: epoch(lastOffsetEpoch),
+  });
+  law.response(1, 2, vote(4, true), of(9, 3));
+  law.response(1, 2, vote(4, false), of(8, 3));
+  breaks('R28', () => law.response(1, 2, vote(4, true), of(8, 3)));
+  breaks('R28', () => law.response(1, 2, vote(4, true), of(20, 2)));
+});
+
+test('a newer epoch in an answer to a leader: fires where it goes on; silent where the answer teaches nothing', () => {
+  const { clusterId, replica, incarnationId, voter } = voteRequest(1, 4) as VoteRequest;
+  const begun = { clusterId, replica, incarnationId, voter, epoch: epoch(4), leaderEndpoints: [] } as const;
+  const asked: RaftRequest = { kind: 'BeginQuorumEpoch', ...begun };
+  const answer = (inEpoch: number, error: RaftResponse['error'] = 'NONE'): RaftResponse => ({
+    kind: 'BeginQuorumEpoch',
+    error,
+    epoch: epoch(inEpoch),
+    leader: null,
+  });
+  law.responseArrives(1, asked, answer(4), () => {});
+  law.responseArrives(1, asked, answer(5, 'INVALID_VOTER_KEY'), () => {});
+  for (let late = 0; late < 5; late++) law.responseArrives(1, asked, answer(5), () => {});
+  breaks('R28', () => law.responseArrives(1, asked, answer(5), () => {}));
+});
+
+test('batches from another place than was asked for: fires', () => {
+  const batch = (base: number): StoredBatch => ({
+    baseOffset: offset(base),
+    endOffset: offset(base + 1),
+    epoch: epoch(4),
+    control: null,
+    bytes: new Uint8Array(0),
+  });
+  const answered = (...batches: readonly StoredBatch[]): RaftResponse =>
+    fetchResponse({ epoch: epoch(4), content: { kind: 'batches', batches } });
+  const asked = fetch(1, 7, 4);
+  law.responseArrives(1, asked, answered(batch(7), batch(8)), () => {});
+  breaks('R28', () => law.responseArrives(1, asked, answered(batch(8)), () => {}));
+  breaks('R28', () => law.responseArrives(1, asked, answered(batch(7), batch(9)), () => {}));
+});
+
+/** Sends requests of node 1 to node 2 at this interval. Every tenth gets this answer. */
+const ask = (everyMs: number, error: 'NONE' | 'NOT_LEADER_OR_FOLLOWER'): void => {
+  let nowMs = 0;
+  const oracle = new PatientAsking({ now: () => nowMs });
+  for (let i = 1; i <= 400; i++) {
+    nowMs += everyMs;
+    oracle.request(1, 2, voteRequest(1, 1));
+    if (i % 10 === 0) oracle.response(2, 1, { ...vote(1, false), error });
+  }
+};
+
+test('R26: asks in vain without a pause: fires; with pauses, or answered: silent', () => {
+  breaks('R26', () => ask(0.4, 'NOT_LEADER_OR_FOLLOWER'));
+  ask(5, 'NOT_LEADER_OR_FOLLOWER');
+  ask(0.4, 'NONE');
+});
+
+test('R27: more was committed when the question came: fires; only after it: silent', () => {
+  let committed = 7;
+  const oracle = new FreshReadOffsets({ committedEnd: () => committed });
+  const { clusterId, replica, incarnationId } = fetch(2, 0);
+  const question: RaftRequest = { kind: 'ReadOffset', clusterId, replica, incarnationId, epoch: epoch(1) };
+  oracle.arrived(1, question);
+  committed = 9;
+  const told = (readOffset: number): RaftResponse => {
+    return { kind: 'ReadOffset', error: 'NONE', epoch: epoch(1), leader: null, readOffset: offset(readOffset) };
+  };
+  oracle.response(1, 2, told(7), question);
+  breaks('R27', () => oracle.response(1, 2, told(6), question));
+});
