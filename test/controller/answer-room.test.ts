@@ -1,9 +1,10 @@
 /** Questions whose answers could not be sent. */
+
 import { expect, test } from 'vitest';
 import { decodeAnswerFrame, encodeAnswerFrame } from '../../src/schema/command-frames.ts';
 import type { ReadCommand } from '../../src/schema/commands/commands.ts';
-import { named, startBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { createTopics, named, startBroker, topic, worldOf } from './requests.ts';
+import { activeWorld, type World } from './world.ts';
 
 const QUESTIONS: readonly ReadCommand[] = [
   { kind: 'ListTopics' },
@@ -14,13 +15,12 @@ const QUESTIONS: readonly ReadCommand[] = [
 ];
 
 function cluster(maxAnswerBytes?: number): World {
-  const world = new World(maxAnswerBytes === undefined ? {} : { maxAnswerBytes });
-  world.activate();
+  const world = activeWorld(maxAnswerBytes === undefined ? {} : { maxAnswerBytes });
   startBroker(world, 1, { logDirs: [named('one'), named('two')], rack: 'r' });
   startBroker(world, 2);
   const configs = [{ name: 'leader.replication.throttled.replicas', value: '0:1,'.repeat(50).slice(0, -1) }];
   const topics = [topic('a', { partitions: 20, configs }), topic('b', { partitions: 3, replicationFactor: 2 })];
-  world.run({ kind: 'CreateTopics', topics, validateOnly: false });
+  createTopics(world, topics);
   return world;
 }
 
@@ -41,10 +41,8 @@ test.each(QUESTIONS)('$kind: refused where it could not be sent', (question) => 
 });
 
 test('a topic named again and again: refused', () => {
-  const world = new World({ maxAnswerBytes: 100_000 });
-  world.activate();
-  startBroker(world, 1);
-  world.run({ kind: 'CreateTopics', topics: [topic('a', { partitions: 1000 })], validateOnly: false });
+  const world = worldOf('native', { maxAnswerBytes: 100_000 });
+  createTopics(world, [topic('a', { partitions: 1000 })]);
   const again = (times: number) =>
     world.run({ kind: 'DescribeTopics', topics: Array.from({ length: times }, () => ({ name: 'a' })) }).reply;
   expect(again(4)).toMatchObject({ kind: 'DescribeTopics' });
@@ -52,11 +50,9 @@ test('a topic named again and again: refused', () => {
 });
 
 test('one large setting, asked for again and again: refused', () => {
-  const world = new World();
-  world.activate();
-  startBroker(world, 1);
+  const world = worldOf('native');
   const configs = [{ name: 'follower.replication.throttled.replicas', value: `0:${'1'.repeat(1_000_000)}` }];
-  world.run({ kind: 'CreateTopics', topics: [topic('a', { partitions: 1, configs })], validateOnly: false });
+  createTopics(world, [topic('a', { partitions: 1, configs })]);
   const topics = Array.from({ length: 50 }, () => ({ name: 'a' }));
   expect(world.run({ kind: 'DescribeTopics', topics }).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });

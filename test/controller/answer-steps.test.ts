@@ -1,4 +1,5 @@
 /** Long answers: made in steps from a frozen state, they say what an answer in one piece says. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
@@ -6,8 +7,8 @@ import { type Answer, joinedAnswer } from '../../src/controller/answer-steps.ts'
 import { Controller } from '../../src/controller/controller.ts';
 import { resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Command, ReadCommand } from '../../src/schema/commands/commands.ts';
-import { startBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { createTopics, startBroker, topic, worldOf } from './requests.ts';
+import { activeWorld, type World } from './world.ts';
 
 const TOPICS = ['b', 'a.1', 'c', 'a', 'B', 'd'];
 const ANY_ACL = {
@@ -57,12 +58,11 @@ const CHANGES: readonly Command[] = [
 ];
 
 function cluster(): World {
-  const world = new World();
-  world.activate();
+  const world = activeWorld();
   for (const id of [1, 2, 3]) startBroker(world, id);
   const configs = [{ name: 'retention.ms', value: '5' }];
   const topics = TOPICS.map((name, n) => topic(name, { partitions: n + 1, configs: n % 2 === 0 ? configs : [] }));
-  world.run({ kind: 'CreateTopics', topics, validateOnly: false });
+  createTopics(world, topics);
   const moves = ['d', 'b'].map((name) => ({ name, partitions: [{ partition: 0, replicas: [3, 1, 2] }] }));
   world.run({ kind: 'AlterPartitionReassignments', topics: moves, allowReplicationFactorChange: true });
   const acls = TOPICS.map((resourceName, n) => ({
@@ -105,11 +105,12 @@ test('answers in steps: while the state changes: the same as in one piece before
 });
 
 test('questions about many things: no step is long', () => {
-  const world = new World({ maxScanRowsPerStep: 250_000, maxAnswerBytes: 2 ** 30 });
-  world.activate();
-  startBroker(world, 1);
+  const world = worldOf('native', { maxScanRowsPerStep: 250_000, maxAnswerBytes: 2 ** 30 });
   const names = Array.from({ length: 3_000 }, (_, n) => `topic-${n}`);
-  world.run({ kind: 'CreateTopics', topics: names.map((name) => topic(name, { partitions: 2 })), validateOnly: false });
+  createTopics(
+    world,
+    names.map((name) => topic(name, { partitions: 2 })),
+  );
   const parts = [
     ...world.controller.ask({ kind: 'DescribeTopics', topics: names.map((name) => ({ name })) }, world.now),
   ].flatMap((part) => (part?.kind === 'DescribeTopics' ? [part.topics.length] : []));
@@ -118,10 +119,8 @@ test('questions about many things: no step is long', () => {
 });
 
 test('an answer that could not be sent: refused before any of it is made', () => {
-  const world = new World({ maxAnswerBytes: 10_000 });
-  world.activate();
-  startBroker(world, 1);
-  world.run({ kind: 'CreateTopics', topics: [topic('a', { partitions: 1_000 })], validateOnly: false });
+  const world = worldOf('native', { maxAnswerBytes: 10_000 });
+  createTopics(world, [topic('a', { partitions: 1_000 })]);
   for (const topics of [null, [{ name: 'a' }]]) {
     const steps = world.controller.ask({ kind: 'DescribeTopics', topics }, world.now);
     expect(steps.next()).toMatchObject({ done: true, value: { code: 'MESSAGE_TOO_LARGE' } });

@@ -1,17 +1,17 @@
 /** What is told of min.insync.replicas before eligible leader replicas are turned on is what all brokers then get. */
+
 import { expect, test } from 'vitest';
 import type { DescribeConfigsReply } from '../../src/schema/commands/commands.ts';
-import { World } from './world.ts';
+import { activeWorld } from './world.ts';
 
 const ALL = { resourceType: 'BROKER', resourceName: '' } as const;
 const NAME = 'min.insync.replicas';
 
 test.each([1, 2])('controllers with minInsyncReplicas %d: the default of all brokers', (minInsyncReplicas) => {
-  const world = new World({
+  const world = activeWorld({
     minInsyncReplicas,
     bootstrapRecords: [{ kind: 'FeatureLevel', name: 'metadata.version', level: 25 }],
   });
-  world.activate();
   const described = () => {
     const { reply } = world.run({ kind: 'DescribeConfigs', resources: [{ ...ALL, names: [NAME] }] });
     const result = (reply as DescribeConfigsReply).resources[0]?.result ?? { configs: [] };

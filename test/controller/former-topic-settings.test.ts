@@ -1,9 +1,10 @@
 /** Topic settings that brokers of Kafka 3.9 have and those of 4.0 do not. */
+
 import { expect, test } from 'vitest';
 import { FORMER_TOPIC_SETTINGS } from '../../src/controller/former-topic-settings.ts';
 import type { AlterConfigsReply, DescribeConfigsReply } from '../../src/schema/commands/commands.ts';
-import { startKafkaBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { createTopics, startKafkaBroker, topic } from './requests.ts';
+import { activeWorld, type World } from './world.ts';
 
 const KAFKA_3_9 = 21;
 const KAFKA_4_0 = 25;
@@ -13,14 +14,9 @@ const T = { resourceType: 'TOPIC', resourceName: 't' } as const;
 type Settings = readonly { readonly name: string; readonly value: string }[];
 
 function worldOf(...newestVersions: number[]): World {
-  const world = new World();
-  world.activate();
+  const world = activeWorld();
   for (const [at, version] of newestVersions.entries()) startKafkaBroker(world, at + 1, version);
   return world;
-}
-
-function create(world: World, configs: Settings): unknown {
-  return world.run({ kind: 'CreateTopics', topics: [topic('t', { configs })], validateOnly: false }).reply;
 }
 
 /** The topic has these and no others; null, or why it cannot. */
@@ -33,12 +29,12 @@ test.each([
   [[KAFKA_4_0, KAFKA_3_9], /"topicId"/],
   [[KAFKA_4_0], /INVALID_CONFIG/],
 ])('brokers up to metadata.version %j: a topic with message.format.version: %s', (versions, expected) => {
-  expect(JSON.stringify(create(worldOf(...versions), [FORMAT]))).toMatch(expected);
+  expect(JSON.stringify(createTopics(worldOf(...versions), [topic('t', { configs: [FORMAT] })]))).toMatch(expected);
 });
 
 test('a topic that has one, without old brokers: it can be sent back, is shown, and can be deleted', () => {
   const world = worldOf(KAFKA_4_0);
-  create(world, []);
+  createTopics(world, [topic('t')]);
   const other = { name: 'some.distribution.setting', value: 'x' };
   world.write([FORMAT, other].map((config) => ({ kind: 'Config', ...T, ...config })));
   expect(replace(world, [RETENTION, FORMAT, other])).toBeNull();

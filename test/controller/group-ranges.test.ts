@@ -1,7 +1,8 @@
 /** Settings of groups where the cluster has ranges of its own for them. */
+
 import { beforeEach, expect, test } from 'vitest';
-import type { IncrementalAlterConfigsReply } from '../../src/schema/commands/commands.ts';
-import { World } from './world.ts';
+import { changeSettings } from './requests.ts';
+import { activeWorld, type World } from './world.ts';
 
 const SESSION = 'consumer.session.timeout.ms';
 const HEARTBEAT = 'consumer.heartbeat.interval.ms';
@@ -12,16 +13,12 @@ beforeEach(() => {
     [SESSION, [1000, 20_000]],
     [HEARTBEAT, [500, 15_000]],
   ] as const);
-  world = new World({ groupRanges });
-  world.activate();
+  world = activeWorld({ groupRanges });
 });
 
 /** Why a group cannot have these settings; null: it has them now. */
 function problemOf(settings: Readonly<Record<string, string>>): string | null {
-  const configs = Object.entries(settings).map(([name, value]) => ({ name, value, operation: 'SET' }) as const);
-  const resources = [{ resourceType: 'GROUP', resourceName: 'g', configs }] as const;
-  const { reply } = world.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
-  return (reply as IncrementalAlterConfigsReply).resources[0]?.failure?.message ?? null;
+  return changeSettings(world, { resourceType: 'GROUP', resourceName: 'g' }, settings)?.message ?? null;
 }
 
 test('a range of the cluster: takes the place of Kafka’s own', () => {

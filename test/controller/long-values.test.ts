@@ -1,38 +1,29 @@
 /** Kafka's records hold texts of 32,767 bytes. */
-import { expect, test } from 'vitest';
-import type { ConfigResource, IncrementalAlterConfigsReply } from '../../src/schema/commands/commands.ts';
-import { startKafkaBroker, topic } from './requests.ts';
-import { World } from './world.ts';
 
-type Operation = 'SET' | 'APPEND' | 'SUBTRACT';
+import { expect, test } from 'vitest';
+import { changeSettings, createTopics, topic, worldOf } from './requests.ts';
+import type { World } from './world.ts';
+
 const LIST = 'leader.replication.throttled.replicas';
 const replicas = (from: number, to: number): string =>
   Array.from({ length: to - from }, (_, at) => `${from + at}:1`).join();
 
 function world(): World {
-  const world = new World();
-  world.activate();
-  startKafkaBroker(world, 1);
-  world.run({ kind: 'CreateTopics', topics: [topic('t')], validateOnly: false });
+  const world = worldOf('kafka');
+  createTopics(world, [topic('t')]);
   return world;
-}
-
-function changed(world: World, resource: ConfigResource, name: string, operation: Operation, value: string) {
-  const resources = [{ ...resource, configs: [{ name, operation, value }] }];
-  const { reply } = world.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
-  return (reply as IncrementalAlterConfigsReply).resources[0]?.failure ?? null;
 }
 
 test('a list grows past that: refused, and can still grow by less and shrink', () => {
   const one = world();
   const t = { resourceType: 'TOPIC', resourceName: 't' } as const;
-  expect(changed(one, t, LIST, 'SET', replicas(0, 4000))).toBeNull();
-  expect(changed(one, t, LIST, 'APPEND', replicas(4000, 7500))).toMatchObject({
+  expect(changeSettings(one, t, { [LIST]: replicas(0, 4000) })).toBeNull();
+  expect(changeSettings(one, t, { [LIST]: replicas(4000, 7500) }, 'APPEND')).toMatchObject({
     code: 'INVALID_CONFIG',
     message: expect.stringContaining('32767 at the most'),
   });
-  expect(changed(one, t, LIST, 'APPEND', replicas(4000, 4500))).toBeNull();
-  expect(changed(one, t, LIST, 'SUBTRACT', replicas(1, 4500))).toBeNull();
+  expect(changeSettings(one, t, { [LIST]: replicas(4000, 4500) }, 'APPEND')).toBeNull();
+  expect(changeSettings(one, t, { [LIST]: replicas(1, 4500) }, 'SUBTRACT')).toBeNull();
   expect(one.state.configs.valueOf('TOPIC', 't', LIST)).toBe('0:1');
 });
 
@@ -43,8 +34,8 @@ test.each([
   ['CLIENT_METRICS', 'm', 'metrics'],
 ] as const)('%s %j: %s: 32,767 bytes are taken, one more is refused', (resourceType, resourceName, name) => {
   const resource = { resourceType, resourceName };
-  expect(changed(world(), resource, name, 'SET', 'x'.repeat(32_767))).toBeNull();
-  expect(changed(world(), resource, name, 'SET', 'é'.repeat(16_384))?.code).toBe('INVALID_CONFIG');
+  expect(changeSettings(world(), resource, { [name]: 'x'.repeat(32_767) })).toBeNull();
+  expect(changeSettings(world(), resource, { [name]: 'é'.repeat(16_384) })?.code).toBe('INVALID_CONFIG');
 });
 
 test('a new topic with such a value: refused', () => {

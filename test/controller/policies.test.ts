@@ -1,9 +1,10 @@
 /** Rules of an operator for topics and settings. */
+
 import { expect, test } from 'vitest';
 import type { Policies } from '../../src/controller/policies.ts';
 import type { Command, NewTopic } from '../../src/schema/commands/commands.ts';
 import { startBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { activeWorld, type World } from './world.ts';
 
 const POLICIES: Policies = {
   minReplicationFactor: 2,
@@ -13,8 +14,7 @@ const POLICIES: Policies = {
 };
 
 function worldWith(policies: Policies): World {
-  const world = new World({ policies });
-  world.activate();
+  const world = activeWorld({ policies });
   for (const id of [1, 2, 3]) startBroker(world, id);
   return world;
 }

@@ -1,16 +1,7 @@
 /** How many partitions one request may create. */
-import { expect, test } from 'vitest';
-import type { ControllerOptions } from '../../src/controller/options.ts';
-import { startBroker, startKafkaBroker, topic } from './requests.ts';
-import { World } from './world.ts';
 
-function worldOf(kind: 'kafka' | 'native', options: Partial<ControllerOptions> = {}): World {
-  const world = new World(options);
-  world.activate();
-  if (kind === 'kafka') startKafkaBroker(world, 1);
-  else startBroker(world, 1);
-  return world;
-}
+import { expect, test } from 'vitest';
+import { topic, worldOf } from './requests.ts';
 
 const request = (...partitions: number[]) =>
   ({

@@ -1,7 +1,9 @@
 /** Commands with the fields that a test does not care about filled in. */
 
+import type { Failure } from '../../src/base/error.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
+import type { ControllerOptions } from '../../src/controller/options.ts';
 import { rowOf } from '../../src/metadata/topics.ts';
 import type {
   AlterPartitionCommand,
@@ -9,8 +11,9 @@ import type {
   NewTopic,
   RegisterBrokerCommand,
 } from '../../src/schema/commands/commands.ts';
+import type { ConfigResource, IncrementalAlterConfigsReply } from '../../src/schema/commands/configs.ts';
 import { heartbeatCommand, registerCommand } from '../fixtures/records.ts';
-import { CLUSTER_ID, type World } from './world.ts';
+import { activeWorld, CLUSTER_ID, type World } from './world.ts';
 
 /** The uuid that a short name stands for. */
 export function named(name: string): Uuid {
@@ -27,6 +30,10 @@ export function registration(brokerId: number, fields: Partial<RegisterBrokerCom
   });
 }
 
+export function brokerEpochOf(world: World, brokerId: number): number {
+  return world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
+}
+
 /** By default one that has seen everything and wants to serve. */
 export function heartbeat(
   world: World,
@@ -35,7 +42,7 @@ export function heartbeat(
 ): BrokerHeartbeatCommand {
   return heartbeatCommand({
     brokerId,
-    brokerEpoch: world.state.brokers.get(brokerId)?.brokerEpoch ?? -1,
+    brokerEpoch: brokerEpochOf(world, brokerId),
     metadataEndOffset: world.endOffset,
     ...fields,
   });
@@ -54,6 +61,14 @@ export function startKafkaBroker(world: World, brokerId: number, newestVersion =
     { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
   ];
   startBroker(world, brokerId, { brokerKind: 'kafka', logDirs: [named(`directory of ${brokerId}`)], features });
+}
+
+/** An active controller with one broker of this kind. */
+export function worldOf(kind: 'kafka' | 'native', options: Partial<ControllerOptions> = {}): World {
+  const world = activeWorld(options);
+  if (kind === 'kafka') startKafkaBroker(world, 1);
+  else startBroker(world, 1);
+  return world;
 }
 
 export function topic(name: string, fields: Partial<NewTopic> = {}): NewTopic {
@@ -80,7 +95,7 @@ export function newIsr(
   return {
     kind: 'AlterPartition',
     brokerId,
-    brokerEpoch: world.state.brokers.get(brokerId)?.brokerEpoch ?? -1,
+    brokerEpoch: brokerEpochOf(world, brokerId),
     topics: [
       {
         topicId: found?.id ?? named(topicName),
@@ -96,4 +111,21 @@ export function newIsr(
       },
     ],
   };
+}
+
+export function createTopics(world: World, topics: readonly NewTopic[]): unknown {
+  return world.run({ kind: 'CreateTopics', topics, validateOnly: false }).reply;
+}
+
+/** Returns why the settings cannot be changed, or null if they were. */
+export function changeSettings(
+  world: World,
+  resource: ConfigResource,
+  settings: Readonly<Record<string, string>>,
+  operation: 'SET' | 'APPEND' | 'SUBTRACT' = 'SET',
+): Failure | null {
+  const configs = Object.entries(settings).map(([name, value]) => ({ name, operation, value }));
+  const resources = [{ ...resource, configs }];
+  const { reply } = world.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
+  return (reply as IncrementalAlterConfigsReply).resources[0]?.failure ?? null;
 }

@@ -14,8 +14,8 @@ import { maskOf } from '../../src/metadata/isr-mask.ts';
 import type { MetadataRecord, PartitionRecord } from '../../src/metadata/records.ts';
 import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import { partitionRecord, registrationChange } from '../fixtures/records.ts';
-import { named, startBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { brokerEpochOf, createTopics, named, startBroker, topic } from './requests.ts';
+import { activeWorld, type World } from './world.ts';
 
 const BROKERS = [1, 2, 3, 4, 5, 6];
 
@@ -37,11 +37,10 @@ const row = fc.shuffledSubarray(BROKERS, { minLength: 1 }).chain((replicas) =>
 
 /** A world in which any partitions can be, legal or not: the two ways must agree even there. */
 function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic: boolean): World {
-  const world = new World({ uncleanLeaderElection: false });
-  world.activate();
+  const world = activeWorld({ uncleanLeaderElection: false });
   for (const broker of BROKERS) startBroker(world, broker, { logDirs: [named(`directory of ${broker}`)] });
   const apply = (record: MetadataRecord): void => world.state.apply(record, world.endOffset++);
-  world.run({ kind: 'CreateTopics', topics: [topic('other')], validateOnly: false });
+  createTopics(world, [topic('other')]);
   apply({ kind: 'Topic', name: 't', topicId: named('t') });
   if (uncleanTopic) {
     apply({
@@ -59,6 +58,7 @@ function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic
         topicId: named('t'),
         partition,
         replicas: given.replicas,
+        isr: given.isr,
         leader,
         leaderRecoveryState: given.recovering && given.isr.length === 1 ? 'RECOVERING' : 'RECOVERED',
         leaderEpoch: 3,
@@ -76,7 +76,7 @@ function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic
     }
   }
   for (const brokerId of inactive) {
-    const brokerEpoch = world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
+    const brokerEpoch = brokerEpochOf(world, brokerId);
     apply(registrationChange({ brokerId, brokerEpoch, fenced: true }));
   }
   return world;

@@ -26,6 +26,7 @@
  *   explain [topic-partition…] [broker=id]
  *   topic <name> | topics | brokers [id…] | health
  */
+
 import type { Uuid } from '../../src/base/uuid.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
@@ -40,50 +41,16 @@ import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import type {
   AclFilter,
   AlterConfigsReply,
-  AssignReplicasToDirsReply,
   Command,
   ConfigResource,
-  CreateAclsReply,
-  DeleteAclsReply,
-  DescribeAclsReply,
   DescribeConfigsReply,
   IncrementalAlterConfigsReply,
   MutationClient,
+  Reply,
 } from '../../src/schema/commands/commands.ts';
-import { heartbeat, named, newIsr, registration, topic } from './requests.ts';
+import { Words } from '../fixtures/script-words.ts';
+import { brokerEpochOf, heartbeat, named, newIsr, registration, topic } from './requests.ts';
 import { type Done, World } from './world.ts';
-
-/** The words of a command: plain ones in order, `name=value` by name, flags by name. */
-class Words {
-  readonly plain: string[] = [];
-  readonly #named = new Map<string, string[]>();
-
-  constructor(words: readonly string[], flags: readonly string[]) {
-    for (const word of words) {
-      const at = word.indexOf('=');
-      if (at > 0) this.#named.set(word.slice(0, at), [...this.all(word.slice(0, at)), word.slice(at + 1)]);
-      else if (flags.includes(word)) this.#named.set(word, ['']);
-      else this.plain.push(word);
-    }
-  }
-
-  all(name: string): string[] {
-    return this.#named.get(name) ?? [];
-  }
-  text(name: string): string | null {
-    return this.#named.get(name)?.[0] ?? null;
-  }
-  number(name: string, otherwise: number): number {
-    const text = this.text(name);
-    return text === null ? otherwise : Number(text);
-  }
-  flag(name: string): boolean {
-    return this.#named.has(name);
-  }
-  list(name: string): string[] {
-    return (this.text(name) ?? '').split(',').filter((item) => item !== '');
-  }
-}
 
 const FLAGS = 'fence shutdown validate recovering whole same-factor lenient down unsafe observers prefixed match'.split(
   ' ',
@@ -144,8 +111,10 @@ export class Script {
         return world.activate().flatMap((batch) => this.#batch(batch));
       case 'time':
         return this.#time(Number(words.plain[0]));
+      case 'heartbeat':
+        return words.plain.flatMap((id) => this.#outcome(world.run(this.#heartbeat(Number(id), words))));
       default:
-        return this.#commands(name, words).flatMap((command) => this.#outcome(world.run(command())));
+        return this.#outcome(world.run(this.#command(name, words)));
     }
   }
 
@@ -162,43 +131,29 @@ export class Script {
     return lines;
   }
 
-  #commands(name: string, words: Words): (() => Command)[] {
+  #command(name: string, words: Words): Command {
     const world = this.#world;
     const [first = '', second = '', third = ''] = words.plain;
+    const validateOnly = words.flag('validate');
     switch (name) {
       case 'register':
-        return [() => this.#registration(Number(first), words)];
-      case 'heartbeat':
-        return words.plain.map((id) => () => this.#heartbeat(Number(id), words));
+        return this.#registration(Number(first), words);
       case 'unregister':
-        return [() => ({ kind: 'UnregisterBroker', brokerId: Number(first) })];
-      case 'create':
-        return [
-          () => ({
-            kind: 'CreateTopics',
-            topics: words.plain.map((each) => newTopic(each, words)),
-            validateOnly: words.flag('validate'),
-            ...givenBy(words),
-          }),
-        ];
+        return { kind: 'UnregisterBroker', brokerId: Number(first) };
+      case 'create': {
+        const topics = words.plain.map((each) => newTopic(each, words));
+        return { kind: 'CreateTopics', topics, validateOnly, ...givenBy(words) };
+      }
       case 'quota':
-        return [() => quotaChange(words)];
+        return quotaChange(words);
       case 'grow': {
         const assign = words.text('assign');
         const assignments = assign === null ? null : assign.split('/').map(numbers);
-        return [
-          () => ({
-            kind: 'CreatePartitions',
-            topics: [{ name: first, count: Number(second), assignments }],
-            validateOnly: words.flag('validate'),
-            ...givenBy(words),
-          }),
-        ];
+        const topics = [{ name: first, count: Number(second), assignments }];
+        return { kind: 'CreatePartitions', topics, validateOnly, ...givenBy(words) };
       }
       case 'delete':
-        return [
-          () => ({ kind: 'DeleteTopics', topics: words.plain.map((each) => ({ name: each })), ...givenBy(words) }),
-        ];
+        return { kind: 'DeleteTopics', topics: words.plain.map((each) => ({ name: each })), ...givenBy(words) };
       case 'isr': {
         const [topicName, partition] = splitPartition(second);
         const brokerEpoch = words.number('broker-epoch', -1);
@@ -208,42 +163,30 @@ export class Script {
           ...(words.text('leader-epoch') === null ? {} : { leaderEpoch: words.number('leader-epoch', 0) }),
           ...(words.text('partition-epoch') === null ? {} : { partitionEpoch: words.number('partition-epoch', 0) }),
         });
-        return [() => ({ ...command, brokerEpoch: words.number('epoch', command.brokerEpoch) })];
+        return { ...command, brokerEpoch: words.number('epoch', command.brokerEpoch) };
       }
-      case 'producer-ids': {
-        const brokerId = Number(first);
-        const known = world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
-        return [() => ({ kind: 'AllocateProducerIds', brokerId, brokerEpoch: words.number('epoch', known) })];
-      }
+      case 'producer-ids':
+        return { kind: 'AllocateProducerIds', ...this.#sender(Number(first), words) };
       case 'assign-dir': {
-        const brokerId = Number(first);
-        const known = world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
         const replicas = words.plain.slice(2).map((each) => {
           const [topicName, partition] = splitPartition(each);
           return { topicId: world.state.topics.byName(topicName)?.id ?? named(topicName), partitions: [partition] };
         });
-        return [
-          () => ({
-            kind: 'AssignReplicasToDirs',
-            brokerId,
-            brokerEpoch: words.number('epoch', known),
-            directories: [{ directoryId: named(second), topics: replicas }],
-          }),
-        ];
+        const directories = [{ directoryId: named(second), topics: replicas }];
+        return { kind: 'AssignReplicasToDirs', ...this.#sender(Number(first), words), directories };
       }
       case 'alter': {
         const resources = words.plain.map(resourceOf);
-        const validateOnly = words.flag('validate');
         if (words.flag('whole')) {
           const configs = words.all('set').map(splitSetting);
           const whole = resources.map((resource) => ({ ...resource, configs }));
-          return [() => ({ kind: 'AlterConfigs', resources: whole, validateOnly })];
+          return { kind: 'AlterConfigs', resources: whole, validateOnly };
         }
         const configs = (['SET', 'DELETE', 'APPEND', 'SUBTRACT'] as const).flatMap((operation) =>
           words.all(operation.toLowerCase()).map((text) => ({ ...splitSetting(text), operation })),
         );
         const changed = resources.map((resource) => ({ ...resource, configs }));
-        return [() => ({ kind: 'IncrementalAlterConfigs', resources: changed, validateOnly })];
+        return { kind: 'IncrementalAlterConfigs', resources: changed, validateOnly };
       }
       case 'configs': {
         const names = words.all('name');
@@ -251,7 +194,7 @@ export class Script {
           ...resourceOf(each),
           names: names.length === 0 ? null : names,
         }));
-        return [() => ({ kind: 'DescribeConfigs', resources })];
+        return { kind: 'DescribeConfigs', resources };
       }
       case 'reassign': {
         const topics = words.plain.map((text) => {
@@ -260,14 +203,14 @@ export class Script {
           return { name: topicName, partitions: [{ partition, replicas: to === 'cancel' ? null : numbers(to) }] };
         });
         const allowReplicationFactorChange = !words.flag('same-factor');
-        return [() => ({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange })];
+        return { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange };
       }
       case 'reassignments': {
         const topics = words.plain.map((text) => {
           const [topicName, partition] = splitPartition(text);
           return { name: topicName, partitions: [partition] };
         });
-        return [() => ({ kind: 'ListPartitionReassignments', topics: topics.length === 0 ? null : topics })];
+        return { kind: 'ListPartitionReassignments', topics: topics.length === 0 ? null : topics };
       }
       case 'features': {
         const upgradeType = words.flag('unsafe')
@@ -279,18 +222,18 @@ export class Script {
           const [feature = '', level] = text.split(':');
           return { feature, maxVersionLevel: Number(level), upgradeType } as const;
         });
-        return [() => ({ kind: 'UpdateFeatures', updates, validateOnly: words.flag('validate') })];
+        return { kind: 'UpdateFeatures', updates, validateOnly };
       }
       case 'acl': {
         const acls = words.plain.slice(3).map((resource) => aclOf(resource, first, second, third, words));
-        return [() => ({ kind: 'CreateAcls', acls, validateOnly: words.flag('validate') })];
+        return { kind: 'CreateAcls', acls, validateOnly };
       }
       case 'remove-acls': {
         const filters = (words.plain.length === 0 ? [''] : words.plain).map((resource) => filterOf(resource, words));
-        return [() => ({ kind: 'DeleteAcls', filters, validateOnly: words.flag('validate') })];
+        return { kind: 'DeleteAcls', filters, validateOnly };
       }
       case 'acls':
-        return [() => ({ kind: 'DescribeAcls', filter: filterOf(first, words) })];
+        return { kind: 'DescribeAcls', filter: filterOf(first, words) };
       case 'elect': {
         const partitions = words.plain.slice(1).map((each) => {
           const [which = '', leader] = each.split(':');
@@ -298,27 +241,23 @@ export class Script {
           return { topic: topicName, partition, ...(leader === undefined ? {} : { leader: Number(leader) }) };
         });
         const electionType = first === 'preferred' ? 'PREFERRED' : first === 'unclean' ? 'UNCLEAN' : 'DESIGNATED';
-        return [
-          () => ({ kind: 'ElectLeaders', electionType, partitions: partitions.length === 0 ? null : partitions }),
-        ];
+        return { kind: 'ElectLeaders', electionType, partitions: partitions.length === 0 ? null : partitions };
       }
       case 'explain': {
         const partitions = words.plain.map((each) => {
           const [topicName, partition] = splitPartition(each);
           return { topic: topicName, partition };
         });
-        return [() => ({ kind: 'Explain', brokerIds: words.list('broker').map(Number), partitions })];
+        return { kind: 'Explain', brokerIds: words.list('broker').map(Number), partitions };
       }
       case 'health':
-        return [() => ({ kind: 'CheckHealth' })];
+        return { kind: 'CheckHealth' };
       case 'topics':
-        return [() => ({ kind: 'ListTopics' })];
+        return { kind: 'ListTopics' };
       case 'topic':
-        return [() => ({ kind: 'DescribeTopics', topics: [{ name: first }] })];
+        return { kind: 'DescribeTopics', topics: [{ name: first }] };
       case 'brokers':
-        return [
-          () => ({ kind: 'DescribeBrokers', brokerIds: words.plain.length === 0 ? null : words.plain.map(Number) }),
-        ];
+        return { kind: 'DescribeBrokers', brokerIds: words.plain.length === 0 ? null : words.plain.map(Number) };
       default:
         throw new Error(`no such command: ${name}`);
     }
@@ -346,6 +285,10 @@ export class Script {
     });
   }
 
+  #sender(brokerId: number, words: Words) {
+    return { brokerId, brokerEpoch: words.number('epoch', brokerEpochOf(this.#world, brokerId)) };
+  }
+
   #directory(name: string): Uuid {
     const id = named(name);
     this.#directoryNames.set(id, name);
@@ -353,20 +296,15 @@ export class Script {
   }
 
   #heartbeat(brokerId: number, words: Words): Command {
-    const command = heartbeat(this.#world, brokerId, {
+    const cordoned = words.list('cordoned').filter((name) => name !== 'none');
+    return heartbeat(this.#world, brokerId, {
+      ...this.#sender(brokerId, words),
       wantFence: words.flag('fence'),
       wantShutDown: words.flag('shutdown'),
       offlineLogDirs: words.list('offline').map(named),
-      cordonedLogDirs:
-        words.text('cordoned') === null
-          ? null
-          : words
-              .list('cordoned')
-              .filter((name) => name !== 'none')
-              .map(named),
+      cordonedLogDirs: words.flag('cordoned') ? cordoned.map(named) : null,
       metadataEndOffset: words.number('end', this.#world.endOffset),
     });
-    return { ...command, brokerEpoch: words.number('epoch', command.brokerEpoch) };
   }
 
   // --- what came of it -----------------------------------------------------------------------------------------------
@@ -374,7 +312,7 @@ export class Script {
   #outcome(done: Done): string[] {
     const lines = done.batches.flatMap((batch) => this.#batch(batch));
     if (done.outcome.kind === 'failed') return [...lines, `FAILED ${failureText(done.outcome.failure)}`];
-    const reply = done.reply as ({ kind: string } & Record<string, unknown>) | null;
+    const reply = done.reply as Reply | null;
     if (reply === null || isOrdinary(reply)) return lines;
     const [head = '', first, ...others] = this.#reply(reply);
     if (head !== 'reply' || first === undefined)
@@ -411,28 +349,24 @@ export class Script {
     ];
   }
 
-  #reply(reply: { kind: string } & Record<string, unknown>): string[] {
+  #reply(reply: Reply): string[] {
     if (reply.kind === 'AssignReplicasToDirs') {
-      const { directories } = reply as unknown as AssignReplicasToDirsReply;
-      return ['reply', ...directories.flatMap(({ topics }) => topics.flatMap((topic) => this.#item(topic, '  ')))];
+      return [
+        'reply',
+        ...reply.directories.flatMap(({ topics }) => topics.flatMap((topic) => this.#item(topic, '  '))),
+      ];
     }
-    if (reply.kind === 'DescribeAcls') return ['reply', ...(reply as unknown as DescribeAclsReply).acls.map(aclLine)];
+    if (reply.kind === 'DescribeAcls') return ['reply', ...reply.acls.map(aclLine)];
     if (reply.kind === 'DeleteAcls') {
-      const { results } = reply as unknown as DeleteAclsReply;
-      return ['reply', ...results.flatMap(({ acls }) => ['  filter', ...acls.map((acl) => `  ${aclLine(acl)}`)])];
+      return ['reply', ...reply.results.flatMap(({ acls }) => ['  filter', ...acls.map((acl) => `  ${aclLine(acl)}`)])];
     }
     if (reply.kind === 'CreateAcls') {
-      const { results } = reply as unknown as CreateAclsReply;
-      return ['reply', ...results.map(({ failure }) => `  ${failure === null ? 'there' : failureText(failure)}`)];
+      return ['reply', ...reply.results.map(({ failure }) => `  ${failure === null ? 'there' : failureText(failure)}`)];
     }
-    if ('resources' in reply)
-      return ['reply', ...(reply as unknown as ResourcesReply).resources.flatMap(resourceLines)];
-    const { kind, topics, partitions, brokers, ...plain } = reply;
+    if ('resources' in reply) return ['reply', ...(reply as ResourcesReply).resources.flatMap(resourceLines)];
+    const { kind, topics, partitions, brokers, ...plain }: Record<string, unknown> = { ...reply };
     const fields = Object.entries(plain).map(([name, value]) => ` ${name}=${show(value)}`);
-    const items = [topics, partitions, brokers].flatMap((list) => (Array.isArray(list) ? list : [])) as Record<
-      string,
-      unknown
-    >[];
+    const items = [topics, partitions, brokers].flatMap((list) => (Array.isArray(list) ? list : []));
     return [
       `reply${fields.join('')}${kind === 'UnregisterBroker' || kind === 'UpdateFeatures' ? ' done' : ''}`.trimEnd(),
       ...items.flatMap((item) => this.#item(item, '  ')),
@@ -463,9 +397,9 @@ export class Script {
   }
 }
 
-/** Of a heartbeat: its broker has all and works on. */
-function isOrdinary({ kind, isCaughtUp, isFenced, shouldShutDown }: Record<string, unknown>): boolean {
-  return kind === 'BrokerHeartbeat' && isCaughtUp === true && isFenced === false && shouldShutDown === false;
+/** Whether it is the reply to a heartbeat of a broker that has caught up and keeps working. */
+function isOrdinary(reply: Reply): boolean {
+  return reply.kind === 'BrokerHeartbeat' && reply.isCaughtUp && !reply.isFenced && !reply.shouldShutDown;
 }
 
 function aclOf(resource: string, allow: string, principal: string, operation: string, words: Words): Acl {

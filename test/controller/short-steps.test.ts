@@ -1,8 +1,12 @@
 /** No step is long, however much is asked for: between steps the controller does other things. */
+
+import { performance } from 'node:perf_hooks';
 import { expect, test } from 'vitest';
+import { SeededRandom } from '../../src/base/random.ts';
+import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
-import { startBroker, topic } from './requests.ts';
-import { World } from './world.ts';
+import { heartbeat, registration, topic, worldOf } from './requests.ts';
+import { activeWorld } from './world.ts';
 
 const NAMES = Array.from({ length: 20_000 }, (_, n) => `topic-${n}`);
 const CREATION = NAMES.map((name) => topic(name, { partitions: 1, replicationFactor: 1 }));
@@ -13,13 +17,25 @@ test.each<[string, Command]>([
   ['growth of topics that are not there', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: false }],
   ['growth of topics that is only tried', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: true }],
 ])('%s: 20,000: answered for each, in steps, without a record', (_, command) => {
-  const world = new World();
-  world.activate();
-  startBroker(world, 1);
+  const world = worldOf('native');
   const outcome = world.controller.execute(command, world.now, world.endOffset);
   if (outcome.kind !== 'transaction') throw new Error(`a ${outcome.kind} in one step`);
   const steps = [...outcome.steps];
   expect(steps.length).toBeGreaterThan(30);
   expect(steps.flat()).toEqual([]);
   expect(outcome.reply()).toMatchObject({ topics: { length: 20_000 } });
+});
+
+test('broker heartbeat: thousands of directories registered, thousands offline: decided in a step', () => {
+  const random = new SeededRandom(1);
+  const directories = (): Uuid[] => Array.from({ length: 20_000 }, () => randomUuid(random));
+  const [logDirs, others] = [directories(), directories()];
+  const world = activeWorld();
+  world.run(registration(1, { logDirs }));
+  const [kept, ...offline] = logDirs;
+  const startMs = performance.now();
+  const { batches } = world.run(heartbeat(world, 1, { offlineLogDirs: [...others, ...offline] }));
+  // Every pair looked at takes many seconds; the bound leaves room for a busy machine.
+  expect(performance.now() - startMs).toBeLessThan(1_000);
+  expect(batches.flat()).toMatchObject([{ kind: 'BrokerRegistrationChange', fenced: false, logDirs: [kept] }]);
 });

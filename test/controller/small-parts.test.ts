@@ -7,6 +7,7 @@ import { resolveControllerOptions } from '../../src/controller/options.ts';
 import { timestampText } from '../../src/controller/timestamp.ts';
 import { brokersProblem, topicConfigProblem } from '../../src/controller/topic-configs.ts';
 import { topicNameProblem } from '../../src/controller/topic-name.ts';
+import { neededInSync } from '../../src/controller/topic-settings.ts';
 import type { PartitionChangeRecord } from '../../src/metadata/records.ts';
 import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import { partitionChange } from '../fixtures/records.ts';
@@ -119,3 +120,15 @@ test.each([
   expect(topicConfigProblem('segment.bytes', value)).toBeNull();
   expect(brokersProblem(kind, 'segment.bytes', value)?.code).toBe(code);
 });
+
+test.each([
+  ['kafka', 2, 1, 1],
+  ['kafka', 2, 3, 2],
+  ['native', 2, 1, 2],
+  [null, 2, 1, 2],
+] as const)(
+  '%s brokers, min.insync.replicas %i, %i replicas: %i have to be in sync',
+  (kind, minIsr, replicas, needed) => {
+    expect(neededInSync({ clusterKind: () => kind }, minIsr, replicas)).toBe(needed);
+  },
+);

@@ -78,20 +78,11 @@ test('placement: equal racks: leaders and replicas are balanced', () => {
     fenced: false,
   }));
   const placed = place(brokers, 3, 900, 5);
+  const leaders = placed.map((replicas) => replicas[0]);
   const count = (ids: readonly (number | undefined)[], id: number): number => ids.filter((each) => each === id).length;
   for (const { brokerId } of brokers) {
-    expect(
-      count(
-        placed.map((replicas) => replicas[0]),
-        brokerId,
-      ),
-    ).toBeGreaterThan(60);
-    expect(
-      count(
-        placed.map((replicas) => replicas[0]),
-        brokerId,
-      ),
-    ).toBeLessThan(140);
+    expect(count(leaders, brokerId)).toBeGreaterThan(60);
+    expect(count(leaders, brokerId)).toBeLessThan(140);
     expect(count(placed.flat(), brokerId)).toBe(300);
   }
 });

@@ -1,4 +1,5 @@
 /** Delegation tokens: who gets them, who may change them, how long they last. */
+
 import { beforeEach, expect, test } from 'vitest';
 import type { Failure } from '../../src/base/error.ts';
 import type {
@@ -8,7 +9,7 @@ import type {
   Requester,
   TokenSelector,
 } from '../../src/schema/commands/tokens.ts';
-import { World } from './world.ts';
+import { activeWorld, type World } from './world.ts';
 
 const MAX_MS = 10_000;
 const EXPIRY_MS = 1_000;
@@ -18,13 +19,12 @@ const of = (name: string, mayAll = false): Requester => ({ principal: `User:${na
 
 let world: World;
 beforeEach(() => {
-  world = new World({
+  world = activeWorld({
     signToken,
     tokenMaxLifetimeMs: MAX_MS,
     tokenExpiryTimeMs: EXPIRY_MS,
     tokenExpiryCheckIntervalMs: CHECK_MS,
   });
-  world.activate();
 });
 
 function create(given: Partial<CreateDelegationTokenCommand> = {}): CreateDelegationTokenReply | Failure {
@@ -107,8 +107,7 @@ test.each([
 
 test('without a key: nothing about tokens can be asked, but what is left of them goes', () => {
   const { token } = created();
-  const other = new World({ tokenExpiryCheckIntervalMs: CHECK_MS });
-  other.activate();
+  const other = activeWorld({ tokenExpiryCheckIntervalMs: CHECK_MS });
   const asked = { owner: null, renewers: [], maxLifetimeMs: null, validateOnly: false, requester: of('alice') };
   expect(other.run({ kind: 'CreateDelegationToken', ...asked }).reply).toMatchObject({
     code: 'DELEGATION_TOKEN_AUTH_DISABLED',
@@ -161,8 +160,7 @@ test('time passes: what has expired is removed at the next look, what has not st
 test('a new controller: looks at once, and knows tokens by their secrets, however many there are', () => {
   const all = Array.from({ length: 4_000 }, () => created().hmac);
   world.controller.deactivate();
-  const next = new World({ signToken, tokenMaxLifetimeMs: MAX_MS, tokenExpiryTimeMs: EXPIRY_MS });
-  next.activate();
+  const next = activeWorld({ signToken, tokenMaxLifetimeMs: MAX_MS, tokenExpiryTimeMs: EXPIRY_MS });
   for (const token of world.state.delegationTokens.values()) {
     next.state.apply({ kind: 'DelegationToken', ...token }, next.endOffset++);
   }

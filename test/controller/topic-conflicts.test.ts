@@ -1,16 +1,9 @@
 /** Settings of a topic that do not go together, where test/kafka/vectors has none: at creation, and stored by an earlier release. */
-import { expect, test } from 'vitest';
-import type { CreateTopicsReply, IncrementalAlterConfigsReply } from '../../src/schema/commands/commands.ts';
-import { startBroker, startKafkaBroker, topic } from './requests.ts';
-import { World } from './world.ts';
 
-function worldOf(brokerKind: 'native' | 'kafka', remoteStorageEnable: boolean): World {
-  const world = new World({ remoteStorageEnable });
-  world.activate();
-  if (brokerKind === 'kafka') startKafkaBroker(world, 1);
-  else startBroker(world, 1);
-  return world;
-}
+import { expect, test } from 'vitest';
+import type { CreateTopicsReply } from '../../src/schema/commands/commands.ts';
+import { changeSettings, topic, worldOf } from './requests.ts';
+import type { World } from './world.ts';
 
 function created(world: World, settings: Readonly<Record<string, string>>): string {
   const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
@@ -30,22 +23,16 @@ test.each([
   ['native', false, REMOTE, /^done$/],
   ['kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
 ] as const)('%s brokers, tiered storage %s: a topic created with %j: %s', (kind, hasTiers, settings, expected) => {
-  expect(created(worldOf(kind, hasTiers), settings)).toMatch(expected);
+  expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
 });
 
 test('a topic has tiered storage, which the brokers lack: one change puts it right, and others wait for that', () => {
-  const world = worldOf('kafka', false);
+  const world = worldOf('kafka', { remoteStorageEnable: false });
   created(world, {});
   const [name, value] = ['remote.storage.enable', 'true'];
   world.write([{ kind: 'Config', resourceType: 'TOPIC', resourceName: 't', name, value }]);
-  const set = (settings: Readonly<Record<string, string>>): string | null => {
-    const configs = Object.entries(settings).map(
-      (each) => ({ name: each[0], operation: 'SET', value: each[1] }) as const,
-    );
-    const resources = [{ resourceType: 'TOPIC', resourceName: 't', configs } as const];
-    const { reply } = world.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
-    return (reply as IncrementalAlterConfigsReply).resources[0]?.failure?.message ?? null;
-  };
+  const set = (settings: Readonly<Record<string, string>>): string | null =>
+    changeSettings(world, { resourceType: 'TOPIC', resourceName: 't' }, settings)?.message ?? null;
   expect(set({ 'max.message.bytes': '100' })).toMatch(/cannot have remote.storage.enable=true/);
   expect(set({ 'remote.storage.enable': 'false' })).toMatch(/set remote.log.delete.on.disable=true/);
   expect(set({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' })).toBeNull();

@@ -5,7 +5,7 @@ import type { Outcome } from '../../src/controller/outcome.ts';
 import type { RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import { registerCommand } from '../fixtures/records.ts';
 import { named } from './requests.ts';
-import { CLUSTER_ID, World } from './world.ts';
+import { activeWorld, CLUSTER_ID } from './world.ts';
 
 const SESSION_MS = 1_000;
 
@@ -18,8 +18,7 @@ function codeOf(outcome: Outcome): string {
 }
 
 test('a registration: its broker may try again at once, and a second process is refused only once it is written', () => {
-  const world = new World({ brokerSessionTimeoutMs: SESSION_MS });
-  world.activate();
+  const world = activeWorld({ brokerSessionTimeoutMs: SESSION_MS });
   world.run(register('first life'));
   world.nowMs += SESSION_MS;
   const unwritten = world.controller.execute(register('second life'), world.now, world.endOffset);

@@ -3,24 +3,16 @@
 import { expect, test } from 'vitest';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/directory-table.ts';
 import type { PartitionRecord } from '../../src/metadata/records.ts';
-import { partitionRecord, registerCommand } from '../fixtures/records.ts';
-import { named } from './requests.ts';
-import { CLUSTER_ID, World } from './world.ts';
+import { partitionRecord } from '../fixtures/records.ts';
+import { brokerEpochOf, named, newIsr, startBroker } from './requests.ts';
+import { activeWorld } from './world.ts';
 
 const TOPIC = named('topic');
 
 /** Brokers 1 and 2 hold the only partition, which has been changed so often; the leader asks for an ISR. */
-function askForIsr(partitionEpoch: number, newIsr: readonly number[]): unknown {
-  const world = new World();
-  world.activate();
-  const brokerEpochs = [1, 2].map((brokerId) => {
-    const brokerEpoch = world.endOffset;
-    world.run(registerCommand({ clusterId: CLUSTER_ID, brokerId, incarnationId: named(`life of ${brokerId}`) }));
-    const { endOffset: metadataEndOffset } = world;
-    const wishes = { wantFence: false, wantShutDown: false, offlineLogDirs: [] };
-    world.run({ kind: 'BrokerHeartbeat', brokerId, brokerEpoch, metadataEndOffset, ...wishes });
-    return brokerEpoch;
-  });
+function askForIsr(partitionEpoch: number, members: readonly number[]): unknown {
+  const world = activeWorld();
+  for (const brokerId of [1, 2]) startBroker(world, brokerId);
   const partition: PartitionRecord = partitionRecord({
     topicId: TOPIC,
     replicas: [1, 2],
@@ -32,25 +24,11 @@ function askForIsr(partitionEpoch: number, newIsr: readonly number[]): unknown {
   const topic = { kind: 'Topic', name: 't', topicId: TOPIC } as const;
   for (const record of [topic, partition]) world.state.apply(record, world.endOffset++);
   world.watch.afterBatch([topic, partition], world.state);
-  const { reply } = world.run({
-    kind: 'AlterPartition',
-    brokerId: 1,
-    brokerEpoch: brokerEpochs[0] ?? -1,
-    topics: [
-      {
-        topicId: TOPIC,
-        partitions: [
-          {
-            partition: 0,
-            leaderEpoch: 3,
-            partitionEpoch,
-            leaderRecoveryState: 'RECOVERED',
-            newIsr: newIsr.map((id) => ({ brokerId: id, brokerEpoch: brokerEpochs[id - 1] ?? -1 })),
-          },
-        ],
-      },
-    ],
-  });
+  const isr = members.map((brokerId) => ({
+    brokerId,
+    brokerEpoch: brokerEpochOf(world, brokerId),
+  }));
+  const { reply } = world.run(newIsr(world, 1, 't', 0, { isr }));
   return (reply as { topics: { partitions: { result: unknown }[] }[] }).topics[0]?.partitions[0]?.result;
 }
 

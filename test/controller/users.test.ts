@@ -1,14 +1,14 @@
 /** Quotas and SCRAM credentials: what Kafka's controllers refuse is refused, what they write is written. */
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import type { QuotaEntity, ScramCredential } from '../../src/metadata/security-records.ts';
 import type { AlterClientQuotasCommand, Command, Reply } from '../../src/schema/commands/commands.ts';
-import { type Done, World } from './world.ts';
+import { activeWorld, type Done, type World } from './world.ts';
 
 let world: World;
 beforeEach(() => {
-  world = new World();
-  world.activate();
+  world = activeWorld();
 });
 
 function run(command: Command): { readonly batches: Done['batches']; readonly reply: Reply | null } {

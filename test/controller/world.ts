@@ -98,3 +98,9 @@ export class World {
     if (wrong.length > 0) throw new Error(wrong.join('; '));
   }
 }
+
+export function activeWorld(options: Partial<ControllerOptions> = {}): World {
+  const world = new World(options);
+  world.activate();
+  return world;
+}

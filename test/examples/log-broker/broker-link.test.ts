@@ -1,5 +1,6 @@
 /** What a client is told of a request that was too large for its own end of the connection, or for the broker's; and of others. */
 
+import { promisify } from 'node:util';
 import { Server, ServerCredentials, type ServerUnaryCall, type sendUnaryData, status } from '@grpc/grpc-js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { BrokerLink } from '../../../examples/log-broker/src/broker-link.ts';
@@ -31,11 +32,7 @@ beforeEach(async () => {
       },
     },
   );
-  const port = await new Promise<number>((resolve, reject) => {
-    server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (error, bound) =>
-      error === null ? resolve(bound) : reject(error),
-    );
-  });
+  const port = await promisify(server.bindAsync).call(server, '127.0.0.1:0', ServerCredentials.createInsecure());
   link = new BrokerLink(`127.0.0.1:${port}`);
 });
 

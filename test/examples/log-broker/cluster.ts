@@ -53,6 +53,35 @@ const BEAT_MS = 100;
 /** By then all brokers are registered and unfenced. */
 const STARTUP_MS = 1000;
 
+/** What can happen to one machine, in stories and in random lives. */
+export const MACHINE_EVENTS = {
+  hold: ({ brokerId }, { network }) => network.delayMs.set(brokerId, Number.POSITIVE_INFINITY),
+  quick: ({ brokerId }, { network }) => {
+    network.delayMs.delete(brokerId);
+    network.release(brokerId);
+  },
+  release: ({ brokerId }, { network }) => network.release(brokerId),
+  giveUp: ({ brokerId }, { network }) => network.giveUp(brokerId),
+  flush: ({ brokerId }, cluster) => cluster.flush(brokerId),
+  kill: ({ brokerId }, cluster) => cluster.kill(brokerId),
+  start: ({ brokerId }, cluster) => cluster.start(brokerId),
+  shutdown: ({ process }) => process?.shutdown(),
+  cut: ({ process }) => process?.cut(),
+  join: ({ process }) => process?.join(),
+  hear: ({ process }) => process?.hear(),
+  pause: setFlag('isPaused', true),
+  resume: setFlag('isPaused', false),
+  deafen: setFlag('isDeaf', true),
+  lose: setFlag('losesNextAnswer', true),
+} satisfies Record<string, (machine: Machine, cluster: Cluster) => void>;
+export type MachineEvent = keyof typeof MACHINE_EVENTS;
+
+function setFlag(flag: 'isPaused' | 'isDeaf' | 'losesNextAnswer', value: boolean) {
+  return ({ process }: Machine): void => {
+    if (process !== null) process[flag] = value;
+  };
+}
+
 export class Cluster {
   readonly controlPlane: ControlPlane;
   readonly machines = new Map<number, Machine>();

@@ -1,14 +1,13 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { resolveReplicaOptions } from '../../../examples/log-broker/src/core/options.ts';
 import { DataDir } from '../../../examples/log-broker/src/log/data-dir.ts';
 import { ReplicaSet } from '../../../examples/log-broker/src/replica-set.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 
-const ROOT = mkdtempSync(join(tmpdir(), 'data-dir-'));
-afterAll(() => rmSync(ROOT, { recursive: true }));
+const ROOT = scratchForAllTests();
 
 let directories = 0;
 function newPath(): string {

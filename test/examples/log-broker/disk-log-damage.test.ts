@@ -1,15 +1,15 @@
 /** What a log does with a file that is not as it was written: a torn end is repaired, anything else is refused. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { LogError } from '../../../examples/log-broker/src/core/log-error.ts';
 import { DiskLog } from '../../../examples/log-broker/src/log/disk-log.ts';
 import { decodeEntries, encodeEntry } from '../../../examples/log-broker/src/log/entry.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 
-const DIRECTORY = mkdtempSync(join(tmpdir(), 'disk-log-damage-'));
+const DIRECTORY = scratchForAllTests();
 const PATH = join(DIRECTORY, '0.log');
-afterAll(() => rmSync(DIRECTORY, { recursive: true }));
 
 function entry(offset: number, leaderEpoch: number, text: string, key: string | null = null): Buffer {
   return encodeEntry({

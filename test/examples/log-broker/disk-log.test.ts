@@ -1,15 +1,12 @@
-/** The log on a real disk: what is appended is read, cut and found again. Damage has a file of its own. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { DiskLog, type FlushPolicy } from '../../../examples/log-broker/src/log/disk-log.ts';
 import { decodeEntries } from '../../../examples/log-broker/src/log/entry.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { MemoryLog } from './memory-log.ts';
 
-const DIRECTORY = mkdtempSync(join(tmpdir(), 'disk-log-'));
-afterAll(() => rmSync(DIRECTORY, { recursive: true }));
+const DIRECTORY = scratchForAllTests();
 
 let files = 0;
 function newPath(): string {

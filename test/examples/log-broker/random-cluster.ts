@@ -1,7 +1,8 @@
 /** Random lives of a cluster of log brokers: what can happen, as values that shrink, and what each does. */
+
 import fc from 'fast-check';
 import type { Acks } from '../../../examples/log-broker/src/core/leader.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, MACHINE_EVENTS, type MachineEvent } from './cluster.ts';
 
 export type Step =
   | { readonly kind: 'produce'; readonly partition: number; readonly acks: Acks; readonly to: number | null }
@@ -16,12 +17,10 @@ export type Step =
   | { readonly kind: 'unheard'; readonly partition: number; readonly broker: number }
   | { readonly kind: 'pull'; readonly brokers: readonly number[] }
   | { readonly kind: 'pulling'; readonly broker: number; readonly on: boolean }
-  | { readonly kind: 'hold' | 'release' | 'giveUp' | 'quick'; readonly broker: number }
   | { readonly kind: 'late'; readonly which: number }
   | { readonly kind: 'disk'; readonly broker: number; readonly slow: boolean }
-  | { readonly kind: 'flush' | 'kill' | 'start' | 'shutdown' | 'pause' | 'resume'; readonly broker: number }
   | { readonly kind: 'power'; readonly broker: number; readonly survivors: number }
-  | { readonly kind: 'cut' | 'join' | 'deafen' | 'hear' | 'lose'; readonly broker: number }
+  | { readonly kind: MachineEvent; readonly broker: number }
   | { readonly kind: 'hearBatches'; readonly broker: number; readonly count: number }
   | { readonly kind: 'time'; readonly ms: number };
 
@@ -96,7 +95,6 @@ export function perform(cluster: Cluster, action: Step, number: number): void {
       break;
     case 'late':
       cluster.network.deliverLate(action.which);
-      cluster.settle();
       break;
     case 'pull':
       for (const id of action.brokers) cluster.pull(id);
@@ -113,10 +111,22 @@ export function perform(cluster: Cluster, action: Step, number: number): void {
     case 'unheard':
       unheard(cluster, action.partition, action.broker, number);
       break;
+    case 'pulling':
+      cluster.machine(action.broker).isPulling = action.on;
+      break;
+    case 'disk':
+      cluster.machine(action.broker).isDiskSlow = action.slow;
+      break;
+    case 'power':
+      cluster.losePower(action.broker, action.survivors);
+      break;
+    case 'hearBatches':
+      cluster.machine(action.broker).process?.hearBatches(action.count);
+      break;
     default:
-      onMachine(cluster, action);
-      cluster.settle();
+      MACHINE_EVENTS[action.kind](cluster.machine(action.broker), cluster);
   }
+  cluster.settle();
 }
 
 function unheard(cluster: Cluster, partition: number, brokerId: number, number: number): void {
@@ -141,73 +151,6 @@ function orphan(
   for (let i = 0; i < count; i++) cluster.produce({ partition, acks: 1, texts: [`m${number}.${i}`] }, leader, 2000);
   for (const id of copiedBy) cluster.pull(id);
   cluster.kill(leader);
-}
-
-function onMachine(
-  cluster: Cluster,
-  action: Exclude<Extract<Step, { readonly broker: number }>, { readonly kind: 'unheard' }>,
-): void {
-  const { network } = cluster;
-  const machine = cluster.machine(action.broker);
-  const { process, brokerId } = machine;
-  switch (action.kind) {
-    case 'pulling':
-      machine.isPulling = action.on;
-      break;
-    case 'hold':
-      network.delayMs.set(brokerId, Number.POSITIVE_INFINITY);
-      break;
-    case 'quick':
-      network.delayMs.delete(brokerId);
-      network.release(brokerId);
-      break;
-    case 'release':
-      network.release(brokerId);
-      break;
-    case 'giveUp':
-      network.giveUp(brokerId);
-      break;
-    case 'disk':
-      machine.isDiskSlow = action.slow;
-      break;
-    case 'flush':
-      cluster.flush(brokerId);
-      break;
-    case 'kill':
-      cluster.kill(brokerId);
-      break;
-    case 'power':
-      cluster.losePower(brokerId, action.survivors);
-      break;
-    case 'start':
-      cluster.start(brokerId);
-      break;
-    case 'shutdown':
-      process?.shutdown();
-      break;
-    case 'pause':
-    case 'resume':
-      if (process !== null) process.isPaused = action.kind === 'pause';
-      break;
-    case 'cut':
-      process?.cut();
-      break;
-    case 'join':
-      process?.join();
-      break;
-    case 'deafen':
-      if (process !== null) process.isDeaf = true;
-      break;
-    case 'hear':
-      process?.hear();
-      break;
-    case 'hearBatches':
-      process?.hearBatches(action.count);
-      break;
-    case 'lose':
-      if (process !== null) process.losesNextAnswer = true;
-      break;
-  }
 }
 
 /** Everything works again, and has the time to recover. */

@@ -191,11 +191,8 @@ describe('pulls', () => {
 
 describe('pulls to a leader with older entries', () => {
   test('pulls: of an epoch that is not here, though the one before reaches further: told where that one ends', () => {
-    log.append(
-      ['a', 'b', 'c'].map((text) => ({ key: null, value: Buffer.from(text) })),
-      3,
-      0,
-    );
+    const messages = ['a', 'b', 'c'].map((text) => ({ key: null, value: Buffer.from(text) }));
+    log.append(messages, 3, 0);
     replica.becomeLeader(PARTITION, 0);
     const pull = { ...PULL, offset: 2, lastEpoch: 4 };
     expect(replica.answerPull(pull)).toEqual({ kind: 'diverging', end: { epoch: 3, endOffset: 3 } });

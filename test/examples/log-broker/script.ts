@@ -17,39 +17,16 @@
  *                                                repeats itself is not told: pulls, numbered acknowledgements
  *   show [partition]
  */
+
 import type { Acks } from '../../../examples/log-broker/src/core/leader.ts';
-import type { BrokerProcess } from './broker-process.ts';
-import { Cluster } from './cluster.ts';
+import { Words } from '../../fixtures/script-words.ts';
+import { Cluster, MACHINE_EVENTS, type MachineEvent } from './cluster.ts';
 import { showPartition, textsOf } from './show-partition.ts';
 
 const ACKS: Readonly<Record<string, Acks>> = { all: -1, '1': 1, '0': 0 };
 const TIMEOUT_MS = 5000;
 /** The acknowledgement of a message of `time … produce=…`. */
 const NUMBERED = /^m\d+: acknowledged/;
-
-/** The words of a command: plain ones in order, `name=value` by name. */
-class Words {
-  readonly plain: string[] = [];
-  readonly #named = new Map<string, string>();
-
-  constructor(words: readonly string[]) {
-    for (const word of words) {
-      const at = word.indexOf('=');
-      if (at < 0) this.plain.push(word);
-      else this.#named.set(word.slice(0, at), word.slice(at + 1));
-    }
-  }
-
-  text(name: string, otherwise: string): string {
-    return this.#named.get(name) ?? otherwise;
-  }
-  number(name: string, otherwise: number): number {
-    return Number(this.#named.get(name) ?? otherwise);
-  }
-  get numbers(): number[] {
-    return this.plain.map(Number);
-  }
-}
 
 export class Script {
   #cluster: Cluster | null = null;
@@ -101,11 +78,11 @@ export class Script {
       case 'consume':
         return [this.#consume(words)];
       case 'pull':
-        for (const id of words.numbers) world.pull(id);
+        for (const id of words.plain.map(Number)) world.pull(id);
         return [];
       case 'pulling':
       case 'idle':
-        for (const id of words.numbers) world.machine(id).isPulling = name === 'pulling';
+        for (const id of words.plain.map(Number)) world.machine(id).isPulling = name === 'pulling';
         return [];
       case 'slow':
         world.network.delayMs.set(brokerId, Number(second));
@@ -113,16 +90,6 @@ export class Script {
       case 'disk':
         world.machine(brokerId).isDiskSlow = second === 'slow';
         world.settle();
-        return [];
-      case 'flush':
-        world.flush(brokerId);
-        world.settle();
-        return [];
-      case 'kill':
-        world.kill(brokerId);
-        return [];
-      case 'start':
-        world.start(brokerId);
         return [];
       case 'elect':
         world.controlPlane.electUncleanly(Number(first));
@@ -134,36 +101,11 @@ export class Script {
       case 'show':
         return showPartition(world, Number(first));
       default:
-        this.#toProcess(name, world.machine(brokerId).process);
+        if (!(name in MACHINE_EVENTS)) throw new Error(`no such command: ${name}`);
+        if (name !== 'start' && world.machine(brokerId).process === null) throw new Error('the broker does not run');
+        MACHINE_EVENTS[name as MachineEvent](world.machine(brokerId), world);
         world.settle();
         return [];
-    }
-  }
-
-  #toProcess(name: string, to: BrokerProcess | null): void {
-    if (to === null) throw new Error('the broker does not run');
-    switch (name) {
-      case 'pause':
-      case 'resume':
-        to.isPaused = name === 'pause';
-        break;
-      case 'cut':
-        to.cut();
-        break;
-      case 'join':
-        to.join();
-        break;
-      case 'deafen':
-        to.isDeaf = true;
-        break;
-      case 'hear':
-        to.hear();
-        break;
-      case 'lose':
-        to.losesNextAnswer = true;
-        break;
-      default:
-        throw new Error(`no such command: ${name}`);
     }
   }
 
@@ -175,7 +117,7 @@ export class Script {
       this.#told.push(`producer: ${texts.join(' ')}: nobody can be reached`);
       return;
     }
-    const acks = ACKS[words.text('acks', 'all')] ?? -1;
+    const acks = ACKS[words.text('acks') ?? 'all'] ?? -1;
     this.#world.produce({ partition, texts, acks }, to, words.number('timeout', TIMEOUT_MS));
   }
 
