@@ -24,12 +24,11 @@ export class Histogram {
   #count = 0;
   #sumMs = 0;
 
-  /** `times`: how many durations of this length there were. */
-  observe(ms: number, times: number = 1): void {
+  observe(ms: number): void {
     const at = ms <= LEAST_MS ? 0 : Math.min(LAST, Math.ceil(Math.log2(ms / LEAST_MS) * STEPS));
-    this.#counts[at] = (this.#counts[at] as number) + times;
-    this.#count += times;
-    this.#sumMs += ms * times;
+    this.#counts[at] = (this.#counts[at] as number) + 1;
+    this.#count++;
+    this.#sumMs += ms;
   }
 
   get count(): number {

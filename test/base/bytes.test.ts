@@ -1,0 +1,17 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ArrayPool } from '../../src/base/bytes.ts';
+
+test('arrays of a pool begin as zeros and never overlap', () => {
+  const wishes = fc.array(fc.tuple(fc.constantFrom('bytes', 'int32'), fc.nat(2_100)), { maxLength: 200, size: 'max' });
+  fc.assert(
+    fc.property(wishes, (wanted) => {
+      const pool = new ArrayPool();
+      for (const [kind, length] of wanted) {
+        const array = pool[kind](length);
+        expect([array.length, array.some((value) => value !== 0)]).toEqual([length, false]);
+        array.fill(-1);
+      }
+    }),
+  );
+});
