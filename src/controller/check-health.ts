@@ -10,7 +10,7 @@ import { type Outcome, type Steps, unit } from './outcome.ts';
 import { minInsyncReplicas, neededInSync } from './topic-settings.ts';
 
 /** The cost of reading a row, compared to the table's own scans. */
-const ROW_COST = 4;
+const ROW_COST = 16;
 
 interface Counts {
   underReplicated: number;

@@ -41,14 +41,14 @@ type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 type Listing = Extract<Reply, { readonly kind: 'ListTopics' | 'DescribeTopics' | 'ListPartitionReassignments' }>;
 
 /** The command without its topics and resources, and a separate command for each of them; null: it cannot be divided. */
-export function divided(command: Command): { readonly rest: Divisible; readonly items: readonly Divisible[] } | null {
+export function divided(command: Command): { readonly rest: Divisible; items(): readonly Divisible[] } | null {
   if (!(command.kind in LISTS)) return null;
   const divisible = command as Divisible;
   const entries = entriesOf(divisible);
   if (entries === null) return null;
   return {
     rest: withEntries(divisible, []),
-    items: entries.map((entry) => withEntries(divisible, [entry])),
+    items: () => entries.map((entry) => withEntries(divisible, [entry])),
   };
 }
 

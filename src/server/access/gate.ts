@@ -156,11 +156,12 @@ export class Gate {
         if (parts === null || whyNot(parts.rest, others, judgeNow) !== null)
           return refused(command.kind, why) ?? wholeOf(command);
         this.#note(peer, principal, command.kind, why);
-        const verdicts = parts.items.map((item) => {
+        const items = parts.items();
+        const verdicts = items.map((item) => {
           const message = whyNot(item, others, judgeNow);
           return message === null ? null : failure(codeOf(item), message);
         });
-        return allowedPart(command, parts.items, verdicts);
+        return allowedPart(command, items, verdicts);
       },
       refusalOf: (what, role, need) => {
         const ended = refused(what, outdated());
