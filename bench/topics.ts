@@ -1,6 +1,10 @@
 /** Measures a very large number of topics: requests about all of them, and the restart after a crash. */
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../src/base/error.ts';
+import { ZERO_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
+import { encodeRequest } from '../src/net/kafka/wire/frames.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
 import { diagnose, firstAnswer, inFlight, registerPaperBrokers, residentBytes, topic } from './fixture.ts';
 import { ms, perSecond } from './table.ts';
@@ -24,6 +28,9 @@ export async function topics(
     `create ${TOPICS} topics of ${PARTITIONS} partitions, ${PIECE} in a command`,
     perSecond(TOPICS, performance.now() - started),
   );
+  // The snapshot and the hash that follow so many records are not part of the questions.
+  await sleep(5_000);
+  const leaderPort = cluster.ports[(await cluster.activeController(admin)) - 1] ?? 0;
   await diagnose(cluster);
 
   const measured = async (what: string, ask: () => Promise<string>): Promise<void> => {
@@ -45,6 +52,12 @@ export async function topics(
         .length;
     }
     return `${described} topics`;
+  });
+  await measured(`the same with Kafka's Metadata, ${PIECE * 100} in a request`, async () => {
+    let bytes = 0;
+    for (let at = 0; at < TOPICS; at += PIECE * 100)
+      bytes += await metadataBytes(leaderPort, names.slice(at, at + PIECE * 100));
+    return `${(bytes / MIB).toFixed(0)} MiB`;
   });
 
   await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
@@ -77,4 +90,23 @@ async function describe(admin: AdminClient, names: readonly string[]): Promise<s
     if (error instanceof QuorateError) return error.code;
     throw error;
   }
+}
+
+/** Sends Kafka's Metadata request, reads the whole response, and returns its size. */
+async function metadataBytes(port: number, names: readonly string[]): Promise<number> {
+  const request = encodeRequest('Metadata', 12, 1, 'bench', {
+    topics: names.map((name) => ({ name, topicId: ZERO_UUID })),
+  });
+  const head = Buffer.alloc(4);
+  head.writeInt32BE(request.length);
+  const socket = connect(port, '127.0.0.1');
+  socket.write(Buffer.concat([head, request]));
+  let size: number | null = null;
+  let received = -head.length;
+  for await (const chunk of socket as AsyncIterable<Buffer>) {
+    size ??= chunk.readInt32BE();
+    received += chunk.length;
+    if (received >= size) return size;
+  }
+  throw new Error('the controller closed the connection');
 }

@@ -17,7 +17,7 @@ import { alterConfigs, describeConfigs, incrementalAlterConfigs } from './reques
 import { featuresTold, updateFeatures } from './requests/feature.ts';
 import { fetch } from './requests/fetch.ts';
 import { fetchSnapshot } from './requests/fetch-snapshot.ts';
-import { describeTopicPartitions, metadata } from './requests/metadata.ts';
+import { metadata } from './requests/metadata.ts';
 import {
   addRaftVoter,
   describeCluster,
@@ -29,6 +29,7 @@ import {
 import { alterPartitionReassignments, listPartitionReassignments } from './requests/reassignment.ts';
 import { createDelegationToken, expireDelegationToken, renewDelegationToken } from './requests/token.ts';
 import { createPartitions, createTopics, deleteTopics, electLeaders } from './requests/topic.ts';
+import { describeTopicPartitions } from './requests/topic-pages.ts';
 import { alterClientQuotas, alterUserScramCredentials, describeUserScramCredentials } from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import type { Context, Handler } from './serving.ts';

@@ -2,12 +2,13 @@
 
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { AnswerParts, ControllerService } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
-import type { RequestOf } from '../../net/kafka/wire/frames.ts';
+import type { EncodedList } from '../../net/kafka/wire/coder.ts';
+import { type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
-import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
+import { wholeOf } from '../access/allowed-part.ts';
 import type { Caller } from '../access/gate.ts';
 import type { BrokerFollower } from './broker-follower.ts';
 import type { BrokerPositions } from './broker-positions.ts';
@@ -64,26 +65,71 @@ type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failu
 export function run<C extends Command>(context: Context, command: C, done: Done<C>, orRole?: Role | undefined): void {
   const part = context.caller?.allowed(command, orRole) ?? wholeOf(command);
   if ('code' in part) done(null, part);
-  else submit(context, part, done);
+  else submit<C>(context, part.command, (reply, failure) => done(reply && part.completion()(reply), failure));
+}
+
+/**
+ * Asks a question whose answer may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
+ * `begin` creates what collects the parts. It is called again if the answer starts again. After a failure, `done` gets an empty one.
+ */
+export function ask<C extends Command, T>(
+  context: Context,
+  command: C,
+  begin: () => T,
+  add: (into: T, part: Replies[C['kind']]) => void,
+  done: (collected: T, failure: Failure | null) => void,
+): void {
+  const allowed = context.caller?.allowed(command) ?? wholeOf(command);
+  let collected = begin();
+  if ('code' in allowed) {
+    done(collected, allowed);
+    return;
+  }
+  let complete = allowed.completion();
+  const parts: AnswerParts = {
+    begin: () => {
+      collected = begin();
+      complete = allowed.completion();
+    },
+    add: (part) => add(collected, complete(part, false) as Replies[C['kind']]),
+  };
+  const ended: Done<C> = (last, failure) => {
+    if (last === null) done(begin(), failure);
+    else {
+      add(collected, complete(last));
+      done(collected, null);
+    }
+  };
+  submit(context, allowed.command, ended, parts);
+}
+
+/** Like {@link ask}, for an answer that becomes the array `field` of the response. `itemsOf` converts one part. */
+export function askForList<A extends ApiName, C extends Command, T>(
+  request: RequestOf<A>,
+  field: keyof ResponseFields<A> & string,
+  context: Context,
+  command: C,
+  itemsOf: (part: Replies[C['kind']], firstIndex: number) => readonly T[],
+  done: (list: EncodedList<T>, failure: Failure | null) => void,
+): void {
+  const begin = (): EncodedList<T> => responseList(request, field);
+  ask(context, command, begin, (list, part) => list.add(itemsOf(part, list.count)), done);
 }
 
 /** All brokers. Every client that gets an answer may know their addresses. */
 export function describeBrokers(context: Context, done: Done<DescribeBrokersCommand>): void {
-  submit(context, wholeOf({ kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }), done);
+  submit(context, { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }, done);
 }
 
-function submit<C extends Command>({ service, origin, notLeading }: Context, part: AllowedPart, done: Done<C>): void {
-  service.submit(
-    part.command,
-    (result: CommandResult) => {
-      if (result.kind === 'reply') done(part.completion()(result.reply) as Replies[C['kind']], NO_FAILURE);
-      else {
-        if (isNotLeading(result.failure)) notLeading?.();
-        done(null, result.failure);
-      }
-    },
-    origin,
-  );
+function submit<C extends Command>(context: Context, command: Command, done: Done<C>, parts?: AnswerParts): void {
+  const ended = (result: CommandResult): void => {
+    if (result.kind === 'reply') done(result.reply as Replies[C['kind']], NO_FAILURE);
+    else {
+      if (isNotLeading(result.failure)) context.notLeading?.();
+      done(null, result.failure);
+    }
+  };
+  context.service.submit(command, ended, context.origin, parts);
 }
 
 /** Whether the error tells Kafka's brokers and clients to ask the leader instead. */

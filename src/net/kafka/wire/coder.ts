@@ -1,10 +1,11 @@
 /** Reads and writes single values and arrays, from which `struct-coder.ts` builds messages. */
+import { totalLength } from '../../../base/bytes.ts';
 import { fitUtf8 } from '../../../base/utf8.ts';
 import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
 import type { WireReader } from './reader.ts';
 import type { ScalarName } from './schema.ts';
 import { FieldError } from './wire-error.ts';
-import { MAX_TEXT_BYTES, type WireWriter } from './writer.ts';
+import { MAX_TEXT_BYTES, WireWriter } from './writer.ts';
 
 /** Reads and writes the values of one type in one version. */
 export interface Coder {
@@ -53,6 +54,49 @@ export function scalarCoder(type: ScalarName, flexible: boolean, nullable: boole
   return { ...fixed, isZero: (value) => value === fixed.zero };
 }
 
+/** An array whose elements are written a few at a time, ahead of its message. Their bytes take far less memory than the objects. */
+export class EncodedList<T> {
+  readonly #element: Coder;
+  readonly #writer = new WireWriter();
+  readonly #pieces: Uint8Array[] = [];
+  #count = 0;
+  /** Why an element could not be written. It is thrown when the message is written. */
+  #problem: FieldError | null = null;
+
+  constructor(element: Coder) {
+    this.#element = element;
+  }
+
+  get count(): number {
+    return this.#count;
+  }
+
+  add(values: readonly T[]): void {
+    try {
+      for (const value of values) {
+        this.#count++;
+        this.#element.write(this.#writer, value);
+      }
+    } catch (thrown) {
+      if (!(thrown instanceof FieldError)) throw thrown;
+      this.#problem ??= thrown.within(`[${this.#count - 1}]`);
+    }
+    this.#pieces.push(this.#writer.finish());
+  }
+
+  /** Stands for the array in the fields of a message. It can only be written, not read. */
+  asField(): readonly T[] {
+    return this as unknown as readonly T[];
+  }
+
+  writeElements(writer: WireWriter): void {
+    if (this.#problem !== null) throw this.#problem;
+    // With room for the fields that follow, so that the buffer is not copied for them.
+    writer.reserve(totalLength(this.#pieces) + 256);
+    for (const piece of this.#pieces) writer.data(piece);
+  }
+}
+
 /** An array of elements that `element` reads. */
 export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean): Coder {
   const leastBytes = Math.max(1, element.leastBytes);
@@ -73,6 +117,11 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
     write: (writer, value) => {
       if (value === null) {
         writeNull(writer, flexible, 4);
+        return;
+      }
+      if (value instanceof EncodedList) {
+        writeLength(writer, value.count, flexible);
+        value.writeElements(writer);
         return;
       }
       const values = value as readonly unknown[];

@@ -5,9 +5,9 @@
 
 import type { RequestBody, RequestFields, ResponseBody, ResponseFields } from './apis.ts';
 import { API_NAMES, APIS, type ApiName, isFlexible } from './apis.ts';
-import type { Coder } from './coder.ts';
+import { type Coder, EncodedList } from './coder.ts';
 import { WireReader } from './reader.ts';
-import { coderOf } from './struct-coder.ts';
+import { coderOf, elementCoder } from './struct-coder.ts';
 import { naming, WireError } from './wire-error.ts';
 import { WireWriter } from './writer.ts';
 
@@ -90,8 +90,17 @@ export function encodeResponse<A extends ApiName>(
     writer.int32(correlationId);
     if (hasResponseTags(api, apiVersion)) writer.uvarint(0);
     coder.write(writer, body);
-    return writer.finish();
+    return writer.bytes.subarray(0, writer.length);
   });
+}
+
+/** An empty array for the response to a request. `path` names the arrays from the outside in. */
+export function responseList<T>(
+  { api, apiVersion }: Pick<Request, 'api' | 'apiVersion'>,
+  ...path: readonly string[]
+): EncodedList<T> {
+  const { response, flexible } = APIS[api];
+  return new EncodedList(elementCoder(response, path, apiVersion, flexible ?? Number.POSITIVE_INFINITY));
 }
 
 /** Reads the response to a request of that version. Throws {@link WireError}. */

@@ -2,6 +2,7 @@
  * Builds the functions that read and write a struct in one version from its description (`schema.ts`). They are built
  * once, so no description is needed when a message is read or written.
  */
+import { broken } from '../../../base/assert.ts';
 import { arrayCoder, type Coder, nullableCoder, scalarCoder } from './coder.ts';
 import { attributesOf, type FieldSchema, type Nested, type ScalarName, type Schema } from './schema.ts';
 import { FieldError } from './wire-error.ts';
@@ -26,6 +27,15 @@ export function coderOf(schema: Schema, version: number, flexibleFrom: number): 
   const coder = made.get(version) ?? structCoder(schema, version, version >= flexibleFrom);
   made.set(version, coder);
   return coder;
+}
+
+/** The coder for the elements of an array of structs. `path` names the arrays from the outside in. */
+export function elementCoder(schema: Schema, path: readonly string[], version: number, flexibleFrom: number): Coder {
+  const element = path.reduce((outer, name) => {
+    const { nested } = partsOf(outer[name] ?? '');
+    return nested !== null && isArray(nested) ? nested[0] : broken(`${name} is no array of structs`);
+  }, schema);
+  return coderOf(element, version, flexibleFrom);
 }
 
 function structCoder(schema: Schema, version: number, flexible: boolean): Coder {

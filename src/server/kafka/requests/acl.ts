@@ -11,7 +11,7 @@ import {
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { AclFilter } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
-import { type Handler, run } from '../serving.ts';
+import { askForList, type Handler, run } from '../serving.ts';
 
 /** Matches everything in a filter. */
 const ANY = 1;
@@ -61,24 +61,29 @@ export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, answer) => 
   });
 };
 
-export const describeAcls: Handler<'DescribeAcls'> = ({ body }, context, answer) => {
+export const describeAcls: Handler<'DescribeAcls'> = (request, context, answer) => {
   if (!context.node.takesAcls) {
     answer({ ...SECURITY_DISABLED, resources: [] });
     return;
   }
-  const filter = filterOf(body);
+  const filter = filterOf(request.body);
   if ('code' in filter) {
     answer({ ...problemOf(filter), resources: [] });
     return;
   }
-  run(context, { kind: 'DescribeAcls', filter }, (reply, problem) => {
-    answer({ ...problemOf(reply === null ? problem : null), resources: resourcesOf(reply?.acls ?? []) });
-  });
+  askForList(
+    request,
+    'resources',
+    context,
+    { kind: 'DescribeAcls', filter },
+    ({ acls }) => resourcesOf(acls),
+    (list, problem) => answer({ ...problemOf(problem), resources: list.asField() }),
+  );
 };
 
 type Described = ResponseFields<'DescribeAcls'>['resources'][number];
 
-/** Groups ACLs by resource. They are already in this order. */
+/** Groups ACLs by resource. They are already in this order. A resource at the end of one part may appear again in the next. */
 function resourcesOf(acls: readonly Acl[]): readonly Described[] {
   const resources: (Omit<Described, 'acls'> & { readonly acls: Described['acls'][number][] })[] = [];
   for (const acl of acls) {

@@ -9,10 +9,11 @@ import type {
   ConfigDescription,
   ConfigOperation,
   ConfigResource,
+  Replies,
 } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { problemOf } from '../errors.ts';
-import { type Handler, run } from '../serving.ts';
+import { askForList, type Handler, run } from '../serving.ts';
 import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnSettings } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
@@ -66,7 +67,8 @@ function changesOf(configs: readonly Change[]): readonly ConfigChange[] | null {
   return changes;
 }
 
-export const describeConfigs: Handler<'DescribeConfigs'> = ({ body }, context, answer) => {
+export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, answer) => {
+  const { body } = request;
   const { known, unknown, loggers } = sorted(body.resources);
   const ofLoggers = loggers.map(({ resourceType, resourceName }) => {
     const result = describeLoggers(context, resourceName);
@@ -79,32 +81,32 @@ export const describeConfigs: Handler<'DescribeConfigs'> = ({ body }, context, a
     names: configurationKeys,
   }));
   const documented = body.includeDocumentation ? ({ includeDocumentation: true } as const) : {};
-  run(context, { kind: 'DescribeConfigs', resources, ...documented }, (reply, problem) => {
-    const own = String(context.service.status().nodeId);
-    const told = (configs: readonly ConfigDescription[], asked: (typeof resources)[number] | undefined) => {
-      const isBroker = asked?.resourceType === 'BROKER';
-      const all = configs.map((config) => described(config, body, isBroker && asked.resourceName === ''));
-      return isBroker && asked.resourceName === own
-        ? withOwnSettings(all, context.node, asked.names, body.includeSynonyms)
-        : all;
-    };
-    const results = reply?.resources ?? resources.map((resource) => ({ ...resource, result: problem }));
-    answer({
-      results: [
-        ...results.map(({ resourceType, resourceName, result }, at) => ({
-          ...problemOf('code' in result ? result : null),
-          resourceType: CONFIG_RESOURCE_TYPES[resourceType],
-          resourceName,
-          configs: 'code' in result ? [] : told(result.configs, resources[at]),
-        })),
-        ...ofLoggers,
-        ...unknown.map((resource) => ({ ...resource, ...problemOf(UNKNOWN_TYPE), configs: [] })),
-      ],
-    });
+  const own = String(context.service.status().nodeId);
+  const told = (configs: readonly ConfigDescription[], asked: (typeof resources)[number] | undefined) => {
+    const isBroker = asked?.resourceType === 'BROKER';
+    const all = configs.map((config) => described(config, body, isBroker && asked.resourceName === ''));
+    return isBroker && asked.resourceName === own
+      ? withOwnSettings(all, context.node, asked.names, body.includeSynonyms)
+      : all;
+  };
+  const resultsOf = (part: Pick<Replies['DescribeConfigs'], 'resources'>, first: number): readonly Result[] =>
+    part.resources.map(({ resourceType, resourceName, result }, at) => ({
+      resourceType: CONFIG_RESOURCE_TYPES[resourceType],
+      resourceName,
+      configs: 'code' in result ? [] : told(result.configs, resources[first + at]),
+      ...problemOf('code' in result ? result : null),
+    }));
+  const command = { kind: 'DescribeConfigs', resources, ...documented } as const;
+  askForList(request, 'results', context, command, resultsOf, (list, result) => {
+    if (result !== null) list.add(resultsOf({ resources: resources.map((resource) => ({ result, ...resource })) }, 0));
+    list.add(ofLoggers);
+    list.add(unknown.map((resource) => ({ ...resource, ...problemOf(UNKNOWN_TYPE), configs: [] })));
+    answer({ results: list.asField() });
   });
 };
 
-type Described = ResponseFields<'DescribeConfigs'>['results'][number]['configs'][number];
+type Result = ResponseFields<'DescribeConfigs'>['results'][number];
+type Described = Result['configs'][number];
 
 /** `isForAllBrokers`: as in Kafka, built-in defaults are listed for a single broker or topic, but not for the default of all brokers. */
 function described(

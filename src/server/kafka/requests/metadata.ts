@@ -1,15 +1,19 @@
 /**
- * Metadata and DescribeTopicPartitions: clients may bootstrap from a controller, even if no broker is running. The
+ * Metadata: clients may bootstrap from a controller, even if no broker is running. The
  * answer shows what this node has applied, like a broker's.
  *
  * Clients send their next requests to the nodes in this answer, and many of those can only be served by brokers. So it
  * lists only brokers, except in two cases: a client that requests everything wants to see the leader, and without
  * running brokers there is only a controller.
  */
+
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import { isContinued } from '../../../controller/answer-steps.ts';
 import type { SecurityProtocol } from '../../../metadata/records.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import type { EncodedList } from '../../../net/kafka/wire/coder.ts';
+import { type RequestOf, responseList } from '../../../net/kafka/wire/frames.ts';
 import type {
   DescribeBrokersReply,
   DescribeTopicsReply,
@@ -17,16 +21,18 @@ import type {
   TopicSelector,
 } from '../../../schema/commands/commands.ts';
 import { kafkaError } from '../errors.ts';
-import { type Answer, type Context, describeBrokers, endpointOf, type Handler, run } from '../serving.ts';
+import { ask, type Context, describeBrokers, endpointOf, type Handler } from '../serving.ts';
 
 const LEADER_NOT_AVAILABLE = 5;
 /** Kafka's brokers create these topics on demand. */
 export const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 
 type MetadataTopic = ResponseFields<'Metadata'>['topics'][number];
+type MetadataPartition = MetadataTopic['partitions'][number];
 type Described = DescribeTopicsReply['topics'][number];
 
-export const metadata: Handler<'Metadata'> = ({ body, apiVersion }, context, answer) => {
+export const metadata: Handler<'Metadata'> = (request, context, answer) => {
+  const { body, apiVersion } = request;
   const isAll = body.topics === null || (apiVersion === 0 && body.topics.length === 0);
   const selectors = isAll
     ? null
@@ -35,17 +41,53 @@ export const metadata: Handler<'Metadata'> = ({ body, apiVersion }, context, ans
     const brokers = nodes.map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
     const { clusterId } = context.service.status();
     const up = new Set(nodes.map(({ nodeId }) => nodeId));
-    describe(context, selectors, (topics, errorCode) =>
-      answer({
-        errorCode,
-        brokers,
-        clusterId,
-        controllerId,
-        topics: topics.map((topic) => mayAppear(topicOf(topic, up), body.allowAutoTopicCreation)),
-      }),
+    const convert = (topic: Described): MetadataTopic => mayAppear(topicOf(topic, up), body.allowAutoTopicCreation);
+    ask(
+      context,
+      { kind: 'DescribeTopics', topics: selectors, consistency: 'local' },
+      () => new EncodedTopics(request),
+      (topics, part) => topics.add(part.topics.map(convert), isContinued(part)),
+      (topics, failure) => {
+        // A client that may describe no topic gets an empty list, as from a broker.
+        const seesNothing = isAll && failure?.code === 'CLUSTER_AUTHORIZATION_FAILED';
+        const errorCode = kafkaError(seesNothing ? null : failure);
+        answer({ errorCode, brokers, clusterId, controllerId, topics: topics.end() });
+      },
     );
   });
 };
+
+/** The topics of a response. The last one stays open, because the next part may have more of its partitions. */
+class EncodedTopics {
+  readonly #request: RequestOf<'Metadata'>;
+  readonly #topics: EncodedList<MetadataTopic>;
+  #last: { readonly topic: MetadataTopic; readonly partitions: EncodedList<MetadataPartition> } | null = null;
+
+  constructor(request: RequestOf<'Metadata'>) {
+    this.#request = request;
+    this.#topics = responseList(request, 'topics');
+  }
+
+  /** `continues`: the first topic is the same as the last one so far. */
+  add(topics: MetadataTopic[], continues: boolean): void {
+    if (continues) this.#last?.partitions.add(topics.shift()?.partitions ?? []);
+    const topic = topics.pop();
+    if (topic === undefined) return;
+    this.#closeLast();
+    this.#topics.add(topics);
+    this.#last = { topic, partitions: responseList(this.#request, 'topics', 'partitions') };
+    this.#last.partitions.add(topic.partitions);
+  }
+
+  end(): readonly MetadataTopic[] {
+    this.#closeLast();
+    return this.#topics.asField();
+  }
+
+  #closeLast(): void {
+    if (this.#last !== null) this.#topics.add([{ ...this.#last.topic, partitions: this.#last.partitions.asField() }]);
+  }
+}
 
 /** Brokers create a topic when a client writes to it. Until it exists, the client must ask again, perhaps a broker. */
 function mayAppear(topic: MetadataTopic, isCreatedOnDemand: boolean): MetadataTopic {
@@ -54,7 +96,7 @@ function mayAppear(topic: MetadataTopic, isCreatedOnDemand: boolean): MetadataTo
 }
 
 /** The running brokers, and the leader if it should be listed. */
-function withNodes(
+export function withNodes(
   context: Context,
   withLeader: boolean,
   done: (nodes: readonly KafkaNode[], controllerId: number) => void,
@@ -72,19 +114,7 @@ function withNodes(
   });
 }
 
-function describe(
-  context: Context,
-  topics: readonly TopicSelector[] | null,
-  done: (topics: readonly Described[], errorCode: number) => void,
-): void {
-  run(context, { kind: 'DescribeTopics', topics, consistency: 'local' }, (reply, failure) => {
-    // A client that may describe no topic gets an empty list, as from a broker.
-    const seesNothing = topics === null && failure.code === 'CLUSTER_AUTHORIZATION_FAILED';
-    done(reply?.topics ?? [], seesNothing ? ERROR_NUMBERS.NONE : kafkaError(failure));
-  });
-}
-
-function topicOf(topic: Described, up: ReadonlySet<number>): MetadataTopic {
+export function topicOf(topic: Described, up: ReadonlySet<number>): MetadataTopic {
   if ('code' in topic) {
     const { topic: asked } = topic;
     const name = 'name' in asked ? asked.name : null;
@@ -112,77 +142,6 @@ function partitionOf(partition: PartitionDescription, up: ReadonlySet<number>) {
     isrNodes: isr,
     offlineReplicas: replicas.filter((id) => !up.has(id)),
   };
-}
-
-/** Maximum number of partitions in one answer. */
-const MAX_PARTITIONS = 2000;
-
-export const describeTopicPartitions: Handler<'DescribeTopicPartitions'> = ({ body }, context, answer) => {
-  const limit = Math.min(Math.max(1, body.responsePartitionLimit), MAX_PARTITIONS);
-  const from = body.cursor;
-  const isLeft = (name: string): boolean => from === null || name >= from.topicName;
-  if (body.topics.length > 0) {
-    const names = [...new Set(body.topics.map(({ name }) => name))].sort().filter(isLeft);
-    describePage(context, names, names.length, from, limit, answer);
-    return;
-  }
-  // No names means all topics.
-  run(context, { kind: 'ListTopics', consistency: 'local' }, (reply) => {
-    const topics = (reply?.topics ?? []).filter(({ name }) => isLeft(name));
-    let partitions = -(from?.partitionIndex ?? 0);
-    const isFull = topics.findIndex((topic) => {
-      partitions += topic.partitions;
-      return partitions >= limit;
-    });
-    const count = isFull < 0 ? topics.length : isFull + 1;
-    const names = topics.map(({ name }) => name);
-    describePage(context, names, count, from, limit, answer);
-  });
-};
-
-/** Describes up to `count` of these topics from a position on, as far as they fit, and where the next page begins. */
-function describePage(
-  context: Context,
-  names: readonly string[],
-  count: number,
-  from: { readonly topicName: string; readonly partitionIndex: number } | null,
-  limit: number,
-  answer: Answer<'DescribeTopicPartitions'>,
-): void {
-  const selectors = names.slice(0, count).map((name) => ({ name }));
-  withNodes(context, false, (nodes) => {
-    const up = new Set(nodes.map(({ nodeId }) => nodeId));
-    describe(context, selectors, (described) => {
-      const topics: ResponseFields<'DescribeTopicPartitions'>['topics'][number][] = [];
-      let left = limit;
-      for (const topic of described) {
-        const told = topicOf(topic, up);
-        const skipped = told.name === from?.topicName ? from.partitionIndex : 0;
-        const page = told.partitions.slice(skipped, skipped + left);
-        const eligible = 'code' in topic ? [] : topic.partitions;
-        const partitions = page.map((partition) => ({
-          ...partition,
-          offlineReplicas: partition.offlineReplicas ?? [],
-          eligibleLeaderReplicas: eligible[partition.partitionIndex]?.elr ?? [],
-          lastKnownElr: eligible[partition.partitionIndex]?.lastKnownElr ?? [],
-        }));
-        topics.push({ ...told, topicId: told.topicId, partitions });
-        left -= page.length;
-        if (left > 0) continue;
-        answer({ topics, nextCursor: cursorAfter(told, skipped + page.length, names) });
-        return;
-      }
-      const next = names[count];
-      answer({ topics, ...(next === undefined ? {} : { nextCursor: { topicName: next, partitionIndex: 0 } }) });
-    });
-  });
-}
-
-/** null: everything was sent. */
-function cursorAfter({ name, partitions }: MetadataTopic, end: number, names: readonly string[]) {
-  if (name !== null && end < partitions.length) return { topicName: name, partitionIndex: end };
-  const next = names[names.indexOf(name ?? '') + 1];
-  return next === undefined ? null : { topicName: next, partitionIndex: 0 };
 }
 
 /** A broker in the form for Kafka's clients: with one address. */

@@ -1,6 +1,6 @@
 /** Requests to reassign partitions. */
-import { kafkaError, problemOf } from '../errors.ts';
-import { type Handler, run } from '../serving.ts';
+import { problemOf } from '../errors.ts';
+import { askForList, type Handler, run } from '../serving.ts';
 
 export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, answer) => {
   const { allowReplicationFactorChange } = body;
@@ -23,16 +23,19 @@ export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'>
   );
 };
 
-export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = ({ body }, context, answer) => {
-  const topics = body.topics?.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })) ?? null;
-  run(context, { kind: 'ListPartitionReassignments', topics }, (reply, failure) =>
-    answer({
-      errorCode: kafkaError(failure),
-      errorMessage: reply === null ? failure.message : null,
-      topics: (reply?.topics ?? []).map(({ name, partitions }) => ({
+export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = (request, context, answer) => {
+  const topics =
+    request.body.topics?.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })) ?? null;
+  askForList(
+    request,
+    'topics',
+    context,
+    { kind: 'ListPartitionReassignments', topics },
+    (part) =>
+      part.topics.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partition, ...replicas }) => ({ partitionIndex: partition, ...replicas })),
       })),
-    }),
+    (list, problem) => answer({ ...problemOf(problem), topics: list.asField() }),
   );
 };

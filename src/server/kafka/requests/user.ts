@@ -13,7 +13,7 @@ import type { RequestBody } from '../../../net/kafka/wire/apis.ts';
 import { keysOf } from '../../../net/tls/scram-keys.ts';
 import type { AlterClientQuotasCommand } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
-import { type Handler, run } from '../serving.ts';
+import { askForList, type Handler, run } from '../serving.ts';
 
 const MECHANISMS = new Map(
   (Object.entries(SCRAM_MECHANISMS) as [ScramMechanism, number][]).map(([name, number]) => [number, name]),
@@ -101,12 +101,16 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
   });
 };
 
-export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials'> = ({ body }, context, answer) => {
+export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials'> = (request, context, answer) => {
+  const { body } = request;
   const users = body.users === null || body.users.length === 0 ? null : body.users.map(({ name }) => name);
-  run(context, { kind: 'DescribeUserScramCredentials', users }, (reply, problem) => {
-    answer({
-      ...problemOf(reply === null ? problem : null),
-      results: (reply?.users ?? []).map(({ user, result }) => ({
+  askForList(
+    request,
+    'results',
+    context,
+    { kind: 'DescribeUserScramCredentials', users },
+    (part) =>
+      part.users.map(({ user, result }) => ({
         user,
         ...problemOf('code' in result ? result : null),
         credentialInfos:
@@ -117,6 +121,6 @@ export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials
                 iterations,
               })),
       })),
-    });
-  });
+    (list, problem) => answer({ ...problemOf(problem), results: list.asField() }),
+  );
 };
