@@ -1,9 +1,11 @@
 /** Finds the cluster for a command, and connects to it. */
+
 import { QuorateError } from '../base/error.ts';
 import { addressText, parseAddressList } from '../config/address.ts';
 import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../config/config.ts';
 import { quorateAddresses } from '../config/listeners.ts';
 import { thisMachine } from '../config/surroundings.ts';
+import type { Command, Replies } from '../schema/commands/commands.ts';
 import type { Admin } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions, usageError } from './global-options.ts';
@@ -29,6 +31,11 @@ export async function withAdmin<T>(
     done.abort();
     await admin.close();
   }
+}
+
+/** Connects for one command. */
+export function execute<C extends Command>(io: CliIo, options: GlobalOptions, command: C): Promise<Replies[C['kind']]> {
+  return withAdmin(io, options, (admin) => admin.execute(command));
 }
 
 /** Without a leader, a command waits until its timeout. Then print why it waits, and what would help. */

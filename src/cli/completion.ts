@@ -57,12 +57,7 @@ class TypedLine {
 
   valuesOf(option: Option, typed: string, prefix: string): Completion {
     const { argChoices, flags } = option;
-    if (argChoices !== undefined)
-      return words(
-        argChoices.map((value) => [value, '']),
-        typed,
-        prefix,
-      );
+    if (argChoices !== undefined) return words(argChoices.map(plain), typed, prefix);
     if (/<(file|path|directory)\b/.test(flags)) return { kind: 'files' };
     const isNew = this.#command.name() === 'create';
     if (option.long === '--topic' && !isNew) return { kind: 'topics', prefix, options: this.#options };
@@ -72,34 +67,21 @@ class TypedLine {
   flags(typed: string): Completion {
     const { options } = this.#command;
     const visible = options.filter(({ hidden, long }) => !hidden && long !== undefined);
-    return words([...visible.map(({ long = '', description }) => [long, description] as const), HELP], typed, '');
+    return words([...visible.map(({ long = '', description }) => [long, description] as const), HELP], typed);
   }
 
   commands(typed: string): Completion {
     const visible = this.#command.createHelp().visibleCommands(this.#command);
-    if (visible.length > 0)
-      return words(
-        visible.map((command) => [command.name(), command.description()]),
-        typed,
-        '',
-      );
+    const commands = visible.map((command) => [command.name(), command.description()] as const);
+    if (commands.length > 0) return words(commands, typed);
     const [argument] = this.#command.registeredArguments;
-    if (argument?.argChoices !== undefined)
-      return words(
-        argument.argChoices.map((value) => [value, '']),
-        typed,
-        '',
-      );
+    if (argument?.argChoices !== undefined) return words(argument.argChoices.map(plain), typed);
     // Arguments of the metadata shell: first a command, then paths. Only the shell's own prompt completes paths.
     if (argument?.name() === SHELL_ARGUMENT) {
-      const all = this.#arguments > 0 ? [] : Object.entries(SHELL_COMMANDS);
-      return words(
-        all.map(([name, { what }]) => [name, what]),
-        typed,
-        '',
-      );
+      const all = Object.entries(SHELL_COMMANDS).map(([name, { what }]) => [name, what] as const);
+      return words(this.#arguments > 0 ? [] : all, typed);
     }
-    return argument === undefined ? words([], typed, '') : { kind: 'files' };
+    return argument === undefined ? words([], typed) : { kind: 'files' };
   }
 
   #take(word: string): void {
@@ -118,11 +100,10 @@ class TypedLine {
 
 const HELP = ['--help', HELP_TEXT] as const;
 
-function words(
-  all: readonly (readonly [value: string, description: string])[],
-  typed: string,
-  prefix: string,
-): Completion {
+type Word = readonly [value: string, description: string];
+const plain = (value: string): Word => [value, ''];
+
+function words(all: readonly Word[], typed: string, prefix = ''): Completion {
   const suggestions = all
     .filter(([value]) => value.startsWith(typed))
     .map(([value, description]) => ({ value: prefix + value, description }));

@@ -1,4 +1,5 @@
 /** `quorate config validate` and `show`: read a configuration as a controller does at its start. */
+
 import type { Command } from 'commander';
 import { QuorateError } from '../base/error.ts';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
@@ -7,26 +8,22 @@ import { nodeConfig, ownIdOf } from '../config/node-config.ts';
 import { type ShownSetting, withoutSecrets } from '../config/shown-settings.ts';
 import type { CliContext } from './cli-context.ts';
 import { EXIT_CODES } from './exit-codes.ts';
-import { type GlobalOptions, runs, subcommand, wholeNumber } from './global-options.ts';
+import { idNumber, type NodeOptions, runs, subcommand } from './global-options.ts';
 import { textTable } from './text-table.ts';
 import { yamlText } from './yaml-text.ts';
-
-interface ConfigOptions extends GlobalOptions {
-  readonly nodeId?: number;
-}
 
 export function addConfigCommands(config: Command, context: CliContext): void {
   subcommand(config, 'validate', 'list all problems in a configuration file, with line and column')
     .argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c')
-    .option('--node-id <id>', 'also show the settings of this controller', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'also show the settings of this controller', idNumber)
     .action(runs(context, validate));
   subcommand(config, 'show', 'show each setting in effect, and where it comes from')
     .argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c')
-    .option('--node-id <id>', 'show only the settings of this controller', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'show only the settings of this controller', idNumber)
     .action(runs(context, show));
 }
 
-function validate({ print, exitWith }: CliContext, options: ConfigOptions, named?: string): void {
+function validate({ print, exitWith }: CliContext, options: NodeOptions, named?: string): void {
   const loaded = loadedOrProblems(named ?? options.config);
   if (!('config' in loaded)) {
     const file = named ?? options.config ?? DEFAULT_CONFIG_FILE;
@@ -46,7 +43,7 @@ function validate({ print, exitWith }: CliContext, options: ConfigOptions, named
   ]);
 }
 
-function show(context: CliContext, options: ConfigOptions, named?: string): void {
+function show(context: CliContext, options: NodeOptions, named?: string): void {
   const { io, print } = context;
   const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config);
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
@@ -55,10 +52,7 @@ function show(context: CliContext, options: ConfigOptions, named?: string): void
   if (nodeId !== null) nodeConfig(config, nodeId);
   const shown = settings(nodeId);
   print({ file: config.file, nodeId, settings: shown }, () =>
-    textTable(
-      ['Setting', 'Value', 'From'],
-      shown.map((setting) => [setting.name, valueText(setting), setting.from]),
-    ),
+    textTable(shown, { Setting: (setting) => setting.name, Value: valueText, From: (setting) => setting.from }),
   );
 }
 

@@ -1,8 +1,9 @@
 /** The option `--consistency`, for all commands that read metadata. */
+
 import { type Command, Option } from 'commander';
 import type { Consistency, Question, QuestionReply, ReadCommand, Replies } from '../schema/commands/commands.ts';
 import type { CliIo } from './cli-io.ts';
-import { withAdmin } from './cluster-access.ts';
+import { execute } from './cluster-access.ts';
 import type { GlobalOptions } from './global-options.ts';
 
 export interface ConsistencyOptions {
@@ -31,7 +32,7 @@ export async function ask<C extends ReadCommand>(
   options: GlobalOptions & ConsistencyOptions,
   question: C,
 ): Promise<Replies[C['kind']]> {
-  const reply = await withAdmin(io, options, (admin) => admin.execute({ ...question, ...questionOf(options) }));
+  const reply = await execute(io, options, { ...question, ...questionOf(options) });
   tellReadFrom(io, options, reply);
   return reply;
 }

@@ -34,6 +34,11 @@ export interface GlobalOptions extends TlsOptions {
   readonly bootstrapController?: readonly string[];
 }
 
+/** Of commands that work on one controller of the configuration. */
+export interface NodeOptions extends GlobalOptions {
+  readonly nodeId?: number;
+}
+
 /** Heading of these options in the help of a command, below the command's own. */
 export const COMMON_OPTIONS = 'Common options:';
 
@@ -41,7 +46,7 @@ export const HELP_TEXT = 'show this help';
 
 /** Adds the common options to the program itself, and to each command that can be run. */
 export function addGlobalOptions(command: Command, configOption: Option = CONFIG_OPTION): Command {
-  command
+  return command
     .optionsGroup(COMMON_OPTIONS)
     .addOption(new Option('-o, --output <format>', 'format of the results').choices(OUTPUT_FORMATS))
     .option('--json', 'the same as -o json')
@@ -59,8 +64,12 @@ export function addGlobalOptions(command: Command, configOption: Option = CONFIG
     )
     .addOption(
       new Option('--bootstrap-controller <host:port,…>', 'the same as --bootstrap-server').argParser(addresses),
-    );
-  return addTlsOptions(command).optionsGroup('Options:');
+    )
+    .option('--tls-ca <file>', 'connect with TLS, and trust the authorities in this PEM file')
+    .option('--tls-cert <file>', 'PEM file with the client certificate')
+    .option('--tls-key <file>', "PEM file with the certificate's private key")
+    .option('--command-config <file>', 'take certificates and user from the .properties file of a Kafka client')
+    .optionsGroup('Options:');
 }
 
 /** Adds a command that can be run. */
@@ -88,16 +97,6 @@ export function outputFormat(options: GlobalOptions): OutputFormat {
   return options.json === true ? 'json' : (options.output ?? 'text');
 }
 
-function addTlsOptions(command: Command): Command {
-  return command
-    .addOption(new Option('--tls-ca <file>', 'connect with TLS, and trust the authorities in this PEM file'))
-    .addOption(new Option('--tls-cert <file>', 'PEM file with the client certificate'))
-    .addOption(new Option('--tls-key <file>', "PEM file with the certificate's private key"))
-    .addOption(
-      new Option('--command-config <file>', 'take certificates and user from the .properties file of a Kafka client'),
-    );
-}
-
 function addresses(text: string): readonly string[] {
   const parsed = parseAddressList(text);
   if (typeof parsed === 'string') throw new InvalidArgumentError(parsed);
@@ -120,7 +119,12 @@ export function wholeNumber(min: number, max: number): (text: string) => number 
   };
 }
 
-/** Collects the values of a repeatable option. */
+export const MAX_INT32 = 2_147_483_647;
+
+/** Parses the id of a node, or the number of a partition. */
+export const idNumber: (text: string) => number = wholeNumber(0, MAX_INT32);
+
+/** Collects the values of a repeatable option. Does not split at commas, because names may contain them. */
 export function gather(text: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), text];
 }

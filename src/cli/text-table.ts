@@ -1,18 +1,19 @@
-/** null is printed as a dash. */
-type Cell = string | number | null;
+/** The cell of a row, by the title of its column. null is printed as a dash. */
+type Columns<Row> = Readonly<Record<string, (row: Row) => string | number | null>>;
 
 /** Pads columns to their widest cell, with two spaces between them. */
-export function textTable(header: readonly string[], rows: readonly (readonly Cell[])[]): string[] {
-  return pad([header, ...rows]).map((cells) => cells.join('  ').trimEnd());
+export function textTable<Row>(rows: readonly Row[], columns: Columns<Row>): string[] {
+  return pad(rows, columns).map((cells) => cells.join('  ').trimEnd());
 }
 
 /** The table format of Kafka's tools: every cell is padded and followed by a tab. */
-export function kafkaTable(header: readonly string[], rows: readonly (readonly Cell[])[]): string[] {
-  return pad([header, ...rows]).map((cells) => cells.map((cell) => `${cell}\t`).join(''));
+export function kafkaTable<Row>(rows: readonly Row[], columns: Columns<Row>): string[] {
+  return pad(rows, columns).map((cells) => cells.map((cell) => `${cell}\t`).join(''));
 }
 
-function pad(rows: readonly (readonly Cell[])[]): string[][] {
-  const texts = rows.map((row) => row.map((cell) => String(cell ?? '-')));
+function pad<Row>(rows: readonly Row[], columns: Columns<Row>): string[][] {
+  const cellsOf = (row: Row): string[] => Object.values(columns).map((cell) => String(cell(row) ?? '-'));
+  const texts = [Object.keys(columns), ...rows.map(cellsOf)];
   const widths = (texts[0] ?? []).map((_, index) => Math.max(...texts.map((row) => row[index]?.length ?? 0)));
   return texts.map((row) => row.map((cell, index) => cell.padEnd(widths[index] ?? 0)));
 }

@@ -2,6 +2,7 @@
  * `quorate doctor`: checks the environment of one controller, running or not. It changes nothing, except for a temporary file in the
  * directory to measure the disk. Exit code 0, or 10 if there are problems.
  */
+
 import type { Command } from 'commander';
 import { orWhy } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
@@ -9,7 +10,7 @@ import { nodeConfig } from '../../config/node-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import { loadedOrProblems } from '../config-commands.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, runs, wholeNumber } from '../global-options.ts';
+import { idNumber, type NodeOptions, runs } from '../global-options.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { lookAtCertificates } from './doctor-certificates.ts';
 import { lookAtDirectory } from './doctor-directory.ts';
@@ -21,17 +22,13 @@ import { lookAtProcess } from './doctor-process.ts';
 /** How long another controller may take to answer. */
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-interface DoctorOptions extends GlobalOptions {
-  readonly nodeId?: number;
-}
-
 export function addDoctorCommand(doctorCommand: Command, context: CliContext): void {
   doctorCommand
-    .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
     .action(runs(context, doctor));
 }
 
-async function doctor(context: CliContext, options: DoctorOptions): Promise<void> {
+async function doctor(context: CliContext, options: NodeOptions): Promise<void> {
   const findings = await examine(context, options);
   const problems = findings.filter(({ status }) => status === 'problem').length;
   const warnings = findings.filter(({ status }) => status === 'warning').length;
@@ -42,7 +39,7 @@ async function doctor(context: CliContext, options: DoctorOptions): Promise<void
   if (problems > 0) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-async function examine({ io }: CliContext, options: DoctorOptions): Promise<readonly Finding[]> {
+async function examine({ io }: CliContext, options: NodeOptions): Promise<readonly Finding[]> {
   const loaded = loadedOrProblems(options.config);
   if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...lookAtProcess()];
   const config = nodeConfig(loaded.config, options.nodeId ?? null);

@@ -1,13 +1,14 @@
 /** `quorate brokers …`: lists, describes and unregisters brokers. */
+
 import type { Command } from 'commander';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { execute } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import { type GlobalOptions, runs, subcommand, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, runs, subcommand } from '../global-options.ts';
 import { textTable } from '../text-table.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
 
@@ -22,14 +23,14 @@ interface UnregisterOptions extends BrokerOptions, ConfirmOptions {
 }
 
 export function addBrokersCommands(brokers: Command, context: CliContext): void {
-  const id = ['--id <id>', "the broker's id", wholeNumber(0, 2_147_483_647)] as const;
+  const id = ['--id <id>', "the broker's id", idNumber] as const;
 
   addConsistencyOption(subcommand(brokers, 'list', 'list the registered brokers')).action(runs(context, list));
   addConsistencyOption(subcommand(brokers, 'describe', 'show all about a broker, and why it is fenced'))
     .requiredOption(...id)
     .action(runs(context, describe));
   addConsistencyOption(subcommand(brokers, 'explain', 'explain why a broker is fenced, and how to fix it'))
-    .argument('<id>', "the broker's id", wholeNumber(0, 2_147_483_647))
+    .argument('<id>', "the broker's id", idNumber)
     .action(runs(context, explainBroker));
   addYesOption(subcommand(brokers, 'unregister', 'remove a broker that will not come back'))
     .requiredOption(...id)
@@ -40,19 +41,16 @@ export function addBrokersCommands(brokers: Command, context: CliContext): void 
 async function list({ io, print }: CliContext, options: ListOptions): Promise<void> {
   const brokers = await describedBrokers(io, options, null);
   print(brokers.map(brokerData), () =>
-    textTable(
-      ['Id', 'Epoch', 'State', 'Rack', 'Listeners', 'Leads', 'InIsr', 'LastContact'],
-      brokers.map((broker) => [
-        broker.brokerId,
-        broker.brokerEpoch,
-        stateOf(broker),
-        broker.rack,
-        listenersText(broker),
-        broker.leaderCount,
-        broker.isrCount,
-        lastContact(broker),
-      ]),
-    ),
+    textTable(brokers, {
+      Id: (broker) => broker.brokerId,
+      Epoch: (broker) => broker.brokerEpoch,
+      State: stateOf,
+      Rack: (broker) => broker.rack,
+      Listeners: listenersText,
+      Leads: (broker) => broker.leaderCount,
+      InIsr: (broker) => broker.isrCount,
+      LastContact: lastContact,
+    }),
   );
 }
 
@@ -90,7 +88,7 @@ async function unregister({ io, print }: CliContext, options: UnregisterOptions)
     }
     await confirm(io, options, lives ? what : `${what}, and will be unregistered`, !lives);
   }
-  await withAdmin(io, options, (admin) => admin.execute({ kind: 'UnregisterBroker', brokerId: options.id }));
+  await execute(io, options, { kind: 'UnregisterBroker', brokerId: options.id });
   print({ id: options.id }, () => [`Broker ${options.id} is no longer registered.`]);
 }
 

@@ -1,4 +1,5 @@
 /** `quorate controller`: runs one controller until it is told to stop. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -12,7 +13,7 @@ import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo, RunningController } from '../cli-io.ts';
-import { type GlobalOptions, runs, usageError, wholeNumber } from '../global-options.ts';
+import { idNumber, type NodeOptions, runs, usageError } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
 import { checkIdentity, formatNode, readIdentity } from '../storage/format-node.ts';
@@ -22,8 +23,7 @@ import { planFormat, warnOfClusterId } from '../storage/format-plan.ts';
 export const CUT_OFF = 'cut-off';
 export const RECONNECT = 'reconnect';
 
-export interface ControllerOptions extends GlobalOptions {
-  readonly nodeId?: number;
+export interface ControllerOptions extends NodeOptions {
   readonly exitWithParent?: true;
   readonly http?: Address;
   readonly formatIfEmpty?: true;
@@ -45,7 +45,7 @@ export function addControllerCommand(controllerCommand: Command, context: CliCon
 /** The options of commands that run a controller. */
 export function addRunOptions(command: Command): Command {
   return command
-    .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
     .option('--format-if-empty', 'format the directory if it is empty; needs a cluster id')
     .option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it')
     .option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress);

@@ -1,4 +1,5 @@
 /** `quorate features …`: shows and changes feature levels, with the flags and text of Kafka's tool. */
+
 import type { Command } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
@@ -13,6 +14,7 @@ import {
   type GlobalOptions,
   gather,
   globalOptions,
+  MAX_INT32,
   runs,
   subcommand,
   usageError,
@@ -39,7 +41,7 @@ export function addFeaturesCommands(features: Command, context: CliContext): voi
     .option(
       '--min-insync-replicas <n>',
       `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE}`,
-      wholeNumber(1, 2_147_483_647),
+      wholeNumber(1, MAX_INT32),
     )
     .action((_options, command: Command) => update(context, 'upgrade', 'UPGRADE', globalOptions(command)));
   addYesOption(change('downgrade', 'lower levels'))

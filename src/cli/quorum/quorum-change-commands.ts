@@ -1,4 +1,5 @@
 /** `quorate quorum add-controller`, `remove-controller`, `replace-controller`, `transfer-leader`. */
+
 import { type Command, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
@@ -10,9 +11,8 @@ import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
 
-const MAX_ID = 2_147_483_647;
 interface ChangeOptions extends GlobalOptions, ConfirmOptions {
   readonly controllerId: number;
   readonly controllerDirectoryId?: Uuid;
@@ -25,28 +25,24 @@ export function addQuorumChangeCommands(quorum: Command, context: CliContext): v
   const trial = (name: string, description: string): Command =>
     subcommand(quorum, name, description).option('--dry-run', 'check whether the change is allowed, change nothing');
   const change = (name: string, description: string): Command =>
-    trial(name, description).addOption(idOption('--controller-id <id>', 'the controller').makeOptionMandatory());
+    trial(name, description).requiredOption('--controller-id <id>', 'the controller', idNumber);
   const directory = new Option(
     '--controller-directory-id <uuid>',
     'its directory id, if several controllers have that id',
-  ).argParser(directoryId);
+  ).argParser(parseDirectoryId);
   change('add-controller', 'make an observer a voter').addOption(directory).action(runs(context, add));
   addYesOption(change('remove-controller', 'remove a voter, running or not'))
     .addOption(directory)
     .action(runs(context, remove));
   addYesOption(change('replace-controller', 'replace a voter by another controller, or by itself on a new disk'))
-    .addOption(idOption('--new-controller-id <id>', 'id of the new voter (default: the same id)'))
+    .option('--new-controller-id <id>', 'id of the new voter (default: the same id)', idNumber)
     .action(runs(context, replace));
   trial('transfer-leader', 'hand leadership to another voter')
-    .addOption(idOption('--to <id>', 'the new leader (default: the voter that is most up to date)'))
+    .option('--to <id>', 'the new leader (default: the voter that is most up to date)', idNumber)
     .action(runs(context, transfer));
 }
 
-function idOption(flags: string, description: string): Option {
-  return new Option(flags, description).argParser(wholeNumber(0, MAX_ID));
-}
-
-function directoryId(text: string): Uuid {
+function parseDirectoryId(text: string): Uuid {
   const id = parseUuid(text);
   if (id === null) throw usageError(`'${text}' is not a directory id, which has 22 characters; see quorum describe`);
   return id;
@@ -186,24 +182,17 @@ function only(
   throw usageError(`several controllers have the id ${id}; choose one with --controller-directory-id: ${directories}`);
 }
 
-function addition({ id, directoryId: directory, endpoints }: ReplicaDescription): VoterChange {
-  return {
-    kind: 'add',
-    voter: { id, directoryId: known(id, directory), endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS },
-  };
+function addition({ id, directoryId, endpoints }: ReplicaDescription): VoterChange {
+  if (directoryId === null) {
+    const message = `the directory of controller ${id} is not known yet; try again in a moment`;
+    throw new QuorateError('VOTER_NOT_FOUND', message);
+  }
+  return { kind: 'add', voter: { id, directoryId, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS } };
 }
 
 /** The leader compares directories only if it knows the voter's. A voter that never contacted it has no known directory. */
 function removal({ id, directoryId: directory }: ReplicaDescription): VoterChange {
   return { kind: 'remove', id, directoryId: directory ?? ZERO_UUID };
-}
-
-function known(id: number, directory: Uuid | null): Uuid {
-  if (directory !== null) return directory;
-  throw new QuorateError(
-    'VOTER_NOT_FOUND',
-    `the directory of controller ${id} is not known yet; try again in a moment`,
-  );
 }
 
 function keyOf({ id, directoryId: directory }: ReplicaDescription): object {

@@ -1,5 +1,7 @@
 /** `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in other files. */
+
 import type { Command } from 'commander';
+import { ZERO_UUID } from '../../base/uuid.ts';
 import { addressText } from '../../config/address.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
@@ -116,46 +118,30 @@ function followerLag(quorum: QuorumDescription): { maxFollowerLag: number; maxFo
   return { maxFollowerLag, maxFollowerLagTimeMs: known ? Math.max(0, leaderNow - caughtUp) : -1 };
 }
 
-interface Row {
-  readonly replica: ReplicaDescription;
-  readonly status: 'Leader' | 'Follower' | 'Observer';
-}
-
 /** Leader first, then followers, then observers. */
-function rowsOf(quorum: QuorumDescription): Row[] {
-  const voters = quorum.voters.map((replica): Row => {
-    return { replica, status: replica.id === quorum.leaderId ? 'Leader' : 'Follower' };
-  });
-  return [
-    ...voters.filter(({ status }) => status === 'Leader'),
-    ...voters.filter(({ status }) => status === 'Follower'),
-    ...quorum.observers.map((replica): Row => ({ replica, status: 'Observer' })),
-  ];
-}
-
 function replicationData(quorum: QuorumDescription) {
   const end = leaderEnd(quorum);
-  return rowsOf(quorum).map(({ replica, status }) => ({ ...replicaData(replica, end), status }));
+  const rows = (status: string, replicas: readonly ReplicaDescription[]) =>
+    replicas.map((replica) => ({ ...replicaData(replica, end), status }));
+  const leaders = quorum.voters.filter(({ id }) => id === quorum.leaderId);
+  const followers = quorum.voters.filter(({ id }) => id !== quorum.leaderId);
+  return [...rows('Leader', leaders), ...rows('Follower', followers), ...rows('Observer', quorum.observers)];
 }
 
 function replicationLines(quorum: QuorumDescription, nowMs: number | null): string[] {
-  const end = leaderEnd(quorum);
   const time = (timestampMs: number | null): string => {
     if (timestampMs === null || timestampMs < 0) return '-1';
     return nowMs === null ? String(timestampMs) : `${Math.max(0, nowMs - timestampMs)} ms ago`;
   };
-  return kafkaTable(
-    ['NodeId', 'DirectoryId', 'LogEndOffset', 'Lag', 'LastFetchTimestamp', 'LastCaughtUpTimestamp', 'Status'],
-    rowsOf(quorum).map(({ replica, status }) => [
-      replica.id,
-      replica.directoryId ?? 'AAAAAAAAAAAAAAAAAAAAAA',
-      replica.logEndOffset ?? -1,
-      lagOf(replica, end) ?? -1,
-      time(replica.lastFetchTimestampMs),
-      time(replica.lastCaughtUpTimestampMs),
-      status,
-    ]),
-  );
+  return kafkaTable(replicationData(quorum), {
+    NodeId: (replica) => replica.id,
+    DirectoryId: (replica) => replica.directoryId ?? ZERO_UUID,
+    LogEndOffset: (replica) => replica.logEndOffset ?? -1,
+    Lag: (replica) => replica.lag ?? -1,
+    LastFetchTimestamp: (replica) => time(replica.lastFetchTimestampMs),
+    LastCaughtUpTimestamp: (replica) => time(replica.lastCaughtUpTimestampMs),
+    Status: (replica) => replica.status,
+  });
 }
 
 /** null: there is no leader, or the controller that answers does not know the end of the leader's log. */

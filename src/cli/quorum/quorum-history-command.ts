@@ -1,4 +1,5 @@
 /** `quorate quorum history`: changes of leader and role, with their causes, as each controller saw them. */
+
 import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
@@ -7,7 +8,7 @@ import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, runs, subcommand, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, runs, subcommand } from '../global-options.ts';
 import { textTable } from '../text-table.ts';
 
 interface HistoryOptions extends GlobalOptions {
@@ -21,7 +22,7 @@ interface SeenChange extends RoleChange {
 
 export function addQuorumHistoryCommand(quorum: Command, context: CliContext): void {
   subcommand(quorum, 'history', 'show past changes of leader and role, with their causes')
-    .option('--controller-id <id>', 'only changes that this controller has seen', wholeNumber(0, 2_147_483_647))
+    .option('--controller-id <id>', 'only changes that this controller has seen', idNumber)
     .action(runs(context, history));
 }
 
@@ -75,17 +76,14 @@ export function mergedByTime(histories: readonly ElectionHistory[]): SeenChange[
 }
 
 function historyLines(changes: readonly SeenChange[]): string[] {
-  return textTable(
-    ['Time', 'SeenBy', 'Epoch', 'From', 'To', 'Leader', 'Cause', 'Reason'],
-    changes.map(({ wallMs, seenBy, epoch, from, to, leaderId, cause, reason }) => [
-      timeText(wallMs),
-      seenBy,
-      epoch,
-      from,
-      to,
-      leaderId,
-      cause,
-      reason,
-    ]),
-  );
+  return textTable(changes, {
+    Time: (change) => timeText(change.wallMs),
+    SeenBy: (change) => change.seenBy,
+    Epoch: (change) => change.epoch,
+    From: (change) => change.from,
+    To: (change) => change.to,
+    Leader: (change) => change.leaderId,
+    Cause: (change) => change.cause,
+    Reason: (change) => change.reason,
+  });
 }

@@ -1,4 +1,5 @@
 /** `quorate quorum recover`: creates a new quorum from one surviving directory after a majority is lost for good. Works offline. */
+
 import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
@@ -11,14 +12,13 @@ import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/sto
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkIdentity, namingDirectory, readIdentity } from '../storage/format-node.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
-interface RecoverOptions extends GlobalOptions, ConfirmOptions {
-  readonly nodeId?: number;
+interface RecoverOptions extends NodeOptions, ConfirmOptions {
   readonly dryRun?: true;
   readonly acceptDataLoss?: true;
 }
@@ -26,7 +26,7 @@ interface RecoverOptions extends GlobalOptions, ConfirmOptions {
 export function addQuorumRecoverCommand(quorum: Command, context: CliContext): void {
   const description = 'create a new quorum from the directory of one controller, after a majority is lost for good';
   addYesOption(subcommand(quorum, 'recover', description))
-    .option('--node-id <id>', 'the controller that survived; it must be stopped', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber)
     .option('--dry-run', 'show what the directory holds, what may be lost and what would be done')
     .option('--accept-data-loss', 'do it, and lose what only the lost controllers had')
     .action(runs(context, recover));

@@ -1,4 +1,5 @@
 /** `quorate ready`: tells container platforms whether the controller on this machine can serve. */
+
 import type { Command } from 'commander';
 import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
@@ -6,22 +7,18 @@ import { type Config, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, runs, wholeNumber } from '../global-options.ts';
+import { idNumber, type NodeOptions, runs } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-interface ReadyOptions extends GlobalOptions {
-  readonly nodeId?: number;
-}
-
 export function addReadyCommand(readyCommand: Command, context: CliContext): void {
   readyCommand
-    .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
     .action(runs(context, ready));
 }
 
-async function ready({ io, print, exitWith }: CliContext, options: ReadyOptions): Promise<void> {
+async function ready({ io, print, exitWith }: CliContext, options: NodeOptions): Promise<void> {
   const config = readConfig(io, options);
   const node = nodeConfig(config, options.nodeId ?? null);
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;

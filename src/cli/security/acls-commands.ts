@@ -1,14 +1,16 @@
 /** `quorate acls …`: lists, adds and removes ACLs, with the flags and text of Kafka's tool. */
+
 import { type Command, Option } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import type { Acl } from '../../metadata/security-records.ts';
+import type { AclFilter } from '../../schema/commands/acls.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import { type GlobalOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
 import {
   aclsOf,
   type EntryOptions,
@@ -30,7 +32,7 @@ interface RemoveOptions extends AddOptions, ConfirmOptions {
 
 export function addAclsCommands(acls: Command, context: CliContext): void {
   addConsistencyOption(addResourceOptions(subcommand(acls, 'list', 'list all ACLs, or those of a resource')))
-    .option('--principal <User:name>', 'only ACLs of this principal; repeatable', each)
+    .option('--principal <User:name>', 'only ACLs of this principal; repeatable', gather)
     .action(runs(context, list));
   addEntryOptions(addResourceOptions(subcommand(acls, 'add', 'add ACLs that allow or deny operations')))
     .option('--dry-run', 'check everything, change nothing')
@@ -45,12 +47,12 @@ export function addAclsCommands(acls: Command, context: CliContext): void {
 
 function addResourceOptions(command: Command): Command {
   return command
-    .option('--topic <name>', "a topic, or '*' for all; repeatable, like the options below", each)
-    .option('--group <name>', 'a consumer group', each)
+    .option('--topic <name>', "a topic, or '*' for all; repeatable, like the options below", gather)
+    .option('--group <name>', 'a consumer group', gather)
     .option('--cluster', 'the cluster itself')
-    .option('--transactional-id <id>', 'a transactional id', each)
-    .option('--delegation-token <id>', 'a delegation token', each)
-    .option('--user-principal <User:name>', 'a user whose tokens others may create or describe', each)
+    .option('--transactional-id <id>', 'a transactional id', gather)
+    .option('--delegation-token <id>', 'a delegation token', gather)
+    .option('--user-principal <User:name>', 'a user whose tokens others may create or describe', gather)
     .addOption(
       new Option(
         '--resource-pattern-type <type>',
@@ -61,19 +63,14 @@ function addResourceOptions(command: Command): Command {
 
 function addEntryOptions(command: Command): Command {
   return command
-    .option('--allow-principal <User:name>', 'principal to allow; User:* is everyone', each)
-    .option('--deny-principal <User:name>', 'principal to deny, whatever other ACLs allow', each)
-    .option('--allow-host <address>', 'address to allow (default: all)', each)
-    .option('--deny-host <address>', 'address to deny (default: all)', each)
-    .option('--operation <name>', 'operation, such as Read (default: All)', each)
+    .option('--allow-principal <User:name>', 'principal to allow; User:* is everyone', gather)
+    .option('--deny-principal <User:name>', 'principal to deny, whatever other ACLs allow', gather)
+    .option('--allow-host <address>', 'address to allow (default: all)', gather)
+    .option('--deny-host <address>', 'address to deny (default: all)', gather)
+    .option('--operation <name>', 'operation, such as Read (default: All)', gather)
     .option('--producer', 'all that a producer needs: Write, Describe and Create on topics')
     .option('--consumer', 'all that a consumer needs: Read and Describe on topics, Read on groups')
     .option('--idempotent', 'with --producer: also IdempotentWrite on the cluster, for old brokers');
-}
-
-/** Does not split at commas, because names may contain them. */
-function each(text: string, before: readonly string[] = []): readonly string[] {
-  return [...before, text];
 }
 
 async function list({ io, print }: CliContext, options: ListOptions): Promise<void> {
@@ -85,7 +82,7 @@ async function list({ io, print }: CliContext, options: ListOptions): Promise<vo
       tellReadFrom(io, options, reply);
       acls.push(...reply.acls);
     }
-    return withoutDoublets(acls);
+    return withoutDuplicates(acls);
   });
   print(found, () => aclLines('Current ACLs', found));
 }
@@ -132,16 +129,12 @@ async function ask(io: CliIo, options: RemoveOptions, acls: readonly Acl[]): Pro
   await confirm(io, options.force === true ? { yes: true } : options, what);
 }
 
-async function removed(
-  admin: Admin,
-  filters: ReturnType<typeof removalsOf>,
-  validateOnly: boolean,
-): Promise<readonly Acl[]> {
+async function removed(admin: Admin, filters: readonly AclFilter[], validateOnly: boolean): Promise<readonly Acl[]> {
   const { results } = await admin.execute({ kind: 'DeleteAcls', filters, validateOnly });
-  return withoutDoublets(results.flatMap(({ acls }) => acls));
+  return withoutDuplicates(results.flatMap(({ acls }) => acls));
 }
 
-function withoutDoublets(acls: readonly Acl[]): readonly Acl[] {
+function withoutDuplicates(acls: readonly Acl[]): readonly Acl[] {
   return [...new Map(acls.map((acl) => [JSON.stringify(acl), acl])).values()];
 }
 

@@ -1,4 +1,5 @@
 /** `quorate certs issue`: creates one more certificate with the authority that `certs init` created. */
+
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
@@ -7,7 +8,7 @@ import { messageOf } from '../../base/error.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, gather, idNumber, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
 import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
@@ -16,7 +17,6 @@ import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from '
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
 type Kind = keyof typeof ROLE_OF;
 
-const MAX_ID = 2_147_483_647;
 const MAX_DAYS = 3650;
 
 interface IssueOptions extends GlobalOptions {
@@ -32,7 +32,7 @@ interface IssueOptions extends GlobalOptions {
 export function addCertsIssueCommand(certs: Command, context: CliContext): void {
   subcommand(certs, 'issue', 'create one more certificate, signed by the authority that certs init created')
     .addArgument(new Argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF)))
-    .addOption(new Option('--id <id>', 'id of the controller or broker').argParser(wholeNumber(0, MAX_ID)))
+    .addOption(new Option('--id <id>', 'id of the controller or broker').argParser(idNumber))
     .option('--name <name>', 'common name and file name (default: the kind and the id)')
     .option(
       '--host <host>',

@@ -1,10 +1,11 @@
 /** `quorate quotas …`: shows and changes client quotas, with the flags and text of Kafka's configs tool. */
+
 import type { Command } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security-records.ts';
 import type { QuotaFilter } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { execute } from '../cluster-access.ts';
 import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
 import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
 import { readSettings } from '../topics/setting-list.ts';
@@ -72,7 +73,7 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
   const entity = entityOf(options);
   if (entity.length === 0) throw usageError('give --user, --client, --ip, or one of the defaults');
   const added = readSettings(options.addConfig ?? [], undefined).map(({ name, value }) => {
-    if (value === null || value.trim() === '' || Number.isNaN(Number(value)))
+    if (value.trim() === '' || Number.isNaN(Number(value)))
       throw usageError(`${name} must be a number, not '${value}'`);
     return { key: name, value: Number(value) };
   });
@@ -80,11 +81,10 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
   const changes = [...added, ...deleted.map((key) => ({ key, value: null }))];
   if (changes.length === 0) throw usageError('give --add-config or --delete-config');
   const validateOnly = options.dryRun === true;
-  await withAdmin(io, options, async (admin) => {
-    const entries = [{ entity, changes }];
-    const { results } = await admin.execute({ kind: 'AlterClientQuotas', entries, validateOnly });
-    throwFailure(results[0]?.failure);
-  });
+
+  const entries = [{ entity, changes }];
+  const { results } = await execute(io, options, { kind: 'AlterClientQuotas', entries, validateOnly });
+  throwFailure(results[0]?.failure);
   const whose = textOf(entity);
   const done = validateOnly ? `The quotas of ${whose} can be updated.` : `Completed updating config for ${whose}.`;
   print({ entity, changes, dryRun: validateOnly }, () => [done]);

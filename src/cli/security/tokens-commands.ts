@@ -1,10 +1,11 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
+
 import type { Command } from 'commander';
-import { QuorateError } from '../../base/error.ts';
+import { errorOf, type Failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { execute, withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
 import {
@@ -73,15 +74,13 @@ function addSelector(command: Command): Command {
 
 async function create({ io, print }: CliContext, options: CreateOptions): Promise<void> {
   const validateOnly = options.dryRun === true;
-  const { token, hmac } = await withAdmin(io, options, (admin) =>
-    admin.execute({
-      kind: 'CreateDelegationToken',
-      owner: options.ownerPrincipal ?? null,
-      renewers: options.renewerPrincipal ?? [],
-      maxLifetimeMs: asked(options.maxLifeTimePeriod),
-      validateOnly,
-    }),
-  );
+  const { token, hmac } = await execute(io, options, {
+    kind: 'CreateDelegationToken',
+    owner: options.ownerPrincipal ?? null,
+    renewers: options.renewerPrincipal ?? [],
+    maxLifetimeMs: asked(options.maxLifeTimePeriod),
+    validateOnly,
+  });
   const secret = Buffer.from(hmac).toString('base64');
   const { tokenId, ...rest } = shownToken(token);
   const data = validateOnly ? { ...rest, dryRun: true } : { tokenId, hmac: secret, ...rest };
@@ -97,9 +96,7 @@ async function renew(context: CliContext, options: ChangeOptions, id?: string): 
   const token = selectorOf(id, options);
   const validateOnly = options.dryRun === true;
   const periodMs = asked(options.renewTimePeriod);
-  const reply = await withAdmin(context.io, options, (admin) =>
-    admin.execute({ kind: 'RenewDelegationToken', token, periodMs, validateOnly }),
-  );
+  const reply = await execute(context.io, options, { kind: 'RenewDelegationToken', token, periodMs, validateOnly });
   printChanged(context, options, reply.result, ({ tokenId, expires }) =>
     validateOnly ? `Token ${tokenId} can be renewed until ${expires}.` : `Token ${tokenId} is valid until ${expires}.`,
   );
@@ -133,18 +130,15 @@ async function list({ io, print }: CliContext, options: ListOptions): Promise<vo
   const reply = await ask(io, options, { kind: 'DescribeDelegationToken', owners });
   const shown = reply.tokens.map(shownToken);
   print(shown, () =>
-    textTable(
-      ['token id', 'owner', 'requester', 'renewers', 'issued', 'expires', 'latest'],
-      shown.map(({ tokenId, owner, requester, renewers, issued, expires, latest }) => [
-        tokenId,
-        owner,
-        requester,
-        renewers.join(','),
-        issued,
-        expires,
-        latest,
-      ]),
-    ),
+    textTable(shown, {
+      'token id': (token) => token.tokenId,
+      owner: (token) => token.owner,
+      requester: (token) => token.requester,
+      renewers: (token) => token.renewers.join(','),
+      issued: (token) => token.issued,
+      expires: (token) => token.expires,
+      latest: (token) => token.latest,
+    }),
   );
 }
 
@@ -162,13 +156,7 @@ function selectorOf(tokenId: string | undefined, { hmac }: ChangeOptions): Token
   return { hmac: new Uint8Array(bytes) };
 }
 
-interface ShownToken extends Pick<DelegationToken, 'tokenId' | 'owner' | 'requester' | 'renewers'> {
-  readonly issued: string;
-  readonly expires: string;
-  readonly latest: string;
-}
-
-function shownToken(token: DelegationToken): ShownToken {
+function shownToken(token: DelegationToken) {
   const { tokenId, owner, requester, renewers } = token;
   return {
     tokenId,
@@ -184,10 +172,10 @@ function shownToken(token: DelegationToken): ShownToken {
 function printChanged(
   { print }: CliContext,
   options: ChangeOptions,
-  result: ChangedToken | { readonly code: QuorateError['code']; readonly message: string },
+  result: ChangedToken | Failure,
   textOf: (changed: { readonly tokenId: string; readonly expires: string }) => string,
 ): void {
-  if ('code' in result) throw new QuorateError(result.code, result.message);
+  if ('code' in result) throw errorOf(result);
   const changed = { tokenId: result.tokenId, expires: new Date(result.expiryTimestampMs).toISOString() };
   const data = { ...changed, dryRun: options.dryRun === true };
   print(data, () => [textOf(changed)]);

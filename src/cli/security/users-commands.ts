@@ -1,4 +1,5 @@
 /** `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and are never printed. */
+
 import { readFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { QuorateError, throwFailure } from '../../base/error.ts';
@@ -6,7 +7,7 @@ import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security-r
 import { newCredential } from '../../net/tls/scram-keys.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { execute, withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
 import { addGlobalOptions, type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
@@ -50,10 +51,11 @@ async function list({ io, print }: CliContext, options: GlobalOptions & Consiste
     'code' in result ? [] : result.credentials.map((credential) => ({ user, ...credential })),
   );
   print(shown, () =>
-    textTable(
-      ['user', 'mechanism', 'iterations'],
-      shown.map(({ user, mechanism, iterations }) => [user, mechanism, iterations]),
-    ),
+    textTable(shown, {
+      user: (row) => row.user,
+      mechanism: (row) => row.mechanism,
+      iterations: (row) => row.iterations,
+    }),
   );
 }
 
@@ -66,7 +68,9 @@ async function add({ io, print }: CliContext, options: UserOptions, user: string
     print({ user, mechanism, iterations, replaces: has, dryRun: true }, () => [text]);
     return;
   }
-  await withAdmin(io, options, (admin) => done(admin, { deletions: [], upsertions: [credential] }));
+  const upsertions = [credential];
+  const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions: [], upsertions });
+  throwFailure(results[0]?.failure);
   const text = `User ${user} can log in with ${mechanism}.`;
   print({ user, mechanism, iterations }, () => [text]);
 }
@@ -80,7 +84,9 @@ async function remove({ io, print }: CliContext, options: UserOptions, user: str
     return;
   }
   await confirm(io, options, `User ${user} cannot log in with ${mechanism} any more`);
-  await withAdmin(io, options, (admin) => done(admin, { deletions: [{ name: user, mechanism }], upsertions: [] }));
+  const deletions = [{ name: user, mechanism }];
+  const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions, upsertions: [] });
+  throwFailure(results[0]?.failure);
   const text = `User ${user} has no password for ${mechanism} any more.`;
   print({ user, mechanism }, () => [text]);
 }
@@ -90,13 +96,6 @@ async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism
   return users.some(
     ({ result }) => !('code' in result) && result.credentials.some((each) => each.mechanism === mechanism),
   );
-}
-
-type Alteration = Omit<Extract<Parameters<Admin['execute']>[0], { kind: 'AlterUserScramCredentials' }>, 'kind'>;
-
-async function done(admin: Admin, alteration: Alteration): Promise<void> {
-  const { results } = await admin.execute({ kind: 'AlterUserScramCredentials', ...alteration });
-  throwFailure(results[0]?.failure);
 }
 
 /** Reads the first line of a file. */

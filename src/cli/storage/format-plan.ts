@@ -13,7 +13,7 @@ import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliIo } from '../cli-io.ts';
-import { usageError } from '../global-options.ts';
+import { MAX_INT32, usageError } from '../global-options.ts';
 import { firstLevels } from '../quorum/feature-levels.ts';
 
 export interface FormatOptions {
@@ -143,7 +143,7 @@ function parseInitialController(text: string, kafkaListenerName: string): Voter 
   if (at < 0) throw wrong("there is no '@'");
   const idText = text.slice(0, at);
   const id = /^\d{1,10}$/.test(idText) ? Number(idText) : Number.NaN;
-  if (!(id <= 2_147_483_647)) throw wrong(`the id '${idText}' is not a whole number from 0 to 2147483647`);
+  if (!(id <= MAX_INT32)) throw wrong(`the id '${idText}' is not a whole number from 0 to 2147483647`);
   const rest = text.slice(at + 1);
   if (rest.startsWith('[') && !rest.includes(']')) throw wrong('the bracket of the host is not closed');
   const directoryAt = rest.lastIndexOf(':');

@@ -95,10 +95,7 @@ export function verificationLines({ files, damage, tail }: Verification): string
       ? 'sound'
       : `${count}. Do not edit the files: restore this node from the others (quorate storage repair), or from a backup`;
   return [
-    ...textTable(
-      ['FILE', 'CONTENT'],
-      files.map((file) => [file.path, content(file)]),
-    ),
+    ...textTable(files, { FILE: (file) => file.path, CONTENT: content }),
     ...(tail === null ? [] : [tailText(tail)]),
     ...damage.map(damageText),
     verdict,

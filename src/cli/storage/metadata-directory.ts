@@ -1,4 +1,5 @@
 /** Finds the metadata directory on this machine that a command reads. */
+
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Command } from 'commander';
@@ -6,17 +7,16 @@ import { QuorateError } from '../../base/error.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import type { CliContext } from '../cli-context.ts';
-import { addGlobalOptions, type GlobalOptions, usageError, wholeNumber } from '../global-options.ts';
+import { addGlobalOptions, idNumber, type NodeOptions, usageError } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 
-export interface DirectoryOptions extends GlobalOptions {
-  readonly nodeId?: number;
+export interface DirectoryOptions extends NodeOptions {
   readonly dir?: string;
 }
 
 export function addDirectoryOptions(command: Command): Command {
   return addGlobalOptions(command)
-    .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
     .option('--dir <directory>', 'metadata directory, instead of the one in the configuration');
 }
 

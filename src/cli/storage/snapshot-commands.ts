@@ -1,4 +1,5 @@
 /** `quorate snapshot …`: saves all metadata to a file, starts a new quorum from it, and exchanges it with Kafka's controllers. */
+
 import { readdirSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
@@ -19,7 +20,7 @@ import { missingSecrets, removalOf, secretText } from '../../metadata/record-sec
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
 import { type MetadataForKafka, newKafkaDirectory, writeForKafka } from '../migration/kafka-controller.ts';
 import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkNotThere, isDirectory, writeNewLargeFile } from '../new-file.ts';
@@ -57,7 +58,7 @@ export function addSnapshotCommands(snapshot: Command, context: CliContext): voi
     .action((from: string, directory: string) => exportToKafka(context, from, directory));
   subcommand(snapshot, 'restore', "format a controller's directory with the metadata of a saved file")
     .argument('<file>', 'the saved file, the same for every controller')
-    .option('--node-id <id>', 'id of this controller in the configuration', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
     .option('-t, --cluster-id <id>', "the old cluster's id, so that its brokers can rejoin")
     .option('-s, --standalone', 'make this the only voter; add others later')
     .option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids')

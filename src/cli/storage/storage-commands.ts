@@ -1,4 +1,5 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
+
 import { existsSync, statSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
@@ -11,7 +12,7 @@ import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { gather, idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readConfig } from '../read-config.ts';
 import { firstUsers } from '../security/first-users.ts';
@@ -21,17 +22,10 @@ import { checkIdentity, checkWritable, formatNode, identityProblem, readIdentity
 import { type FormatOptions, type FormatPlan, planFormat, warnOfClusterId } from './format-plan.ts';
 import { addStorageRepairCommand } from './storage-repair-command.ts';
 
-interface NodeOptions extends GlobalOptions {
-  readonly nodeId?: number;
-}
 type FormatFlags = NodeOptions & FormatOptions & { readonly dryRun?: true; readonly addScram?: readonly string[] };
 
 export function addStorageCommands(storage: Command, context: CliContext): void {
-  const nodeId = [
-    '--node-id <id>',
-    'id of this controller in the configuration',
-    wholeNumber(0, 2_147_483_647),
-  ] as const;
+  const nodeId = ['--node-id <id>', 'id of this controller in the configuration', idNumber] as const;
 
   subcommand(storage, 'random-uuid', 'print a new cluster id').action(() => printRandomUuid(context));
 

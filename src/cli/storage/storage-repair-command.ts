@@ -20,7 +20,7 @@ import { type Verification, verifyDirectory } from '../../engine/storage/verify-
 import type { VoterSet } from '../../raft/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
 import { readConfig } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { checkIdentity, checkWritable } from './format-node.ts';
@@ -31,8 +31,7 @@ const LEADER_WAIT_MS = 5000;
 /** Maximum number of damaged places that are listed. */
 const TOLD_DAMAGE = 5;
 
-interface RepairOptions extends GlobalOptions {
-  readonly nodeId?: number;
+interface RepairOptions extends NodeOptions {
   readonly dryRun?: true;
   readonly yes?: true;
 }
@@ -43,7 +42,7 @@ export function addStorageRepairCommand(storage: Command, context: CliContext): 
     'repair',
     "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
   )
-    .option('--node-id <id>', 'the controller to repair; it must be stopped', wholeNumber(0, 2_147_483_647))
+    .option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber)
     .option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done')
     .option('--yes', 'do it')
     .action(runs(context, repair));

@@ -1,4 +1,5 @@
 /** `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool. */
+
 import { type Command, Option } from 'commander';
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretSetting } from '../../base/secret-settings.ts';
@@ -10,7 +11,7 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { execute, withAdmin } from '../cluster-access.ts';
 import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
 import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
 import { readSettings } from './setting-list.ts';
@@ -116,22 +117,13 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
   }
   const dryRun = options.dryRun === true;
   const resource = { resourceType: ENTITY_TYPES[type], resourceName: name };
-  await withAdmin(io, options, async (admin) => {
-    const { resources } = await admin.execute({
-      kind: 'IncrementalAlterConfigs',
-      resources: [
-        {
-          ...resource,
-          configs: [
-            ...added.map((setting) => ({ ...setting, operation: 'SET' as const })),
-            ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
-          ],
-        },
-      ],
-      validateOnly: dryRun,
-    });
-    throwFailure(resources[0]?.failure);
-  });
+  const configs = [
+    ...added.map((setting) => ({ ...setting, operation: 'SET' as const })),
+    ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
+  ];
+  const resources = [{ ...resource, configs }];
+  const reply = await execute(io, options, { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
+  throwFailure(reply.resources[0]?.failure);
   const whose = name === '' ? 'default config for brokers in the cluster' : `config for ${singular(type)} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
   const shown = added.map((setting) => (isSecretSetting(setting.name) ? { ...setting, value: null } : setting));

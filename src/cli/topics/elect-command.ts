@@ -1,17 +1,23 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
+
 import { type Command, Option } from 'commander';
 import { z } from 'zod';
-import { QuorateError } from '../../base/error.ts';
-import type { ElectedPartition, ElectionType, ElectLeadersReply } from '../../schema/commands/commands.ts';
+import { QuorateError, succeeded } from '../../base/error.ts';
+import type {
+  ElectedPartition,
+  ElectionForecast,
+  ElectionType,
+  ElectLeadersReply,
+  PartitionExplanation,
+} from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, MAX_INT32, runs, subcommand, usageError } from '../global-options.ts';
 import { readJsonFile } from '../json-file.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
-import { type Forecast, forecastsOf } from './election-forecasts.ts';
 
 interface ElectOptions extends GlobalOptions, ConfirmOptions {
   readonly type?: 'preferred' | 'unclean';
@@ -25,8 +31,6 @@ interface ElectOptions extends GlobalOptions, ConfirmOptions {
   readonly dryRun?: true;
 }
 
-const MAX_ID = 2_147_483_647;
-
 export function addElectCommand(partitions: Command, context: CliContext): void {
   const types = ['preferred', 'unclean'];
   addYesOption(subcommand(partitions, 'elect', 'elect new leaders for partitions'))
@@ -35,8 +39,8 @@ export function addElectCommand(partitions: Command, context: CliContext): void 
     )
     .addOption(new Option('--election-type <type>', 'the same as --type').choices(types).conflicts('type'))
     .option('--topic <name>', 'all partitions of this topic; unclean elections also need --partition')
-    .option('--partition <n>', 'with --topic: only this partition', wholeNumber(0, MAX_ID))
-    .option('--leader <id>', 'with --type unclean and --partition: the new leader', wholeNumber(0, MAX_ID))
+    .option('--partition <n>', 'with --topic: only this partition', idNumber)
+    .option('--leader <id>', 'with --type unclean and --partition: the new leader', idNumber)
     .option('--path-to-json-file <file>', 'a file with {"partitions": [{"topic": "t", "partition": 0}, …]}')
     .option('--all', 'all partitions of the cluster')
     .option('--all-topic-partitions', 'the same as --all')
@@ -90,7 +94,11 @@ function forecastLines(forecasts: readonly Forecast[]): readonly string[] {
 
 function tellOutcome(context: CliContext, type: ElectionType, reply: ElectLeadersReply): void {
   const { io, print } = context;
-  const { elected, noops, failed } = sortOut(reply);
+  const elected = reply.partitions.filter(({ failure }) => failure === null);
+  const noops = reply.partitions.filter(({ failure }) => failure?.code === 'ELECTION_NOT_NEEDED');
+  const failed = reply.partitions.flatMap(({ topic, partition, failure }) =>
+    failure === null || failure.code === 'ELECTION_NOT_NEEDED' ? [] : [{ topic, partition, failure }],
+  );
   const names = (list: readonly TopicPartition[]): string => list.map(nameOf).join(', ');
   print({ electionType: type, partitions: reply.partitions }, () => [
     ...(elected.length > 0
@@ -127,7 +135,7 @@ async function partitionsOf(admin: Admin, name: string): Promise<readonly Electe
 }
 
 const PARTITIONS = z.object({
-  partitions: z.array(z.object({ topic: z.string(), partition: z.int().min(0).max(MAX_ID) })).min(1),
+  partitions: z.array(z.object({ topic: z.string(), partition: z.int().min(0).max(MAX_INT32) })).min(1),
 });
 
 function readPartitionFile(file: string): readonly ElectedPartition[] {
@@ -141,19 +149,57 @@ function readPartitionFile(file: string): readonly ElectedPartition[] {
   return partitions;
 }
 
-interface Sorted {
-  readonly elected: readonly TopicPartition[];
-  readonly noops: readonly TopicPartition[];
-  readonly failed: readonly (TopicPartition & {
-    readonly failure: { readonly code: string; readonly message: string };
-  })[];
+// The result that an election would have for each partition, as explained by the controller.
+
+type Forecast = TopicPartition & ElectionForecast;
+
+/** Maximum number of partitions in one Explain command. */
+const AT_ONCE = 500;
+
+/** `partitions` null: all partitions that need this election. */
+async function forecastsOf(
+  admin: Admin,
+  type: ElectionType,
+  partitions: readonly ElectedPartition[] | null,
+): Promise<readonly Forecast[]> {
+  const named = partitions ?? (await partitionsInNeed(admin, type));
+  const forecasts: Forecast[] = [];
+  for (let from = 0; from < named.length; from += AT_ONCE) {
+    const asked = named.slice(from, from + AT_ONCE);
+    const reply = await admin.execute({
+      kind: 'Explain',
+      brokerIds: [],
+      partitions: asked.map(({ topic, partition }) => ({ topic, partition })),
+    });
+    for (const [at, explanation] of reply.partitions.entries()) {
+      const explained = succeeded(explanation);
+      const { topic, partition, preferredElection, uncleanElection } = explained;
+      const leader = asked[at]?.leader;
+      const forecast = type === 'PREFERRED' ? preferredElection : uncleanElection;
+      forecasts.push({ topic, partition, ...(leader === undefined ? forecast : designated(explained, leader)) });
+    }
+  }
+  return forecasts;
 }
 
-function sortOut(reply: ElectLeadersReply): Sorted {
-  const elected = reply.partitions.filter(({ failure }) => failure === null);
-  const noops = reply.partitions.filter(({ failure }) => failure?.code === 'ELECTION_NOT_NEEDED');
-  const failed = reply.partitions.flatMap(({ topic, partition, failure }) =>
-    failure === null || failure.code === 'ELECTION_NOT_NEEDED' ? [] : [{ topic, partition, failure }],
+async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
+  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
+  return topics.flatMap((topic) =>
+    'code' in topic
+      ? []
+      : topic.partitions
+          .filter(({ leader, replicas }) => (type === 'PREFERRED' ? leader !== replicas[0] : leader < 0))
+          .map(({ partition }) => ({ topic: topic.name, partition })),
   );
-  return { elected, noops, failed };
+}
+
+/** The forecast for an unclean election in which only this replica may become the leader. */
+function designated({ replicas, uncleanElection }: PartitionExplanation, leader: number): ElectionForecast {
+  const replica = replicas.find(({ brokerId }) => brokerId === leader);
+  const nothing = (words: string): ElectionForecast => ({ leader: null, mayLoseRecords: false, words });
+  if (replica === undefined) return nothing(`It would fail: broker ${leader} has no replica.`);
+  if (!replica.isAvailable) return nothing(`It would fail: broker ${leader} cannot lead now. ${replica.words}`);
+  if (uncleanElection.leader === null || uncleanElection.leader === leader) return uncleanElection;
+  const words = `Broker ${leader} would lead. Committed records that it lacks would be lost for good, on all replicas.`;
+  return { leader, mayLoseRecords: true, words };
 }

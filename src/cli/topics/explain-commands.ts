@@ -29,15 +29,12 @@ export async function explainPartition(
   print(partition, () => [
     ...stateLines(partition),
     '',
-    ...textTable(
-      ['Replica', 'Standing', 'Available', 'InWords'],
-      partition.replicas.map(({ brokerId, standing, isAvailable, words }) => [
-        brokerId,
-        standing,
-        isAvailable ? 'yes' : 'no',
-        words,
-      ]),
-    ),
+    ...textTable(partition.replicas, {
+      Replica: (replica) => replica.brokerId,
+      Standing: (replica) => replica.standing,
+      Available: (replica) => (replica.isAvailable ? 'yes' : 'no'),
+      InWords: (replica) => replica.words,
+    }),
     '',
     `Preferred election:  ${partition.preferredElection.words}`,
     `Unclean election:    ${partition.uncleanElection.words}`,

@@ -1,4 +1,5 @@
 /** `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool. */
+
 import type { Command } from 'commander';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
@@ -7,13 +8,20 @@ import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
 import { writeNewFile } from '../new-file.ts';
-import { comingReplicas, describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
+import {
+  comingReplicas,
+  type Difference,
+  describedPartitions,
+  differenceOf,
+  differenceTable,
+  nameOf,
+  type TopicPartition,
+} from './described-partitions.ts';
 import { executeReassignment } from './reassign-execute.ts';
 import { listReassignments, verifyReassignment } from './reassign-progress.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
-import { type Difference, differenceOf, differenceTable } from './replica-differences.ts';
 import { matchingTopics } from './topic-names.ts';
 
 interface GenerateOptions extends GlobalOptions {
@@ -68,7 +76,7 @@ export function addReassignCommands(partitions: Command, context: CliContext): v
   addYesOption(subcommand(reassign, 'cancel', 'cancel moves: partitions keep their old brokers'))
     .option('--reassignment-json-file <file>', 'partitions in this plan')
     .option('--topic <name>', 'partitions of this topic')
-    .option('--partition <n>', 'with --topic: only this partition', wholeNumber(0, 2_147_483_647))
+    .option('--partition <n>', 'with --topic: only this partition', idNumber)
     .option('--all', 'all partitions that are being moved')
     .option('--dry-run', 'show what would change, change nothing')
     .action(runs(context, cancel));

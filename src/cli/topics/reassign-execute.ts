@@ -9,9 +9,8 @@ import { withAdmin } from '../cluster-access.ts';
 import { type ConfirmOptions, confirm } from '../confirm.ts';
 import type { GlobalOptions } from '../global-options.ts';
 import { writeNewFile } from '../new-file.ts';
-import { describedPartitions, nameOf } from './described-partitions.ts';
+import { type Difference, describedPartitions, differenceOf, differenceTable, nameOf } from './described-partitions.ts';
 import { readReassignment, reassignmentJson } from './reassignment-file.ts';
-import { type Difference, differenceOf, differenceTable } from './replica-differences.ts';
 
 interface ExecuteOptions extends GlobalOptions, ConfirmOptions {
   readonly reassignmentJsonFile: string;

@@ -1,5 +1,6 @@
 /** `quorate partitions reassign verify` and `list`: show the progress of reassignments. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -13,7 +14,6 @@ import {
   type TopicPartition,
 } from './described-partitions.ts';
 import { byName, readReassignment } from './reassignment-file.ts';
-import { isSame } from './replica-differences.ts';
 
 interface WatchOptions extends GlobalOptions {
   readonly watch?: true;
@@ -88,7 +88,7 @@ function verifiedLine({ topic, partition }: TopicPartition, wanted: readonly num
     isDone: state === 'completed',
   });
   if (now === undefined) return line('missing', `There is no partition ${name}.`);
-  if (!isSame(comingReplicas(now), wanted)) {
+  if (!isDeepStrictEqual(comingReplicas(now), wanted)) {
     const rather = `replica set is ${comingReplicas(now).join(',')} rather than ${wanted.join(',')}`;
     return line('other-replicas', `There is no active reassignment of partition ${name}, but ${rather}.`);
   }

@@ -1,11 +1,13 @@
 /** The JSON files of Kafka's reassignment tool: topics to move, and the new brokers of partitions. */
+
 import { z } from 'zod';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
-import { usageError } from '../global-options.ts';
+import { MAX_INT32, usageError } from '../global-options.ts';
 import { readJsonFile } from '../json-file.ts';
+import type { TopicPartition } from './described-partitions.ts';
 
-const ID = z.int().min(0).max(2_147_483_647);
+const ID = z.int().min(0).max(MAX_INT32);
 const VERSION = z.literal(1, 'only version 1 is known').optional();
 
 const TOPICS = z.object({ version: VERSION, topics: z.array(z.object({ topic: z.string().min(1) })).min(1) });
@@ -51,10 +53,7 @@ export function readReassignment(io: CliIo, file: string): readonly PartitionRep
 }
 
 /** Sorts by topic name, then by partition number. */
-export function byName(
-  a: Pick<PartitionReplicas, 'topic' | 'partition'>,
-  b: Pick<PartitionReplicas, 'topic' | 'partition'>,
-): number {
+export function byName(a: TopicPartition, b: TopicPartition): number {
   return a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1;
 }
 

@@ -8,13 +8,9 @@ const PLAIN_NAME = /^[\w.-]+$/;
 
 /** A regular expression that must match whole names. Commas separate alternatives, as in Kafka's tool. */
 export function topicPattern(text: string): RegExp {
+  const alternatives = text.trim().replaceAll(',', '|');
   try {
-    return new RegExp(
-      `^(?:${text
-        .trim()
-        .replaceAll(',', '|')
-        .replace(/^["']+|["']+$/g, '')})$`,
-    );
+    return new RegExp(`^(?:${alternatives.replace(/^["']+|["']+$/g, '')})$`);
   } catch {
     throw usageError(`--topic '${text}' is neither a topic's name nor a regular expression`);
   }

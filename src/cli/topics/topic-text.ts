@@ -1,7 +1,17 @@
 /** Topics as text in the format of Kafka's topics tool, and as data. */
-import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
 
-export type PartitionFilter = 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr' | 'topicsWithOverrides';
+import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
+import { isMoving } from './described-partitions.ts';
+
+/** Named as the options that select them. */
+export const PARTITION_FILTERS = [
+  'underReplicatedPartitions',
+  'unavailablePartitions',
+  'underMinIsrPartitions',
+  'atMinIsrPartitions',
+  'topicsWithOverrides',
+] as const;
+export type PartitionFilter = (typeof PARTITION_FILTERS)[number];
 
 /** The partitions of a topic that pass the filter. */
 export function keptPartitions(
@@ -16,13 +26,13 @@ export function keptPartitions(
       return topic.partitions;
     case 'topicsWithOverrides':
       return [];
-    case 'underReplicated':
+    case 'underReplicatedPartitions':
       return topic.partitions.filter((partition) => partition.isr.length < replicationFactor(partition));
-    case 'unavailable':
+    case 'unavailablePartitions':
       return topic.partitions.filter((partition) => partition.leader < 0);
-    case 'underMinIsr':
+    case 'underMinIsrPartitions':
       return topic.partitions.filter((partition) => partition.isr.length < minIsr);
-    case 'atMinIsr':
+    case 'atMinIsrPartitions':
       return topic.partitions.filter((partition) => partition.isr.length === minIsr);
   }
 }
@@ -50,15 +60,16 @@ function headerLine(topic: TopicDescription): string {
 }
 
 function partitionLine(topic: string, partition: PartitionDescription): string {
-  const { adding, removing } = { adding: partition.addingReplicas, removing: partition.removingReplicas };
-  const isMoving = adding.length > 0 || removing.length > 0;
+  const { addingReplicas: adding, removingReplicas: removing } = partition;
   return [
     `\tTopic: ${topic}`,
     `Partition: ${partition.partition}`,
     `Leader: ${partition.leader < 0 ? 'none' : partition.leader}`,
     `Replicas: ${partition.replicas.join(',')}`,
     `Isr: ${partition.isr.join(',')}`,
-    ...(isMoving ? [`Adding Replicas: ${adding.join(',')}`, `Removing Replicas: ${removing.join(',')}`] : []),
+    ...(isMoving(partition)
+      ? [`Adding Replicas: ${adding.join(',')}`, `Removing Replicas: ${removing.join(',')}`]
+      : []),
     `Elr: ${idsOrNone(partition.elr)}`,
     `LastKnownElr: ${idsOrNone(partition.lastKnownElr)}`,
   ].join('\t');

@@ -1,4 +1,5 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
+
 import { type Command, Option } from 'commander';
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
@@ -8,12 +9,13 @@ import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { namedServers, whereToAsk, withAdmin } from '../cluster-access.ts';
 import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
+import { addConsistencyOption, ask, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
 import {
   addGlobalOptions,
   type GlobalOptions,
   gather,
   globalOptions,
+  MAX_INT32,
   runs,
   subcommand,
   usageError,
@@ -22,7 +24,7 @@ import {
 import { parseReplicaLists } from './replica-lists.ts';
 import { checkUnit } from './setting-list.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
-import { keptPartitions, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
+import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
 
 interface CreateOptions extends GlobalOptions {
   readonly topic: string;
@@ -34,14 +36,9 @@ interface CreateOptions extends GlobalOptions {
   readonly ifNotExists?: true;
   readonly dryRun?: true;
 }
-interface DescribeOptions extends GlobalOptions, ConsistencyOptions {
+interface DescribeOptions extends GlobalOptions, ConsistencyOptions, Partial<Record<PartitionFilter, true>> {
   readonly topic?: string;
   readonly topicId?: string;
-  readonly underReplicatedPartitions?: true;
-  readonly unavailablePartitions?: true;
-  readonly underMinIsrPartitions?: true;
-  readonly atMinIsrPartitions?: true;
-  readonly topicsWithOverrides?: true;
   readonly excludeInternal?: true;
 }
 interface DeleteOptions extends GlobalOptions, ConfirmOptions {
@@ -58,7 +55,6 @@ interface AlterOptions extends GlobalOptions {
 }
 
 const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
-const MAX_INT32 = 2_147_483_647;
 
 export function addTopicsCommands(topics: Command, context: CliContext): void {
   addGlobalOptions(topics.command('create').description('create a topic'), TOPIC_CONFIG)
@@ -171,17 +167,13 @@ function newTopic(options: CreateOptions): NewTopic {
 }
 
 async function list({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
-  await withAdmin(io, options, async (admin) => {
-    const reply = await admin.execute({ kind: 'ListTopics', ...questionOf(options) });
-    tellReadFrom(io, options, reply);
-    const { topics } = reply;
-    const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
-    const kept = topics.filter(
-      ({ name }) => pattern.test(name) && !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)),
-    );
-    const data = kept.map(({ name, topicId, partitions }) => ({ topic: name, topicId, partitions }));
-    print(data, () => data.map(({ topic }) => topic));
-  });
+  const { topics } = await ask(io, options, { kind: 'ListTopics' });
+  const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
+  const kept = topics.filter(
+    ({ name }) => pattern.test(name) && !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)),
+  );
+  const data = kept.map(({ name, topicId, partitions }) => ({ topic: name, topicId, partitions }));
+  print(data, () => data.map(({ topic }) => topic));
 }
 
 async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
@@ -193,7 +185,8 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
     const topics = (await describedTopics(io, admin, options))
       .filter(({ name }) => !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)))
       .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
-    const minIsr = filter === 'underMinIsr' || filter === 'atMinIsr' ? await defaultMinIsr(options) : 1;
+    const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
+    const minIsr = needsMinIsr ? await defaultMinIsr(options) : 1;
     const kept = topics
       .map((topic) => ({ topic, partitions: keptPartitions(topic, filter, minIsr) }))
       .filter(({ partitions }) => partitions.length > 0 || filter === null || filter === 'topicsWithOverrides');
@@ -203,12 +196,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
 }
 
 function partitionFilter(options: DescribeOptions): PartitionFilter | null {
-  const given: PartitionFilter[] = [];
-  if (options.underReplicatedPartitions) given.push('underReplicated');
-  if (options.unavailablePartitions) given.push('unavailable');
-  if (options.underMinIsrPartitions) given.push('underMinIsr');
-  if (options.atMinIsrPartitions) given.push('atMinIsr');
-  if (options.topicsWithOverrides) given.push('topicsWithOverrides');
+  const given = PARTITION_FILTERS.filter((filter) => options[filter]);
   if (given.length > 1) throw usageError('give only one of the filters of describe');
   return given[0] ?? null;
 }
@@ -251,7 +239,8 @@ async function remove({ io, print }: CliContext, options: DeleteOptions): Promis
     const named = `Topic ${names[0]}${options.ifExists === true ? ', if it exists,' : ''}`;
     const what = isPattern ? `${matched}. They will be` : `${named} will be`;
     if (names.length > 0) await confirm(io, options, `${what} deleted with all messages`, !isPattern);
-    const topics = names.length === 0 ? [] : await deleteTopics(admin, names);
+    const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
+    const topics = names.length === 0 ? [] : (await admin.execute(command)).topics;
     const { done, refused } = sortOut(names, topics, options.ifExists === true);
     if (isPattern && refused.length === 0) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
     if (done.length > 0 || refused.length === 0) print({ deleted: done }, () => []);
@@ -301,10 +290,6 @@ async function matchingOrNone(admin: Admin, options: DeleteOptions | AlterOption
     if (missing && options.ifExists === true) return [];
     throw thrown;
   }
-}
-
-async function deleteTopics(admin: Admin, names: readonly string[]): Promise<readonly Outcome[]> {
-  return (await admin.execute({ kind: 'DeleteTopics', topics: names.map((name) => ({ name })) })).topics;
 }
 
 /** The result for one topic. */
