@@ -1,11 +1,12 @@
 /** What is suggested at the end of a command line, and what the shells make of it. */
+
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
 import { COMPLETION_SCRIPTS, type Shell } from '../../src/cli/completion-scripts.ts';
+import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { FakeAdmin, TOPIC_ID } from './fake-admin.ts';
 import { run } from './run-in-process.ts';
 
@@ -59,8 +60,7 @@ describe('complete', () => {
 });
 
 describe('completion scripts', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-completion-'));
-  afterAll(() => rmSync(dir, { recursive: true }));
+  const dir = scratchForAllTests();
   // Notes what it was asked, and has two suggestions.
   writeFileSync(
     join(dir, 'quorate'),

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { type Outcome, run } from './run-in-process.ts';
 
-const dir = mkdtempSync(join(tmpdir(), 'quorate-config-'));
-afterAll(() => rmSync(dir, { recursive: true }));
+const dir = scratchForAllTests();
 
 const CONTROLLER = '  - id: 1\n    dir: c1\n    listeners: { QUORATE: 127.0.0.1:19091 }\n';
 

@@ -1,9 +1,9 @@
 /** Doctor's judgements, and the command on real directories and ports of this machine. */
 
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:net';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
 import { judgeSpace } from '../../src/cli/doctor/doctor-directory.ts';
 import { judgeLatency } from '../../src/cli/doctor/doctor-disk.ts';
@@ -88,15 +88,9 @@ describe("doctor's judgements", () => {
 });
 
 describe('doctor', () => {
-  let servers: Server[] = [];
-  afterEach(() => {
-    for (const server of servers) server.close();
-    servers = [];
-  });
-
   async function listening(): Promise<number> {
     const server = createServer();
-    servers.push(server);
+    onTestFinished(() => void server.close());
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = server.address();
     if (address === null || typeof address === 'string') throw new Error('no port');

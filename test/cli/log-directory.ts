@@ -71,37 +71,25 @@ export function writeLogDirectory(dir: string): void {
 
 function writeLog(disk: MemoryDisk): void {
   const { log } = new LogHarness(disk, { segmentBytes: 600, preallocateBytes: 640, tailCacheBytes: 1 });
-  const append = (epoch: number, records: readonly MetadataRecord[], transactional = false): void => {
-    const offsetSpan = totalOffsetSpan(records);
-    log.append(
-      {
-        kind: 'draft',
-        baseOffset: log.endOffset,
-        endOffset: (log.endOffset + offsetSpan) as Offset,
-        epoch: epoch as Epoch,
-        draft: { payload: encodeRecords(records), offsetSpan, recordCount: records.length, transactional },
-      },
-      WALL_MS + log.endOffset,
-      21,
-    );
+  const atEnd = (epoch: number, span: number) => ({
+    baseOffset: log.endOffset,
+    endOffset: (log.endOffset + span) as Offset,
+    epoch: epoch as Epoch,
+  });
+  const write = (batch: Parameters<typeof log.append>[0], wallMs: number): void => {
+    log.append(batch, wallMs, 21);
     log.flush();
     disk.pump();
   };
+  const append = (epoch: number, records: readonly MetadataRecord[], transactional = false): void => {
+    const offsetSpan = totalOffsetSpan(records);
+    const draft = { payload: encodeRecords(records), offsetSpan, recordCount: records.length, transactional };
+    write({ kind: 'draft', ...atEnd(epoch, offsetSpan), draft }, WALL_MS + log.endOffset);
+  };
   const elect = (epoch: number): void => {
     const key = { id: 1, directoryId: DIRECTORY };
-    log.append(
-      {
-        kind: 'control',
-        baseOffset: log.endOffset,
-        endOffset: (log.endOffset + 1) as Offset,
-        epoch: epoch as Epoch,
-        records: [{ kind: 'LeaderChange', leaderId: 1, voters: [key], grantingVoters: [key] }],
-      },
-      WALL_MS,
-      21,
-    );
-    log.flush();
-    disk.pump();
+    const change = { kind: 'LeaderChange', leaderId: 1, voters: [key], grantingVoters: [key] } as const;
+    write({ kind: 'control', ...atEnd(epoch, 1), records: [change] }, WALL_MS);
   };
   elect(1);
   append(1, [{ kind: 'BeginTransaction', name: 'bootstrap records' }], true);
@@ -109,4 +97,10 @@ function writeLog(disk: MemoryDisk): void {
   append(1, [{ kind: 'Topic', name: 't', topicId: TOPIC }, PARTITIONS]);
   elect(2);
   for (let noOp = 0; noOp < 8; noOp++) append(2, [{ kind: 'NoOp' }]);
+}
+
+/** Writes a cluster.yaml to `dir`, for controllers with the directories c1, c2, … */
+export function writeClusterFile(dir: string, ids: readonly number[]): void {
+  const controllers = ids.map((id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}\n`);
+  writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n${controllers.join('')}`);
 }

@@ -1,19 +1,17 @@
 /** Programs that were installed without being built: as npm does with --ignore-scripts, and in a checkout with --omit=dev. */
-import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
 
-let dir = '';
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
+
+const dir = scratchForEachTest();
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-not-built-'));
   copyFileSync('package.json', join(dir, 'package.json'));
   mkdirSync(join(dir, 'bin'));
 });
-
-afterEach(() => rmSync(dir, { recursive: true }));
 
 /** Runs a copy of a program that has nothing beside it. */
 function run(program: string): { readonly status: number | null; readonly stderr: string } {

@@ -1,28 +1,19 @@
 /** `partitions elect --path-to-json-file`: what a file may say, and how long it may be. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { FakeAdmin } from './fake-admin.ts';
-import { type Outcome, run } from './run-in-process.ts';
 
-let dir = '';
-beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
-});
-afterEach(() => rmSync(dir, { recursive: true }));
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { runOn } from './fake-admin.ts';
+import { madeUpCluster } from './made-up-cluster.ts';
+import type { Outcome } from './run-in-process.ts';
+
+const dir = scratchForEachTest();
 
 function elect(partitions: readonly object[]): Promise<Outcome> {
   const file = join(dir, 'partitions.json');
   writeFileSync(file, JSON.stringify({ partitions }));
-  const admin = new FakeAdmin({
-    ElectLeaders: (command) => ({
-      kind: 'ElectLeaders',
-      partitions: (command.partitions ?? []).map((one) => ({ ...one, failure: null })),
-    }),
-  });
-  const args = ['partitions', 'elect', '--type', 'preferred', '--path-to-json-file', file];
-  return run([...args, '--bootstrap-server', 'x:1'], { openAdmin: async () => admin });
+  return runOn(madeUpCluster(), 'partitions elect --type preferred --path-to-json-file', file);
 }
 
 test('a partition that is named twice: usage', async () => {

@@ -81,3 +81,8 @@ export function transcript(args: string, { exitCode, out, err }: Outcome): strin
   const errLines = err === '' ? '' : err.replace(/^/gm, '! ').replace(/! $/, '');
   return `$ quorate ${args}\n${out}${errLines}${exitCode === 0 ? '' : `(exit ${exitCode})\n`}`;
 }
+
+export function jsonLines(text: string): Record<string, unknown>[] {
+  const lines = text.trimEnd().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}

@@ -1,9 +1,10 @@
 /** A cluster for commands that change it: the real decisions on a state in memory, without a log. */
+
 import { QuorateError } from '../../src/base/error.ts';
 import { rowOf } from '../../src/metadata/topics.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
 import { newIsr, startBroker, topic } from '../controller/requests.ts';
-import { World } from '../controller/world.ts';
+import { activeWorld, type World } from '../controller/world.ts';
 import { FakeAdmin } from './fake-admin.ts';
 
 export class WorldAdmin extends FakeAdmin {
@@ -24,8 +25,7 @@ export class WorldAdmin extends FakeAdmin {
 
 /** Brokers 1, 2, … with these racks. */
 export function worldWith(racks: readonly (string | null)[]): World {
-  const world = new World();
-  world.activate();
+  const world = activeWorld();
   for (const [index, rack] of racks.entries()) startBroker(world, index + 1, { rack });
   return world;
 }

@@ -1,4 +1,5 @@
 /** A Kafka controller's log becomes the beginning of Quorate's, and the other way round, record by record. */
+
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { adoptedBase, lastEpochOf } from '../../../src/cli/migration/kafka-adoption.ts';
@@ -12,15 +13,10 @@ import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
+import { formattedOnly, META, topic, write } from './kafka-files.ts';
 
 const LEVEL = 33;
-const META = 'version=1\ncluster.id=the-cluster\nnode.id=3\ndirectory.id=zF_8HUlJSUKpO2C1fWeO_g\n';
 const VOTERS = [{ id: 3, directoryId: null, endpoints: [], kraftVersion: { min: 0, max: 1 } }];
-const topic = (name: string, topicId: string): SingleRecord => ({ kind: 'Topic', name, topicId: topicId as never });
-
-function write(disk: MemoryDisk, path: string, bytes: Uint8Array): void {
-  disk.runSync([{ kind: 'write', path, position: 0, chunks: [bytes] }]);
-}
 
 const BEGIN = { kind: 'BeginTransaction', name: 'x' } as const;
 const SET_LEVEL: SingleRecord = { kind: 'FeatureLevel', name: 'metadata.version', level: LEVEL };
@@ -31,19 +27,15 @@ type Batches = readonly (readonly [number, readonly SingleRecord[] | null])[];
 const TWO_LEADERS: Batches = [
   [1, null],
   [1, [SET_LEVEL]],
-  [
-    1,
-    [topic('a', 'AAAAAAAAAAAAAAAAAAAABg'), { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1000 }],
-  ],
+  [1, [topic('a'), { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1000 }]],
   [4, null],
-  [4, [BEGIN, topic('b', 'AAAAAAAAAAAAAAAAAAAABw'), { kind: 'EndTransaction' }, { kind: 'NoOp' }]],
-  [4, [BEGIN, topic('c', 'AAAAAAAAAAAAAAAAAAAACA')]],
+  [4, [BEGIN, topic('b'), { kind: 'EndTransaction' }, { kind: 'NoOp' }]],
+  [4, [BEGIN, topic('c')]],
 ];
 
 function kafkaDirectory(batches: Batches = TWO_LEADERS): MemoryDisk {
-  const disk = new MemoryDisk();
+  const disk = formattedOnly();
   disk.runSync([{ kind: 'makeDirectory', path: '__cluster_metadata-0' }]);
-  write(disk, 'meta.properties', new TextEncoder().encode(META));
   const encode = recordEncoder(LEVEL);
   let at = 0;
   const bytes = batches.map(([ofEpoch, records]) => {
@@ -60,11 +52,7 @@ function kafkaDirectory(batches: Batches = TWO_LEADERS): MemoryDisk {
     return batch.finish();
   });
   write(disk, '__cluster_metadata-0/00000000000000000000.log', Buffer.concat(bytes));
-  write(
-    disk,
-    '__cluster_metadata-0/quorum-state',
-    new TextEncoder().encode('{"leaderId":-1,"leaderEpoch":6,"data_version":0}'),
-  );
+  write(disk, '__cluster_metadata-0/quorum-state', '{"leaderId":-1,"leaderEpoch":6,"data_version":0}');
   return disk;
 }
 
@@ -106,7 +94,7 @@ test('and back: the same state at the same places, for static and for other vote
   for (const voters of [null, VOTERS.map((voter) => ({ ...voter, directoryId }))]) {
     const kafka = new MemoryDisk();
     expect(writeLogForKafka(kafka, disk, voters, VOTERS)).toEqual([]);
-    write(kafka, 'meta.properties', new TextEncoder().encode(META));
+    write(kafka, 'meta.properties', META);
     const found = readKafkaMetadata(kafka);
     expect(imageHash(found.state)).toEqual(imageHash(state));
     expect([found.end, found.voters?.map(({ id }) => id)]).toEqual([end, voters?.map(({ id }) => id)]);
@@ -115,7 +103,7 @@ test('and back: the same state at the same places, for static and for other vote
 });
 
 test('back, with a transaction right behind the snapshot: it becomes part of it, because Kafka cannot read it there', () => {
-  const records = [BEGIN, topic('b', 'AAAAAAAAAAAAAAAAAAAABw'), { kind: 'EndTransaction' }, { kind: 'NoOp' }] as const;
+  const records = [BEGIN, topic('b'), { kind: 'EndTransaction' }, { kind: 'NoOp' }] as const;
   const disk = adopt(
     kafkaDirectory([
       [1, [SET_LEVEL]],

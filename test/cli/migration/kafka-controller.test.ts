@@ -6,15 +6,9 @@ import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { RecordSource } from '../../metadata/random-records.ts';
+import { formattedOnly } from './kafka-files.ts';
 
 const ID = { offset: offset(5_000), epoch: epoch(7) };
-
-function directory(): MemoryDisk {
-  const disk = new MemoryDisk();
-  const text = 'version=1\ncluster.id=the-cluster\nnode.id=3\ndirectory.id=zF_8HUlJSUKpO2C1fWeO_g\n';
-  disk.runSync([{ kind: 'write', path: 'meta.properties', position: 0, chunks: [new TextEncoder().encode(text)] }]);
-  return disk;
-}
 
 describe("metadata for Kafka's controllers", () => {
   test('any state: read back from their directory, it is the same', () => {
@@ -24,7 +18,7 @@ describe("metadata for Kafka's controllers", () => {
       for (const { record, offset: at } of source.take(100)) state.apply(record, at);
       // Lower levels have no room for all that is in it.
       state.apply({ kind: 'FeatureLevel', name: 'metadata.version', level: 33 }, source.nextOffset);
-      const disk = directory();
+      const disk = formattedOnly();
       expect(newKafkaDirectory(disk)).toMatchObject({ clusterId: 'the-cluster', nodeId: 3 });
       expect(writeForKafka(disk, { id: ID, state, lastContainedLogTimestampMs: 12_345 })).toEqual([]);
       const found = readKafkaMetadata(disk);
@@ -34,7 +28,7 @@ describe("metadata for Kafka's controllers", () => {
   });
 
   test('a directory that a controller has worked on, or that nobody has formatted: refused', () => {
-    const disk = directory();
+    const disk = formattedOnly();
     writeForKafka(disk, { id: ID, state: new MetadataState(), lastContainedLogTimestampMs: 0 });
     expect(() => newKafkaDirectory(disk)).toThrow('a controller has used it');
     expect(() => newKafkaDirectory(new MemoryDisk())).toThrow('format it with kafka-storage first');

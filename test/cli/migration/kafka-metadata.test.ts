@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { uuidFromBytes } from '../../../src/base/uuid.ts';
 import { checkLevel, readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import {
   formatMetaProperties,
@@ -14,19 +13,15 @@ import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { allSingles, type SingleRecord } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
-import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
+import type { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { RecordSource } from '../../metadata/random-records.ts';
+import { formattedOnly, topic, write } from './kafka-files.ts';
 
 const LOG = '__cluster_metadata-0';
-const META = 'version=1\ncluster.id=the-cluster\nnode.id=3\ndirectory.id=zF_8HUlJSUKpO2C1fWeO_g\n';
 const NEWEST = 33;
 /** Records in a batch. */
 const EACH = 7;
 const LEVEL: SingleRecord = { kind: 'FeatureLevel', name: 'metadata.version', level: NEWEST };
-
-function write(disk: MemoryDisk, path: string, bytes: Uint8Array): void {
-  disk.runSync([{ kind: 'write', path, position: 0, chunks: [bytes] }]);
-}
 
 /** Batches of one epoch with so many records each, as Kafka's controllers write them. */
 function batches(records: readonly SingleRecord[], baseOffset: number, each = EACH): Uint8Array {
@@ -46,9 +41,8 @@ function segment(baseOffset: number): string {
 }
 
 function directory(): MemoryDisk {
-  const disk = new MemoryDisk();
+  const disk = formattedOnly();
   disk.runSync([{ kind: 'makeDirectory', path: LOG }]);
-  write(disk, 'meta.properties', new TextEncoder().encode(META));
   return disk;
 }
 
@@ -154,8 +148,4 @@ function readProperties(disk: MemoryDisk): MetaProperties {
   const properties = loadMetaProperties(disk);
   if (properties === null) throw new Error('no meta.properties');
   return properties;
-}
-
-function topic(name: string): SingleRecord {
-  return { kind: 'Topic', name, topicId: uuidFromBytes(new TextEncoder().encode(name.padEnd(16, '-'))) };
 }

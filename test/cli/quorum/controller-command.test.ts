@@ -1,23 +1,21 @@
 /** `quorate controller` around a made-up controller: start, orderly stop, refusals. */
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
 import type { RunningController } from '../../../src/cli/cli-io.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { anotherProcess } from '../../../src/engine/driver/another-process.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { run } from '../run-in-process.ts';
 
-let dir = '';
-let file = '';
+const dir = scratchForEachTest();
+const file = join(dir, 'cluster.yaml');
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-controller-'));
-  file = join(dir, 'cluster.yaml');
   writeFileSync(file, 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n');
 });
-afterEach(() => rmSync(dir, { recursive: true, maxRetries: 5 }));
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const format = () => run(['storage', 'format', '-t', CLUSTER, '-c', file, '--node-id', '1']);

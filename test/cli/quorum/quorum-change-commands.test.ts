@@ -3,9 +3,8 @@ import { failure, QuorateError } from '../../../src/base/error.ts';
 import { offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { VoterChange } from '../../../src/raft/voter-changes.ts';
-import { FakeAdmin, QUORUM } from '../fake-admin.ts';
+import { FakeAdmin, QUORUM, runOn } from '../fake-admin.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
-import { run } from '../run-in-process.ts';
 
 const ON = ['--bootstrap-server', 'localhost:9090'];
 const NEW_DIRECTORY = 'AbCdEfGhIjKlMnOpQrStUg' as Uuid;
@@ -27,15 +26,11 @@ function adminWithObservers(): FakeAdmin {
   return admin;
 }
 
-async function runQuorum(admin: FakeAdmin, ...args: readonly string[]): ReturnType<typeof run> {
-  return run(['quorum', ...args, ...ON], { openAdmin: async () => admin });
-}
-
 test('remove-controller: one that has never been heard of, and so has no directory: is removed', async () => {
   const admin = adminWithObservers();
   const voters = admin.quorum.voters.map((voter) => (voter.id === 3 ? { ...voter, directoryId: null } : voter));
   admin.quorum = { ...admin.quorum, voters };
-  const { exitCode, out } = await runQuorum(admin, 'remove-controller', '--controller-id', '3');
+  const { exitCode, out } = await runOn(admin, 'quorum remove-controller --controller-id 3');
   expect([exitCode, out]).toEqual([0, 'Controller 3 with directory not known yet is no longer a voter.\n']);
   expect(admin.changes).toMatchObject([{ kind: 'remove', id: 3 }]);
 });
@@ -44,7 +39,7 @@ test.each([['--dry-run'], []])('replace-controller, once more: the voter that li
   const admin = adminWithObservers();
   const observers = admin.quorum.observers.map((one) => ({ ...one, lastFetchTimestampMs: NOW_MS - 45_000 }));
   admin.quorum = { ...admin.quorum, observers };
-  const { exitCode, err } = await runQuorum(admin, 'replace-controller', '--controller-id', '3', ...flags);
+  const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3', ...flags);
   expect(exitCode).toBe(5);
   expect(err).toContain(`${NEW_DIRECTORY}, which would replace it, last answered 44997 ms earlier`);
   expect(admin.changes).toEqual([]);
@@ -56,7 +51,7 @@ test('replace-controller: of two directories the one that follows, not the one t
   if (four === undefined || three === undefined) throw new Error('two observers');
   const gone = { ...three, directoryId: OLD_DIRECTORY, lastFetchTimestampMs: NOW_MS - 45_000 };
   admin.quorum = { ...admin.quorum, observers: [four, gone, three] };
-  await runQuorum(admin, 'replace-controller', '--controller-id', '3');
+  await runOn(admin, 'quorum replace-controller --controller-id 3');
   expect(admin.changes).toMatchObject([{ kind: 'remove' }, { kind: 'add', voter: { directoryId: NEW_DIRECTORY } }]);
 });
 
@@ -65,7 +60,7 @@ test('replace-controller: the second step fails: what has been done is said', as
   admin.changeVoters = async (change: VoterChange) => {
     if (change.kind === 'add') throw new QuorateError('REQUEST_TIMED_OUT', 'it is 5 records behind');
   };
-  const { err, exitCode } = await runQuorum(admin, 'replace-controller', '--controller-id', '3');
+  const { err, exitCode } = await runOn(admin, 'quorum replace-controller --controller-id 3');
   expect(err).toContain(
     'controller 3 was removed, but the next step failed: it is 5 records behind; continue with quorum add-controller',
   );
@@ -78,7 +73,7 @@ test('refused as unsafe: exit code 5', async () => {
     const { code, message } = failure('UNSAFE_VOTER_CHANGE', 'of the 2 voters there would be, 2 are needed');
     throw new QuorateError(code, message);
   };
-  expect((await runQuorum(admin, 'remove-controller', '--controller-id', '1')).exitCode).toBe(5);
+  expect((await runOn(admin, 'quorum remove-controller --controller-id 1')).exitCode).toBe(5);
 });
 
 goldenTranscripts(

@@ -1,22 +1,18 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { QuorateError } from '../../../src/base/error.ts';
-import { FakeAdmin } from '../fake-admin.ts';
+import { beforeEach, expect, test } from 'vitest';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { openSilentAdmin } from '../fake-admin.ts';
 import { writeLogDirectory } from '../log-directory.ts';
 import { type Outcome, run, type Surroundings } from '../run-in-process.ts';
 
-let dir = '';
-let own = '';
+const dir = scratchForEachTest();
+const own = join(dir, 'survivor');
 
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-recover-'));
-  own = join(dir, 'survivor');
   mkdirSync(own);
   writeLogDirectory(own);
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 /** The directory is that of controller 1 of the cluster `log-cluster`. */
 function recover(
@@ -30,9 +26,7 @@ function recover(
   });
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, `clusterId: ${clusterId}\ncontrollers:\n${controllers.join('\n')}\n`);
-  const admin = new FakeAdmin();
-  admin.describeQuorum = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
-  const openAdmin = () => Promise.resolve(admin);
+  const openAdmin = openSilentAdmin;
   return run(['quorum', 'recover', '-c', file, '--node-id', String(nodeId), ...how.split(' ')], { openAdmin, ...more });
 }
 

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { loadConfig } from '../../../src/config/load-config.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { KEYS_TIMEOUT_MS } from '../../net/tls/test-certificates.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
@@ -28,17 +28,15 @@ const CONTROLLERS = `controllers:
 `;
 const CONTROLLER_NAMES = [1, 2, 3, 4, 5].map((id) => `controller-${id}`);
 
-let dir: string;
+const dir = scratchForAllTests();
 let config: string;
 let made: Outcome;
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-certs-init-'));
   config = join(dir, 'cluster.yaml');
   writeFileSync(config, CONTROLLERS);
   made = await run(['certs', 'init', '-c', config, '--days', '90']);
 }, KEYS_TIMEOUT_MS);
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const certificate = (name: string): X509Certificate =>
   new X509Certificate(readFileSync(join(dir, 'certs', `${name}.crt`)));

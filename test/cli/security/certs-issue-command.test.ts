@@ -1,10 +1,11 @@
 /** One more certificate of an authority that is there already. */
+
 import { X509Certificate } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { Authority, type CertificateAndKey } from '../../../src/net/tls/authority.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { KEYS_TIMEOUT_MS, newKeys } from '../../net/tls/test-certificates.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { run } from '../run-in-process.ts';
@@ -16,10 +17,9 @@ const CONTROLLERS = `controllers:
   - {id: 3, dir: c, listeners: {QUORATE: "10.0.0.3:9093"}, advertised: {QUORATE: "three.example:9093"}}
 `;
 
-let dir: string;
+const dir = scratchForAllTests();
 
 beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-certs-issue-'));
   writeFileSync(join(dir, 'cluster.yaml'), CONTROLLERS);
   const { exitCode } = await run(['certs', 'init', '-c', join(dir, 'cluster.yaml')]);
   expect(exitCode).toBe(0);
@@ -38,7 +38,6 @@ beforeAll(async () => {
   put('no-key', { certificate: good.certificate, key: 'nothing of the kind' });
   put('no-certificate', { certificate: 'nothing of the kind', key: good.key });
 }, KEYS_TIMEOUT_MS);
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const file = (name: string): string => readFileSync(join(dir, 'certs', name), 'utf8');
 

@@ -1,8 +1,9 @@
 /** `quorate users …`: what is typed, what is asked, what is printed. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin, runOn } from '../fake-admin.ts';
 
 const cluster = (): FakeAdmin =>
@@ -17,11 +18,7 @@ const cluster = (): FakeAdmin =>
     }),
   });
 
-let dir = '';
-beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-users-'));
-});
-afterEach(() => rmSync(dir, { recursive: true, force: true }));
+const dir = scratchForEachTest();
 
 test('add: the password stays here: only keys of it are sent, and nothing of them is printed', async () => {
   const file = join(dir, 'password');

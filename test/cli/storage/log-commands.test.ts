@@ -6,26 +6,18 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
-import { writeLogDirectory } from '../log-directory.ts';
-import { run } from '../run-in-process.ts';
+import { writeClusterFile, writeLogDirectory } from '../log-directory.ts';
+import { jsonLines, run } from '../run-in-process.ts';
 
 const dir = scratchForEachTest();
 
 beforeEach(() => {
-  writeFileSync(
-    join(dir, 'cluster.yaml'),
-    'controllers:\n  - {id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}\n',
-  );
+  writeClusterFile(dir, [1]);
   mkdirSync(join(dir, 'c1'));
   writeLogDirectory(join(dir, 'c1'));
 });
 
 const c1 = (): string => join(dir, 'c1');
-const lines = (text: string): Record<string, unknown>[] =>
-  text
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line));
 
 describe('log: transcripts', () => {
   goldenTranscripts('test/cli/golden/log.txt', () => dir);
@@ -34,7 +26,7 @@ describe('log: transcripts', () => {
 test('log dump: --json: one object a line, columns as lists, every batch of the log', async () => {
   const { out, exitCode } = await run(['log', 'dump', '--dir', c1(), '--json']);
   expect(exitCode).toBe(0);
-  const batches = lines(out);
+  const batches = jsonLines(out);
   expect(batches.map(({ baseOffset }) => baseOffset)).toEqual([0, 1, 2, 3, ...batches.slice(4).map((_, i) => 24 + i)]);
   expect(batches[3]).toMatchObject({
     kind: 'batch',
@@ -52,7 +44,9 @@ test('log dump: --json: one object a line, columns as lists, every batch of the 
 
 test('log dump: --unfold: as many records as offsets', async () => {
   const { out } = await run(['log', 'dump', '--dir', c1(), '--unfold', '--json']);
-  const offsets = lines(out).flatMap(({ records }) => (records as { offset: number }[]).map(({ offset }) => offset));
+  const offsets = jsonLines(out).flatMap(({ records }) =>
+    (records as { offset: number }[]).map(({ offset }) => offset),
+  );
   expect(offsets).toEqual(Array.from({ length: offsets.length }, (_, index) => index));
 });
 
@@ -69,7 +63,7 @@ test('log dump: --around: every offset: its batch, and three on either side wher
   for (let offset = 0; offset < 33; offset++) {
     const { out } = await run(['log', 'dump', '--dir', c1(), '--around', String(offset), '--json']);
     const at = starts.findLastIndex((start) => start <= offset);
-    const shown = lines(out).map(({ baseOffset }) => baseOffset);
+    const shown = jsonLines(out).map(({ baseOffset }) => baseOffset);
     expect(shown, `around ${offset}`).toEqual(starts.slice(Math.max(0, at - 3), at + 4));
   }
 });

@@ -17,7 +17,8 @@ import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Question } from '../../../src/schema/commands/commands.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
-import { type Outcome, run } from '../run-in-process.ts';
+import { writeClusterFile } from '../log-directory.ts';
+import { jsonLines, type Outcome, run } from '../run-in-process.ts';
 
 const TOPIC = (name: string, id: string): MetadataRecord => ({ kind: 'Topic', name, topicId: id as Uuid });
 const RECORDS: readonly MetadataRecord[] = [
@@ -38,20 +39,10 @@ const dir = scratchForAllTests();
 const shell = (...args: string[]): Promise<Outcome> => run(['metadata', 'shell', ...args]);
 
 beforeAll(async () => {
-  const controller = `{id: 1, dir: ${join(dir, 'c1')}, listeners: {QUORATE: "127.0.0.1:1"}}`;
-  writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n  - ${controller}\n`);
+  writeClusterFile(dir, [1]);
   writeFileSync(join(dir, 'saved'), Buffer.concat([...(await snapshot()).bytes]));
-  const format = [
-    'storage',
-    'format',
-    '-t',
-    'vPeOCWypqUOSepEvx0cbog',
-    '-c',
-    join(dir, 'cluster.yaml'),
-    '--node-id',
-    '1',
-  ];
-  expect(await run(format)).toMatchObject({ exitCode: 0 });
+  const node = ['-c', join(dir, 'cluster.yaml'), '--node-id', '1'];
+  expect(await run(['storage', 'format', '-t', 'vPeOCWypqUOSepEvx0cbog', ...node])).toMatchObject({ exitCode: 0 });
 });
 
 describe('metadata shell, of files', () => {
@@ -67,12 +58,7 @@ describe('metadata shell, of files', () => {
 
   test('-o json: a line for each thing, with its path', async () => {
     const { out } = await shell('-s', join(dir, 'saved'), '-o', 'json', 'tree', '/image/topics/byName');
-    expect(
-      out
-        .trim()
-        .split('\n')
-        .map((line) => JSON.parse(line)),
-    ).toEqual([
+    expect(jsonLines(out)).toEqual([
       { path: '/image/topics/byName/first/id', value: 'tbxQsAZZS_mF1CNrPQw4cA' },
       { path: '/image/topics/byName/first/name', value: 'first' },
     ]);

@@ -13,6 +13,7 @@ import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
+import { writeClusterFile } from '../log-directory.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
@@ -26,10 +27,7 @@ let file = '';
 
 beforeEach(() => {
   file = join(dir, 'saved');
-  writeFileSync(
-    join(dir, 'cluster.yaml'),
-    'controllers:\n  - {id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}\n',
-  );
+  writeClusterFile(dir, [1]);
 });
 
 /** A cluster that has two records, and then some of a transaction that does not end. */
@@ -143,10 +141,7 @@ test('restored where there is only what an empty directory may hold: formatted',
 
 test('restored beside a quorum that lives: refused, for its voters would follow what was restored', async () => {
   await save();
-  const controllers = [1, 2, 3].map(
-    (id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`,
-  );
-  writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n${controllers.join('\n')}\n`);
+  writeClusterFile(dir, [1, 2, 3]);
   const args = ['snapshot', 'restore', file, '-c', join(dir, 'cluster.yaml'), '--node-id', '1', '-t', CLUSTER];
   const admin = new FakeAdmin();
   const asked: string[] = [];

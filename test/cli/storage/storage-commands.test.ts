@@ -1,14 +1,15 @@
 /** The storage commands on real directories, as golden transcripts: `{tmp}` stands for the test's directory. */
 
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { parseInitialControllers } from '../../../src/cli/storage/format-plan.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { DIRECTORY_IDS, FakeAdmin, openSilentAdmin } from '../fake-admin.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
+import { writeClusterFile } from '../log-directory.ts';
 import { run } from '../run-in-process.ts';
 
 const dir = scratchForEachTest();
@@ -16,13 +17,7 @@ const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const OTHER = 'tbxQsAZZS_mF1CNrPQw4cA';
 
 beforeEach(() => {
-  const controllers = [1, 2, 3].map(
-    (id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`,
-  );
-  writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n${controllers.join('\n')}\n`);
-});
-afterEach(() => {
-  chmodSync(dir, 0o755);
+  writeClusterFile(dir, [1, 2, 3]);
 });
 
 const files = (): string[] => readdirSync(dir, { recursive: true, encoding: 'utf8' }).sort();

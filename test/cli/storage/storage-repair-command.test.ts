@@ -11,7 +11,7 @@ import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { QuorumDescription } from '../../../src/schema/descriptions.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
-import { writeLogDirectory } from '../log-directory.ts';
+import { writeClusterFile, writeLogDirectory } from '../log-directory.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
 const HEALTH = {
@@ -28,10 +28,7 @@ const dir = scratchForEachTest();
 const own = join(dir, 'c1');
 
 beforeEach(() => {
-  const controllers = [1, 2, 3].map(
-    (id) => `  - {id: ${id}, dir: c${id}, listeners: {QUORATE: "127.0.0.1:1909${id}"}}`,
-  );
-  writeFileSync(join(dir, 'cluster.yaml'), `controllers:\n${controllers.join('\n')}\n`);
+  writeClusterFile(dir, [1, 2, 3]);
   mkdirSync(own);
   writeLogDirectory(own);
 });
@@ -186,10 +183,7 @@ test('a controller runs on it: refused', async () => {
 });
 
 test('no other controller in the configuration: refused', async () => {
-  writeFileSync(
-    join(dir, 'cluster.yaml'),
-    'controllers:\n  - {id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}\n',
-  );
+  writeClusterFile(dir, [1]);
   const { exitCode, err } = await repair(others(), '--yes');
   expect(exitCode).toBe(5);
   expect(err).toContain('there is no leader to repair it from');

@@ -1,6 +1,8 @@
 /** `quorate configs …`: what is typed, what is asked, what is printed. */
+
 import { describe, expect, test } from 'vitest';
 import { parseSettings } from '../../../src/cli/topics/setting-list.ts';
+import { changeSettings } from '../../controller/requests.ts';
 import { runOn } from '../fake-admin.ts';
 import { createTopic, WorldAdmin, worldWith } from '../world-admin.ts';
 
@@ -17,17 +19,7 @@ describe('configs, on the real decisions', () => {
   test('describe --documentation: what a setting does, and which values it takes', async () => {
     const world = worldWith([null]);
     createTopic(world, 't', [[1]]);
-    world.run({
-      kind: 'IncrementalAlterConfigs',
-      resources: [
-        {
-          resourceType: 'TOPIC',
-          resourceName: 't',
-          configs: [{ name: 'preallocate', operation: 'SET', value: 'true' }],
-        },
-      ],
-      validateOnly: false,
-    });
+    changeSettings(world, { resourceType: 'TOPIC', resourceName: 't' }, { preallocate: 'true' });
     const { out } = await runOn(new WorldAdmin(world), 'configs describe --topic t --documentation');
     expect(out).toBe(
       'Dynamic configs for topic t are:\n' +

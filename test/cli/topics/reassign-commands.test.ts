@@ -1,17 +1,18 @@
 /** `quorate partitions reassign …`: files and words of Kafka's tool, the difference, the way back. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { Replies } from '../../../src/schema/commands/commands.ts';
 import type { World } from '../../controller/world.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 import { catchUp, createTopic, WorldAdmin, worldWith } from '../world-admin.ts';
 
-let dir = '';
+const dir = scratchForEachTest();
 let world: World;
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'quorate-reassign-'));
   world = worldWith(['a', 'a', 'b', 'b']);
   createTopic(world, 'orders', [
     [1, 2],
@@ -21,7 +22,6 @@ beforeEach(() => {
   ]);
   createTopic(world, 'users', [[1, 3]]);
 });
-afterEach(() => rmSync(dir, { recursive: true }));
 
 describe('as typed', () => {
   goldenTranscripts(
@@ -31,10 +31,8 @@ describe('as typed', () => {
       openAdmin: async () => new WorldAdmin(world),
       // While somebody watches, one partition after the other catches up.
       onPause: () => {
-        const moving = new WorldAdmin(world).world.run({ kind: 'ListPartitionReassignments', topics: null }).reply as {
-          topics: { name: string; partitions: { partition: number }[] }[];
-        };
-        const [first] = moving.topics;
+        const { reply } = world.run({ kind: 'ListPartitionReassignments', topics: null });
+        const [first] = (reply as Replies['ListPartitionReassignments']).topics;
         if (first !== undefined) catchUp(world, first.name, first.partitions[0]?.partition ?? 0);
       },
     }),
@@ -54,14 +52,9 @@ describe('a plan from another program', () => {
     ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${PLAN}`, 'utf8')],
     ['UTF-16, as PowerShell writes it', Buffer.from(`\ufeff${PLAN}`, 'utf16le')],
   ])('%s: read', async (_what, bytes) => {
-    writeFileSync(join(dir, 'plan.json'), bytes);
-    const { exitCode, out } = await reassign(
-      null,
-      'execute',
-      '--dry-run',
-      '--reassignment-json-file',
-      join(dir, 'plan.json'),
-    );
+    const file = join(dir, 'plan.json');
+    writeFileSync(file, bytes);
+    const { exitCode, out } = await reassign(null, 'execute', '--dry-run', '--reassignment-json-file', file);
     expect({ exitCode, out }).toEqual({
       exitCode: 0,
       out: 'Partition  Now  Then  CopiedTo  RemovedFrom\nusers-0    1,3  2,4   2,4       1,3\n',
