@@ -84,11 +84,7 @@ test('1 to 3 to 5 to 3 under load: the leader is removed, a disk is lost and rep
 
   running.start(1);
   // Reads are linearizable: no answer may be older than its request.
-  const history = new ClientHistory(
-    () => performance.now(),
-    0,
-    () => 0,
-  );
+  const history = new ClientHistory(() => performance.now());
   const execute = async <C extends Command>(command: C): Promise<Replies[C['kind']]> => {
     const reply = await history.execute(admin, -1, command);
     if (reply === null) throw new Error(`${command.kind} failed before anything happened`);

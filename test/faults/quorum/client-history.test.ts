@@ -18,49 +18,33 @@ const LIST: Command = { kind: 'ListTopics' };
 const LISTED: Reply = { kind: 'ListTopics', topics: [{ name: 't', topicId: ZERO_UUID, partitions: 1 }] };
 const NONE: Reply = { kind: 'ListTopics', topics: [] };
 
-/** A history in which a read may be up to 100 ms old, but at any given time only 20 ms. */
 class Scripted {
-  readonly history = new ClientHistory(
-    () => this.#nowMs,
-    100,
-    () => 20,
-  );
+  readonly history = new ClientHistory(() => this.#nowMs);
   #nowMs = 0;
 
   /** Sends a command at one time, and gets the reply or error code at another. */
-  async ask(command: Command, askedMs: number, answer: Reply | ErrorCode, answeredMs: number, staleMs?: number) {
+  async ask(command: Command, askedMs: number, answer: Reply | ErrorCode, answeredMs: number) {
     const execute = (): Promise<never> => {
       this.#nowMs = answeredMs;
       if (typeof answer === 'string') return Promise.reject(new QuorateError(answer, 'test'));
       return Promise.resolve(answer as never);
     };
     this.#nowMs = askedMs;
-    await this.history.execute({ execute } as Pick<AdminClient, 'execute'>, 1, command, staleMs);
+    await this.history.execute({ execute } as Pick<AdminClient, 'execute'>, 1, command);
   }
 }
 
 test('a look that shows what is there: good', async () => {
   const s = new Scripted();
   await s.ask(CREATE, 0, CREATED, 10);
-  await s.ask(LIST, 11, LISTED, 12, 0);
+  await s.ask(LIST, 11, LISTED, 12);
   expect(s.history.problem()).toBeNull();
 });
 
-test('a look that lacks what was acknowledged: good while it may be that old, bad afterwards', async () => {
-  const young = new Scripted();
-  await young.ask(CREATE, 0, CREATED, 10);
-  await young.ask(LIST, 29, NONE, 31);
-  expect(young.history.problem()).toBeNull();
-  const old = new Scripted();
-  await old.ask(CREATE, 0, CREATED, 10);
-  await old.ask(LIST, 31, NONE, 32);
-  expect(old.history.problem()).toMatch(/topic t: .*missing/);
-});
-
-test('the last look may not be old at all', async () => {
+test('a read that lacks what was acknowledged just before: bad', async () => {
   const s = new Scripted();
   await s.ask(CREATE, 0, CREATED, 10);
-  await s.ask(LIST, 11, NONE, 12, 0);
+  await s.ask(LIST, 11, NONE, 12);
   expect(s.history.problem()).toMatch(/topic t/);
 });
 
@@ -68,12 +52,12 @@ test('an unknown outcome: may show or not; a certain refusal may not show', asyn
   for (const shown of [LISTED, NONE]) {
     const s = new Scripted();
     await s.ask(CREATE, 0, 'OUTCOME_UNKNOWN', 10);
-    await s.ask(LIST, 50, shown, 51, 0);
+    await s.ask(LIST, 50, shown, 51);
     expect(s.history.problem()).toBeNull();
   }
   const refused = new Scripted();
   await refused.ask(CREATE, 0, 'REQUEST_TIMED_OUT', 10);
-  await refused.ask(LIST, 50, LISTED, 51, 0);
+  await refused.ask(LIST, 50, LISTED, 51);
   expect(refused.history.problem()).toMatch(/topic t/);
 });
 

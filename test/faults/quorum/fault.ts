@@ -44,8 +44,3 @@ export interface FaultWindow {
   readonly forMs: number;
   readonly faults: readonly QuorumFault[];
 }
-
-/** The longest time for which a fault in these windows can hold a message or a process. */
-export function longestHoldMs(windows: readonly FaultWindow[]): number {
-  return Math.max(0, ...windows.map(({ forMs }) => forMs));
-}

@@ -7,12 +7,10 @@ import { CONTROLLERS, FaultCluster } from '../cluster.ts';
 import { Findings, type Law } from '../laws.ts';
 import type { RunOptions, RunOutcome, Scenario } from '../scenario.ts';
 import { ClientHistory } from './client-history.ts';
-import { longestHoldMs } from './fault.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { Observer, readFrom } from './observer.ts';
 import { drawWindows } from './schedule.ts';
 import { checkStreams } from './seen-stream.ts';
-import { calmStaleMs, type Disturbance, staleMsAt } from './staleness.ts';
 import { Workload, WRITERS } from './workload.ts';
 
 const FETCH_TIMEOUT_MS = 400;
@@ -51,7 +49,7 @@ class QuorumRun {
   readonly #options: RunOptions;
   readonly #cluster: FaultCluster;
   readonly #findings = new Findings();
-  readonly #disturbances: Disturbance[] = [];
+  #firstFaultMs: number | null = null;
   readonly #history: ClientHistory;
   readonly #workload: Workload;
   readonly #observers: readonly Observer[];
@@ -60,10 +58,7 @@ class QuorumRun {
     this.#options = options;
     this.#cluster = cluster;
     const { seed, nowMs } = options;
-    const holdMs = longestHoldMs(drawWindows(seed, CONTROLLERS, FETCH_TIMEOUT_MS));
-    this.#history = new ClientHistory(nowMs, calmStaleMs(FETCH_TIMEOUT_MS) + holdMs, (atMs) =>
-      staleMsAt(atMs, this.#disturbances, FETCH_TIMEOUT_MS, holdMs),
-    );
+    this.#history = new ClientHistory(nowMs);
     const { bootstrap, clusterId } = cluster;
     this.#workload = new Workload({ bootstrap, clusterId, seed, history: this.#history, nowMs });
     this.#observers = Array.from({ length: OBSERVERS }, (_, i) => new Observer(i + 1, bootstrap, seed));
@@ -102,10 +97,8 @@ class QuorumRun {
     const injector = new FaultInjector(this.#cluster, seed, say);
     for (const window of drawWindows(seed, CONTROLLERS, FETCH_TIMEOUT_MS)) {
       await pause(window.afterMs);
-      const disturbance = { fromMs: nowMs(), toMs: Number.POSITIVE_INFINITY };
-      this.#disturbances.push(disturbance);
+      this.#firstFaultMs ??= nowMs();
       await injector.run(window);
-      disturbance.toMs = nowMs();
     }
     for (const what of injector.problems) this.#findings.add('processes stay up', what);
   }
@@ -133,7 +126,6 @@ class QuorumRun {
 
   async #judgeLogs(): Promise<void> {
     const { controllers } = this.#cluster;
-    // Once all controllers have the same log, no reply can be old, and the last read must fit the history.
     let end = 0;
     await this.#expect('equal metadata', SETTLE_MS, 'equal stable ends', async () => {
       const stable = (await this.#cluster.statuses()).map((status) => status?.stableOffset ?? -1);
@@ -142,9 +134,9 @@ class QuorumRun {
     });
     const admin = this.#workload.client();
     await this.#expect('progress after faults', PROGRESS_MS, 'the last look', async () => {
-      const listed = await this.#history.execute(admin, -1, { kind: 'ListTopics' }, 0);
+      const listed = await this.#history.execute(admin, -1, { kind: 'ListTopics' });
       const describe = { kind: 'DescribeBrokers', brokerIds: [2001, 2002, 2003] } as const;
-      return listed !== null && (await this.#history.execute(admin, -1, describe, 0)) !== null;
+      return listed !== null && (await this.#history.execute(admin, -1, describe)) !== null;
     });
     const whole = await Promise.all(
       controllers.map(({ id, address }) => readFrom(`controller ${id}`, address, end, SETTLE_MS)),
@@ -166,7 +158,7 @@ class QuorumRun {
 
   #summary(): string {
     const { succeeded, failures, operations, undecided } = this.#history;
-    const firstMs = this.#disturbances[0]?.fromMs ?? this.#options.nowMs();
+    const firstMs = this.#firstFaultMs ?? this.#options.nowMs();
     const calm = succeeded.filter(({ atMs }) => atMs < firstMs).length;
     const seen = this.#observers.map(({ seen }) => `${seen.batches.length} batches in ${seen.streams} streams`);
     return [
