@@ -18,20 +18,6 @@ export class HistoryWatch {
   readonly #epochs = new Map<string, Epochs>();
   readonly #everUsedIds = new Set<string>();
 
-  /** Starts from a loaded state, for example from a snapshot. */
-  startFrom(view: StateView): void {
-    for (const topic of view.topics.all()) {
-      this.#everUsedIds.add(topic.id);
-      for (let partition = 0; partition < topic.partitionCount; partition++) {
-        const row = rowOf(topic, partition);
-        this.#epochs.set(`${topic.id} ${partition}`, {
-          leaderEpoch: view.partitions.leaderEpochOf(row),
-          partitionEpoch: view.partitions.partitionEpochOf(row),
-        });
-      }
-    }
-  }
-
   /** Checks a batch that `view` has applied, and returns what is wrong. Do not call it for batches that may be rolled back. */
   afterBatch(records: readonly MetadataRecord[], view: StateView): string[] {
     const touched = new Set<string>();

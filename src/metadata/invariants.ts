@@ -1,9 +1,3 @@
-/**
- * What must hold for every state after every batch, as numbered functions (SIMULATOR section 4). Each returns what is wrong,
- * as text; an empty list means that the invariant holds. They recompute everything from the partitions and are slow on
- * purpose: for the simulator and tests. Checks that need earlier states (M4, M5, ids never reused) are in history-watch.ts.
- */
-import { assert } from '../base/assert.ts';
 import { isReservedDirectoryId } from '../base/uuid.ts';
 import { NATIVE_BROKER_FEATURE } from './brokers.ts';
 import { ELR_FEATURE } from './features.ts';
@@ -52,12 +46,6 @@ export function violations(state: CheckedState): string[] {
   const found: string[] = [];
   for (const [number, check] of NUMBERED) for (const what of check(state, partitions)) found.push(`${number}: ${what}`);
   return found;
-}
-
-/** Throws if an invariant is broken, and lists everything that is wrong. */
-export function checkInvariants(state: CheckedState): void {
-  const found = violations(state);
-  assert(found.length === 0, found.join('; '));
 }
 
 /** M1: a leader is a replica and in the ISR; every row belongs to an existing topic. */

@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { type ChunkScan, scanIsr, scanLeaders, scanLive, scanMembers } from './chunk-scans.ts';
 import type { DirectoryTable } from './directory-table.ts';
-import { bitOf, maskSize, membersOf } from './isr-mask.ts';
+import { bitOf, membersOf } from './isr-mask.ts';
 import {
   INLINE_REPLICAS,
   type PartitionChunk,
@@ -112,10 +112,6 @@ export class PartitionRows {
   elrOf(row: number): number[] {
     const mask = this.elrMaskOf(row);
     return mask === 0 ? [] : membersOf(this.replicasOf(row), mask);
-  }
-
-  isrSizeOf(row: number): number {
-    return maskSize(this.isrMaskOf(row));
   }
 
   /** The broker's bit in the masks of this row, or 0 if it is not a replica. */

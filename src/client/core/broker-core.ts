@@ -79,11 +79,6 @@ export class BrokerCore {
     return this.#lifecycle.isFenced;
   }
 
-  /** The address of the active controller, or null. */
-  get controllerAddress(): string | null {
-    return this.#link.confirmed === null ? null : this.#link.address;
-  }
-
   /** When the next `tick` is due. */
   get nextDeadlineMs(): number {
     if (!this.#started || this.#ended) return Number.POSITIVE_INFINITY;

@@ -306,7 +306,6 @@ export class Driver implements ControllerService {
       log: this.#log,
       stableOffset: this.#stableOffset(),
       active: this.#machine.active.active,
-      pendingStep: this.#turnRequested,
       msSinceLeader: this.#raft.msSinceLeader(this.#ports.clock.monotonicMs()),
       snapshot: this.#snapshots.store.latest,
     };

@@ -19,7 +19,6 @@ export interface DriverInspection {
   readonly log: Log;
   readonly stableOffset: Offset;
   readonly active: boolean;
-  readonly pendingStep: boolean;
   /** 0: this node leads; null: it has not heard of a leader since it started. */
   readonly msSinceLeader: number | null;
   /** The newest complete snapshot on this node's disk. */

@@ -98,6 +98,3 @@ export const LOG_EVENTS = {
   'users-altered': "Users' passwords were set or removed: whose, by whom, and from where.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;
-
-/** A name of an event. */
-export type LogEvent = keyof typeof LOG_EVENTS;
