@@ -13,7 +13,6 @@ import type { BoundUse } from '../../base/bound.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
-import type { Answer } from '../../controller/answer-steps.ts';
 import type { Controller } from '../../controller/controller.ts';
 import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -22,7 +21,7 @@ import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import type { BatchDraft } from '../../raft/events.ts';
 import type { AppendResult } from '../../raft/raft.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
-import { type Command, isRead, type ReadCommand, type Replies } from '../../schema/commands/commands.ts';
+import { type Command, isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 import type { CommandBounds } from './command-bounds.ts';
 import { CommandQueue, type WaitingCommand } from './command-queue.ts';
@@ -72,7 +71,7 @@ interface RunningTransaction {
 /** The client that waits for a transaction. */
 interface Asker {
   readonly deadlineMs: number;
-  readonly reply: () => Replies[Command['kind']];
+  readonly reply: () => Reply;
   readonly done: Done;
   /** The command timed out, and the client was told. */
   isAnswered: boolean;
@@ -84,9 +83,7 @@ interface Asker {
  */
 const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL', 'NOT_CONTROLLER']);
 
-type Written =
-  | { readonly kind: 'written'; readonly endOffset: Offset }
-  | { readonly kind: 'refused'; readonly failure: Failure };
+type Written = { readonly kind: 'written' } | { readonly kind: 'refused'; readonly failure: Failure };
 
 export class ActiveController {
   readonly #parts: ActiveControllerParts;
@@ -326,15 +323,12 @@ export class ActiveController {
     else this.#answer(question, result);
   }
 
-  /** Answers a command that wrote nothing, once the records it is based on are committed and this node's leadership is confirmed. */
-  #answer({ deadlineMs, done }: WaitingCommand, result: Answer | Failure): void {
-    const waits = {
-      endOffset: this.#parts.logEndOffset(),
-      readRound: this.#parts.beginRead(),
-      wrote: false,
-      deadlineMs,
-    };
-    this.#pending.add(waits, 'code' in result ? failed(result) : { kind: 'reply', reply: result }, done);
+  /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
+  #answer({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
+    // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
+    const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : this.#parts.beginRead();
+    const waits = { endOffset: this.#parts.logEndOffset(), readRound, wrote, deadlineMs };
+    this.#pending.add(waits, 'code' in reply ? failed(reply) : { kind: 'reply', reply }, done);
   }
 
   /** Heartbeats that change nothing are answered even between the steps of a transaction; the others wait for its end. */
@@ -355,20 +349,16 @@ export class ActiveController {
     return true;
   }
 
-  #perform(outcome: Outcome, { command, deadlineMs, done }: WaitingCommand): void {
-    const answer = (endOffset: Offset, wrote: boolean, result: CommandResult): void => {
-      // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
-      const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : this.#parts.beginRead();
-      this.#pending.add({ endOffset, readRound, wrote, deadlineMs }, result, done);
-    };
+  #perform(outcome: Outcome, waiting: WaitingCommand): void {
+    const { deadlineMs, done } = waiting;
     switch (outcome.kind) {
       case 'failed':
-        answer(this.#parts.logEndOffset(), false, failed(outcome.failure));
+        this.#answer(waiting, outcome.failure);
         return;
       case 'records': {
         const written = this.#write(outcome.records, false);
-        if (written.kind === 'refused') answer(this.#parts.logEndOffset(), false, failed(written.failure));
-        else answer(written.endOffset, outcome.records.length > 0, { kind: 'reply', reply: outcome.reply });
+        if (written.kind === 'refused') this.#answer(waiting, written.failure);
+        else this.#answer(waiting, outcome.reply, outcome.records.length > 0);
         return;
       }
       case 'transaction':
@@ -491,7 +481,7 @@ export class ActiveController {
   /** A1: applies and encodes, then appends; all of the records or none. */
   #write(records: readonly MetadataRecord[], transactional: boolean): Written {
     const baseOffset = this.#parts.logEndOffset();
-    if (records.length === 0) return { kind: 'written', endOffset: baseOffset };
+    if (records.length === 0) return { kind: 'written' };
     const { state } = this.#parts;
     const startOffset = state.openTransactionOffset ?? baseOffset;
     // An aborted transaction was rolled back, or never applied. The marker is only for readers of the log.
@@ -532,7 +522,7 @@ export class ActiveController {
     else state.advanceTo(result.endOffset);
     this.#parts.controller.noteAppend(this.#parts.now());
     this.#decisions.wrote(records, result.endOffset);
-    return { kind: 'written', endOffset: result.endOffset };
+    return { kind: 'written' };
   }
 }
 

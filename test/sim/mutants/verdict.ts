@@ -89,9 +89,9 @@ export class Judge {
     if (typeof reached === 'string') return { kind: 'error', why: reached };
     for (const oracle of reached.fired) fired.add(oracle);
     const { unreached } = reached;
-    // For a mutant that was found, one reached hunk is enough. For a survivor, all must be reached.
-    const mayMiss = kill === null ? 0 : planted.flatMap(({ hunks }) => hunks).length - 1;
-    if (unreached.length > mayMiss) return { kind: 'error', why: `its code is not reached: ${unreached.join(', ')}` };
+    // A violation that the sound build does not have proves that the code ran, even a declaration that V8 does not count.
+    if (kill === null && unreached.length > 0)
+      return { kind: 'error', why: `its code is not reached: ${unreached.join(', ')}` };
     for (const kill of kills) {
       if (await this.#isSound(kill)) continue;
       return { kind: 'error', why: `the sound build fails as well: ${kill.profile} seed ${kill.seed}` };
