@@ -77,8 +77,8 @@ export class BatchBuilder {
     }
     const isr = change.isr ?? [];
     this.#startRow(change.topicId, change.partition);
-    for (const broker of isr) this.#columns.addIsrMember(broker);
-    this.#columns.endRow(change.leader ?? NO_LEADER_CHANGE, recoveryCode(change));
+    for (const broker of isr) this.#columns().addIsrMember(broker);
+    this.#columns().endRow(change.leader ?? NO_LEADER_CHANGE, recoveryCode(change));
     this.#count(1, leaderAndIsrBytes(isr.length));
   }
 
@@ -98,9 +98,9 @@ export class BatchBuilder {
     if (leader >= 0) this.#elected++;
     this.#startRow(topicId, partition);
     for (let i = 0; i < count; i++) {
-      if (((isrMask >>> i) & 1) === 1) this.#columns.addIsrMember(replicas[i] as number);
+      if (((isrMask >>> i) & 1) === 1) this.#columns().addIsrMember(replicas[i] as number);
     }
-    this.#columns.endRow(leader, recovery);
+    this.#columns().endRow(leader, recovery);
     this.#count(1, leaderAndIsrBytes(count));
   }
 
@@ -114,14 +114,14 @@ export class BatchBuilder {
     return records;
   }
 
-  get #columns(): ChangeColumns {
+  #columns(): ChangeColumns {
     this.#changes ??= new ChangeColumns();
     return this.#changes;
   }
 
   #startRow(topicId: Uuid, partition: number): void {
-    if (!this.#columns.canFollow(topicId, partition)) this.#closeChanges();
-    this.#columns.startRow(topicId, partition);
+    if (!this.#columns().canFollow(topicId, partition)) this.#closeChanges();
+    this.#columns().startRow(topicId, partition);
   }
 
   #closeChanges(): void {
