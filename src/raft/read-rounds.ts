@@ -5,6 +5,7 @@
  * Invariants:
  * 1. A read joins a round only while no answer has named the round. So every fetch that names it was sent after the read.
  * 2. Only fetches of this leader's epoch count.
+ * 3. A read never joins a confirmed round. A sole voter confirms rounds without naming them, and may have added a voter since.
  */
 import type { NodeId } from '../base/ids.ts';
 import { majorityOf } from './majority.ts';
@@ -21,7 +22,7 @@ export class ReadRounds {
 
   /** The round for a read that begins now. */
   open(): number {
-    if (this.#isNamed) {
+    if (this.#isNamed || this.#confirmed === this.#newest) {
       this.#newest++;
       this.#isNamed = false;
     }

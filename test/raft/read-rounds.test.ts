@@ -24,6 +24,14 @@ test('reads join a round until an answer has named it', () => {
   expect(reads.open()).toBe(2);
 });
 
+test('a read joins no round that a sole voter has confirmed: a second voter may have been added since', () => {
+  const reads = new ReadRounds();
+  reads.open();
+  const confirmed = reads.count([SELF], SELF);
+  expect(reads.open()).toBeGreaterThan(confirmed);
+  expect(reads.count([SELF, 2], SELF)).toBe(confirmed);
+});
+
 test('an echo of what was never named, or was before: no news', () => {
   const reads = new ReadRounds();
   reads.open();
