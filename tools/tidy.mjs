@@ -55,6 +55,9 @@ const LOOSE =
   /\bas any\b|: any\b|@ts-ignore|@ts-expect-error|@ts-nocheck|\bTODO\b|\bFIXME\b|\b(test|describe|it)\.(only|skip)\(/;
 /** Test files share their modules (test/leaves-nothing.ts), so a mock would affect other files, or come too late. */
 const MOCKS_MODULE = /\bvi\.(mock|doMock|unmock|doUnmock|resetModules)\(/;
+/** The signature of an exported function or a method without a return type. Constants may infer theirs, so that types follow from declarations. */
+const UNTYPED =
+  /^export (?:async )?function\b(?:.*|.*\n(?: .*\n)*)\) \{$|^ {2}(?:static |async |get |override )*(?!constructor\b)\w+(?:<.*>)?\(.*\) \{$/gm;
 const MAX_LINES = 600;
 /** The only file that may create gRPC clients: it resets calls and closes connections in separate turns. */
 const MAKES_CLIENTS = join('src', 'net', 'channel', 'client-channel.ts');
@@ -75,6 +78,9 @@ for (const file of files) {
   const code = withoutComments(lines);
   if (lines.length > MAX_LINES)
     findings.push(`${file}:1: ${lines.length} lines: it holds two ideas, give the second one a file`);
+  const text = file.startsWith(`src${sep}`) ? code.join('\n') : '';
+  for (const { index } of text.matchAll(UNTYPED))
+    findings.push(`${file}:${text.slice(0, index).split('\n').length}: no return type`);
   code.forEach((line, index) => {
     const at = `${file}:${index + 1}:`;
     if (LOOSE.test(withoutStrings(line))) findings.push(`${at} loose: ${line.trim()}`);

@@ -12,7 +12,7 @@ export interface Turns {
 export const PROCESS_TURNS: Turns = {
   nowMs: () => performance.now(),
   defer: (callback) => void setImmediate(callback),
-  after(ms, callback) {
+  after(ms, callback): () => void {
     const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);
   },

@@ -30,7 +30,6 @@ const TSCONFIG = {
     tsBuildInfoFile: 'dist-test/.tsbuildinfo',
     composite: false,
     declaration: false,
-    isolatedDeclarations: false,
     incremental: true,
     noUnusedLocals: false,
     noUnusedParameters: false,
