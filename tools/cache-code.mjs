@@ -1,15 +1,16 @@
-// Runs the bundled program, so that it writes V8's code cache beside its files (src/cli/program-loader.ts): a controller until it
-// leads, and commands that it answers.
+// Runs the bundled program, so that it writes V8's code cache beside its files (src/cli/program-loader.ts). The cache has only the
+// functions that have run. So a small cluster does what has to be fast the first time: it starts, serves a broker, and changes its leader.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { tryPort } from '../dist/cli/bind-error.js';
+import { AdminClient, BrokerClient } from '../dist/index.js';
 
 const PROGRAM = fileURLToPath(new URL('../dist/program/main.js', import.meta.url));
+const PATIENCE_MS = 120_000;
 const folder = mkdtempSync(join(tmpdir(), 'quorate-build-'));
 const options = { cwd: folder, env: { ...process.env, CACHE_CODE: 'true' } };
 
@@ -19,22 +20,49 @@ function run(...args) {
   return stdout.trim();
 }
 
-try {
-  const listeners = { QUORATE: `127.0.0.1:${await tryPort('127.0.0.1', 0)}` };
-  writeFileSync(join(folder, 'cluster.yaml'), JSON.stringify({ controllers: [{ id: 1, dir: 'data', listeners }] }));
-  run('storage', 'format', '-t', run('storage', 'random-uuid'));
-  const controller = spawn(process.execPath, [PROGRAM, 'controller'], {
-    ...options,
-    stdio: ['ignore', 'pipe', 'inherit'],
+/** Starts a controller, and returns the function that stops it. A controller writes the cache when it ends. */
+function start(id) {
+  const args = [PROGRAM, 'controller', '--node-id', `${id}`];
+  const child = spawn(process.execPath, args, { ...options, stdio: ['ignore', 'ignore', 'inherit'] });
+  process.once('exit', () => child.kill('SIGKILL'));
+  const ended = once(child, 'exit').then(([code]) => {
+    if (code !== 0) throw new Error(`controller ${id} ended with ${code}`);
   });
-  const ended = once(controller, 'exit');
-  for await (const line of createInterface({ input: controller.stdout })) if (line.includes('"to":"leader"')) break;
-  controller.stdout.resume();
-  run('topics', 'list');
-  run('quorum', 'describe');
-  controller.kill('SIGTERM');
-  const [code] = await ended;
-  if (code !== 0) throw new Error(`the controller ended with ${code}`);
-} finally {
-  rmSync(folder, { recursive: true });
+  return () => {
+    child.kill('SIGTERM');
+    return ended;
+  };
+}
+
+process.once('exit', () => rmSync(folder, { recursive: true, maxRetries: 3 }));
+const ports = await Promise.all([1, 2, 3].map(() => tryPort('127.0.0.1', 0)));
+const bootstrap = ports.map((port) => `127.0.0.1:${port}`);
+const controllers = bootstrap.map((QUORATE, at) => ({ id: at + 1, dir: `data-${at + 1}`, listeners: { QUORATE } }));
+writeFileSync(join(folder, 'cluster.yaml'), JSON.stringify({ controllers }));
+const clusterId = run('storage', 'random-uuid');
+for (const { id } of controllers) run('storage', 'format', '-t', clusterId, '--node-id', `${id}`);
+const stops = new Map(controllers.map(({ id }) => [id, start(id)]));
+
+const admin = AdminClient.connect({ bootstrap, timeoutMs: PATIENCE_MS, unreachableAfterMs: PATIENCE_MS });
+const { leaderId } = await admin.describeQuorum();
+const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 'PLAINTEXT' }];
+const broker = new BrokerClient({ brokerId: 101, bootstrap, listeners });
+await broker.start();
+await broker.ready();
+await createTopic('before');
+await stops.get(leaderId)();
+await createTopic('after');
+await broker.shutdown();
+await admin.close();
+run('topics', 'list');
+run('quorum', 'describe');
+for (const stop of stops.values()) await stop();
+
+/** A busy machine may elect another leader at any time. The code has run all the same. */
+async function createTopic(name) {
+  try {
+    await admin.createTopic({ name, partitions: 3, replicationFactor: 1 });
+  } catch (error) {
+    if (error.code !== 'OUTCOME_UNKNOWN') throw error;
+  }
 }
