@@ -94,14 +94,17 @@ async function failover(): Promise<void> {
     await registerPaperBrokers(cluster, admin, 3);
     const gaps: number[] = [];
     for (let kill = 0; kill < 10; kill++) {
-      const acks: number[] = [];
+      let killedAt = Number.POSITIVE_INFINITY;
+      let resumedAt = Number.POSITIVE_INFINITY;
       let created = 0;
       let stop = false;
       const writer = async (): Promise<void> => {
         while (!stop) {
           try {
+            const beganAt = performance.now();
             await createTopic(admin, `f-${kill}-${created++}`, 3);
-            acks.push(performance.now());
+            // Replies of the old leader to earlier writes may still arrive for a moment.
+            if (beganAt > killedAt) resumedAt = Math.min(resumedAt, performance.now());
           } catch (error) {
             if (!(error instanceof QuorateError)) throw error;
           }
@@ -110,38 +113,19 @@ async function failover(): Promise<void> {
       const load = Promise.all(Array.from({ length: 8 }, writer));
       await sleep(300);
       const active = await cluster.activeController(admin);
-      const killedAt = performance.now();
+      killedAt = performance.now();
       await cluster.kill(active);
       await sleep(2000);
       stop = true;
       await load;
-      gaps.push(interruption(acks, killedAt));
+      gaps.push(resumedAt - killedAt);
       cluster.start(active);
       await sleep(1500);
     }
-    note('failover under load, kill -9 → next acknowledged write: p50', ms(quantile(gaps, 0.5)), '≤ 150 ms');
+    note('failover under load, kill -9 → next acknowledged write: p50', ms(quantile(gaps, 0.5)), '≤ 70 ms');
     note('failover: max of 10', ms(Math.max(...gaps)), '≤ 500 ms');
     note('failover: all', gaps.map((gap) => Math.round(gap)).join(' '));
   });
-}
-
-/**
- * The time from the kill to the first acknowledgement by the new leader. This is the one after the longest gap, because replies of
- * the old leader may still arrive for a moment.
- */
-function interruption(acks: readonly number[], killedAt: number): number {
-  let before = killedAt;
-  let longest = 0;
-  let end = Number.POSITIVE_INFINITY;
-  for (const at of acks) {
-    if (at < killedAt) continue;
-    if (at - before > longest) {
-      longest = at - before;
-      end = at;
-    }
-    before = at;
-  }
-  return end - killedAt;
 }
 
 async function million(): Promise<void> {

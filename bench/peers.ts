@@ -10,15 +10,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { freePorts } from '../test/e2e/cluster.ts';
-import {
-  BENCH_YAML,
-  createTopic,
-  firstAnswer,
-  inFlight,
-  processorMs,
-  registerPaperBrokers,
-  startCluster,
-} from './fixture.ts';
+import { BENCH_YAML, createTopic, inFlight, processorMs, registerPaperBrokers, startCluster } from './fixture.ts';
 import { quantile } from './table.ts';
 
 const run = promisify(execFile);
@@ -29,6 +21,8 @@ const WIDTH = 64;
 const IDLE_MS = 5_000;
 /** If other processes use more processors than this, the figures are not reliable. */
 const BUSY = 0.2;
+/** The first write is a quota, because topics need brokers. */
+const FIRST_QUOTA = { key: 'producer_byte_rate', value: 1024 };
 const ETCD = resolve('dist-test', 'etcd-peer');
 
 /** Times are in milliseconds. Processor time is the sum of all three processes, for each write or (idle) in percent. */
@@ -94,11 +88,11 @@ async function quorate(): Promise<Measured> {
     return took;
   };
   try {
-    await firstAnswer(admin);
-    // These are the first writes.
+    await admin.alterClientQuotas([{ entity: [{ type: 'user', name: 'a' }], changes: [FIRST_QUOTA] }]);
+    const firstWriteMs = performance.now() - started;
     await registerPaperBrokers(cluster, admin, 3);
     const pids = cluster.ids.map((id) => cluster.pid(id));
-    return await measure(performance.now() - started, load, pids);
+    return await measure(firstWriteMs, load, pids);
   } finally {
     await admin.close();
     await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
