@@ -21,7 +21,7 @@ import type { Candidate, Prospective, Unattached } from './roles.ts';
 import { tellSlowElections, tellStandstill } from './standstill.ts';
 import { enterCandidate, enterFollower, enterProspective, enterUnattached } from './transitions.ts';
 
-/** When to ask a voter again that may not have heard yet that the epoch ended. By default, this is before the next candidate's turn. */
+/** When to ask a voter again that may not know yet that the leader is gone. By default, this is before the next candidate's turn. */
 const NEWS_ON_ITS_WAY_MS = 5;
 
 export function pollUnattached(core: Core, role: Unattached): void {
@@ -115,9 +115,8 @@ export function onVoteResponse(core: Core, from: NodeId, response: VoteResponse)
   if (response.error === 'DUPLICATE_INCARNATION') noteServedAnother(core, core.options.self.id);
   const granted =
     response.error === 'NONE' && response.voteGranted && response.preVote === (role.kind === 'prospective');
-  if (!granted && response.error === 'NONE' && role.kind === 'prospective' && role.epochEnded) {
-    // This voter may not have heard yet that the leader is gone.
-    sometimes('raft: pre-vote asked for again, the epoch has ended');
+  if (!granted && response.error === 'NONE' && role.kind === 'prospective' && core.nowMs < role.asksAgainUntilMs) {
+    sometimes('raft: pre-vote asked for again, the leader seems gone');
     role.tally.askAgain(from, core.nowMs + NEWS_ON_ITS_WAY_MS);
     return;
   }

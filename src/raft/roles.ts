@@ -31,8 +31,8 @@ export interface Unattached {
 export interface Prospective {
   readonly kind: 'prospective';
   readonly tally: VoteTally;
-  /** The leader itself said that it ended the epoch. */
-  readonly epochEnded: boolean;
+  /** Until then a voter that denies is asked again, because it may not know yet that the leader is gone. */
+  readonly asksAgainUntilMs: number;
   readonly deadlineMs: number;
 }
 

@@ -46,8 +46,14 @@ export function enterProspective(core: Core, reason: RoleChangeReason): void {
   const tally = new VoteTally(ids, core.nowMs);
   tally.settle(core.options.self.id, 'granted');
   const deadlineMs = core.nowMs + core.randomElectionTimeoutMs();
-  const epochEnded = core.role.kind === 'follower' && core.role.epochEnded;
-  enter(core, { kind: 'prospective', tally, epochEnded, deadlineMs }, core.ballot, reason);
+  const asksAgainUntilMs = core.nowMs + newsOfLossMs(core, reason);
+  enter(core, { kind: 'prospective', tally, asksAgainUntilMs, deadlineMs }, core.ballot, reason);
+}
+
+/** How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's own word. */
+function newsOfLossMs({ role, options }: Core, { cause }: RoleChangeReason): number {
+  if (role.kind === 'follower' && role.epochEnded) return NEVER;
+  return cause === 'connection-lost' ? options.lostLeaderDelayMs : 0;
 }
 
 /** Begins an epoch of its own and votes for itself. */
