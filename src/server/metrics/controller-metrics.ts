@@ -55,7 +55,7 @@ export const CONTROLLER_METRICS = {
   },
   quorate_event_loop_delay_seconds: {
     type: 'histogram',
-    help: 'How late a timer of the event loop fired, measured every 10 ms, or 100 ms when idle.',
+    help: 'How late a timer of the event loop fired, measured every 10 ms, or 200 ms when idle.',
   },
   quorate_event_loop_busy_seconds_total: {
     type: 'counter',

@@ -4,7 +4,7 @@ import type { Histogram } from '../metrics/histogram.ts';
 
 /** The sampling intervals. Stalls are measured up to this much too short. Each sample wakes the process, so an idle one takes few. */
 const BUSY_INTERVAL_MS = 10;
-const IDLE_INTERVAL_MS = 100;
+const IDLE_INTERVAL_MS = 200;
 /** The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. */
 const BUSY_SHARE = 0.1;
 const BUSY_FOR_MS = 1_000;

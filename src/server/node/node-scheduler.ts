@@ -19,8 +19,8 @@ export class NodeScheduler implements Scheduler {
   }
 
   /**
-   * The driver asks for another time at the end of each turn, usually a later one. Then the old timer is kept, and is set again when it
-   * fires. That is cheaper than a new timer in each turn.
+   * The driver asks for another time at the end of each turn, usually a later one. A new timer in each turn would cost too much, and so
+   * would a timer that wakes the process for nothing. So the old one is kept as long as it covers half of the wait.
    */
   wakeAt(atMs: number, callback: () => void): void {
     if (atMs === Number.POSITIVE_INFINITY) {
@@ -29,7 +29,7 @@ export class NodeScheduler implements Scheduler {
       return;
     }
     this.#wanted = { atMs, callback };
-    if (atMs < this.#firesAtMs) this.#fireAt(atMs);
+    if (atMs < this.#firesAtMs || atMs - this.#firesAtMs > this.#firesAtMs - performance.now()) this.#fireAt(atMs);
   }
 
   defer(callback: () => void): void {

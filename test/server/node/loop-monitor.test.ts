@@ -20,15 +20,15 @@ test('samples seldom when idle and often after a stall, which it reports once to
     vi.advanceTimersByTime(ms);
     return metric.count - before;
   };
-  expect(samplesWithin(1_000)).toBe(10);
+  expect(samplesWithin(1_000)).toBe(5);
   expect(chore).toHaveBeenCalledTimes(5);
   stalledMs = 700;
-  expect(samplesWithin(200)).toBe(11);
+  expect(samplesWithin(250)).toBe(6);
   expect(chore).toHaveBeenCalledTimes(6);
   expect([monitor.takeLongestMs(), monitor.takeLongestMs()]).toEqual([700, 0]);
   expect([monitor.take().maxStallMs, monitor.take().maxStallMs]).toEqual([expect.closeTo(700, -1), 0]);
   samplesWithin(1_000);
-  expect(samplesWithin(1_000)).toBe(10);
+  expect(samplesWithin(1_000)).toBe(5);
   monitor.stop();
   monitor.take();
   expect(samplesWithin(1_000)).toBe(0);

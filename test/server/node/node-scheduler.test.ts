@@ -24,3 +24,15 @@ test('scheduler: a later time, an earlier one, none: only the last wish counts, 
   scheduler.wakeAt(Number.POSITIVE_INFINITY, () => {});
   expect(vi.getTimerCount()).toBe(0);
 });
+
+test('scheduler: a time that keeps moving away never wakes the process', () => {
+  const scheduler = new NodeScheduler();
+  for (let turn = 0; turn < 10; turn++) {
+    scheduler.wakeAt(performance.now() + 300, () => {});
+    // A timer that fires reads the clock.
+    const clock = vi.spyOn(performance, 'now');
+    vi.advanceTimersByTime(100);
+    expect(clock).not.toHaveBeenCalled();
+    clock.mockRestore();
+  }
+});
