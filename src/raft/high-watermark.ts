@@ -5,8 +5,14 @@ import { majorityOf } from './majority.ts';
 
 /** The highest offset below which a majority of the voters has flushed everything; null when there are no voters. */
 export function majorityEnd(flushedEnds: readonly Offset[]): Offset | null {
-  const descending = [...flushedEnds].sort((a, b) => b - a);
-  return descending[majorityOf(flushedEnds.length) - 1] ?? null;
+  // Counts instead of sorting: there are few voters, and this runs twice for each commit.
+  let highest: Offset | null = null;
+  for (const end of flushedEnds) {
+    let count = 0;
+    for (const other of flushedEnds) if (other >= end) count++;
+    if (count >= majorityOf(flushedEnds.length) && end > (highest ?? -1)) highest = end;
+  }
+  return highest;
 }
 
 /**

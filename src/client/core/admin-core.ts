@@ -89,8 +89,8 @@ export class AdminCore {
     }
     if (this.#link.open !== null) {
       if (!this.#connected) at = Math.min(at, this.#linkSinceMs + this.#options.connectTimeoutMs);
-      else if (this.#inFlight > 0) at = Math.min(at, this.#heardMs + this.#options.silenceTimeoutMs);
-      if (this.#connected && this.#nextMayGo) at = Math.min(at, this.#notBeforeMs);
+      else if (this.#inFlight() > 0) at = Math.min(at, this.#heardMs + this.#options.silenceTimeoutMs);
+      if (this.#connected && this.#nextMayGo()) at = Math.min(at, this.#notBeforeMs);
     }
     return at;
   }
@@ -103,7 +103,7 @@ export class AdminCore {
     return out;
   }
 
-  get #inFlight(): number {
+  #inFlight(): number {
     return this.#outstanding.size - this.#waiting.size;
   }
 
@@ -111,10 +111,10 @@ export class AdminCore {
   #mayGo(request: AdminRequest): boolean {
     if (this.#leaving !== null) return false;
     const isFree = this.#link.confirmed !== null || (this.#answersQuestions && isQuestion(request));
-    return this.#inFlight < (isFree ? this.#options.maxInFlight : 1);
+    return this.#inFlight() < (isFree ? this.#options.maxInFlight : 1);
   }
 
-  get #nextMayGo(): boolean {
+  #nextMayGo(): boolean {
     for (const number of this.#waiting) {
       const command = this.#outstanding.get(number);
       return command !== undefined && this.#mayGo(command.request);
@@ -192,7 +192,7 @@ export class AdminCore {
   #send(nowMs: number, out: AdminEffect[]): void {
     const link = this.#link.open;
     if (link === null || !this.#connected || nowMs < this.#notBeforeMs) return;
-    if (this.#inFlight === 0) this.#heardMs = nowMs;
+    if (this.#inFlight() === 0) this.#heardMs = nowMs;
     for (const number of this.#waiting) {
       const command = this.#outstanding.get(number);
       if (command === undefined) continue;
@@ -249,7 +249,7 @@ export class AdminCore {
   #leaveIfDrained(nowMs: number, out: AdminEffect[]): void {
     const link = this.#link.open;
     if (this.#leaving === null || link === null) return;
-    if (this.#inFlight > 0 && nowMs < this.#leaving.untilMs) return;
+    if (this.#inFlight() > 0 && nowMs < this.#leaving.untilMs) return;
     this.#link.redirect(link, this.#leaving.leader, nowMs, out);
     this.#linkGone(`the connection to a former controller was given up`, out);
   }
@@ -315,7 +315,7 @@ export class AdminCore {
     if (!this.#connected) {
       const late = nowMs >= this.#linkSinceMs + connectTimeoutMs;
       if (late) this.#linkLost(link, `no connection within ${connectTimeoutMs} ms`, nowMs, out);
-    } else if (this.#inFlight > 0 && nowMs >= this.#heardMs + silenceTimeoutMs) {
+    } else if (this.#inFlight() > 0 && nowMs >= this.#heardMs + silenceTimeoutMs) {
       this.#linkLost(link, `no answer for ${silenceTimeoutMs} ms`, nowMs, out);
     }
   }

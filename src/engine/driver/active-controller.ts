@@ -150,7 +150,7 @@ export class ActiveController {
     return Math.min(
       controller,
       this.#pending.nextDeadlineMs,
-      this.#askerDeadlineMs,
+      this.#askerDeadlineMs(),
       this.#commands.nextDeadlineMs,
       this.#questions.nextDeadlineMs,
       this.#heartbeats.nextDeadlineMs,
@@ -459,14 +459,14 @@ export class ActiveController {
     }
   }
 
-  get #askerDeadlineMs(): number {
+  #askerDeadlineMs(): number {
     const asker = this.#transaction?.asker ?? null;
     return asker === null || asker.isAnswered ? Number.POSITIVE_INFINITY : asker.deadlineMs;
   }
 
   #expireTransaction(nowMs: number): void {
     const asker = this.#transaction?.asker ?? null;
-    if (asker === null || this.#askerDeadlineMs > nowMs) return;
+    if (asker === null || this.#askerDeadlineMs() > nowMs) return;
     sometimes('driver: transaction outlasts its command');
     asker.isAnswered = true;
     asker.done(lost(true, 'its transaction has not ended in time', null));

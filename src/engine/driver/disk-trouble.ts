@@ -43,12 +43,12 @@ export class DiskTrouble {
 
   /** A flush was requested. */
   flushAsked(): void {
-    this.#flushes.asked(this.#parts.clock.monotonicMs(), this.#isDurable);
+    this.#flushes.asked(this.#parts.clock.monotonicMs(), this.#isDurable());
   }
 
   /** Something has become durable. */
   flushProgressed(): void {
-    this.#flushes.progressed(this.#parts.clock.monotonicMs(), this.#isDurable);
+    this.#flushes.progressed(this.#parts.clock.monotonicMs(), this.#isDurable());
   }
 
   noSpace(): void {
@@ -68,7 +68,7 @@ export class DiskTrouble {
     if (now >= this.#flushes.deadlineMs) this.#flushStalled(now);
   }
 
-  get #isDurable(): boolean {
+  #isDurable(): boolean {
     const { log } = this.#parts;
     return log.durableEndOffset >= log.endOffset;
   }

@@ -312,15 +312,15 @@ export class Driver implements ControllerService {
   }
 
   load(): DriverLoad {
-    return loadOf(this.#loaded);
+    return loadOf(this.#loaded());
   }
 
   /** What is limited in this node, how much of it is in use, and how much was refused. Cheap: for metrics. */
   bounds(): readonly BoundUse[] {
-    return boundsOf(this.#loaded, this.#machineParts.limits.bounds, this.#ports.clock.monotonicMs());
+    return boundsOf(this.#loaded(), this.#machineParts.limits.bounds, this.#ports.clock.monotonicMs());
   }
 
-  get #loaded(): Loaded {
+  #loaded(): Loaded {
     return {
       raft: this.#raft,
       machine: this.#machine,

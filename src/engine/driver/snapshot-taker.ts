@@ -87,7 +87,7 @@ export class SnapshotTaker {
   request(stableOffset: Offset, done: Done): void {
     const { store, log, logOffsetsInstead } = this.#parts;
     const from = store.latest?.id.offset ?? log.startOffset;
-    if (!this.#isWithinAdopted && stableOffset - from <= logOffsetsInstead) done(store.latest);
+    if (!this.#isWithinAdopted() && stableOffset - from <= logOffsetsInstead) done(store.latest);
     else {
       this.#waiting.push(done);
       this.#parts.wake();
@@ -95,7 +95,7 @@ export class SnapshotTaker {
   }
 
   /** Whether the newest snapshot ends within a log that other controllers began (T4). */
-  get #isWithinAdopted(): boolean {
+  #isWithinAdopted(): boolean {
     const { adoptedEpoch, store } = this.#parts;
     return adoptedEpoch > 0 && (store.latest?.id.epoch ?? 0) <= adoptedEpoch;
   }
@@ -158,7 +158,7 @@ export class SnapshotTaker {
     const last = log.readCached(offset(end - 1), end, 1)?.[0];
     if (last === undefined) return;
     const { epoch, appendTimeMs } = readBatchHeader(last);
-    if (this.#isWithinAdopted && epoch < currentEpoch) return;
+    if (this.#isWithinAdopted() && epoch < currentEpoch) return;
     const id = { offset: end, epoch };
     const frozen = state.freeze();
     const writer = new SnapshotWriter(disk, id, {
@@ -240,7 +240,7 @@ export class SnapshotTaker {
   }
 
   #answer(snapshot: SnapshotFile | null): void {
-    if (this.#isWithinAdopted && (snapshot?.id.epoch ?? 0) <= this.#parts.adoptedEpoch) return;
+    if (this.#isWithinAdopted() && (snapshot?.id.epoch ?? 0) <= this.#parts.adoptedEpoch) return;
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const done of waiting) done(snapshot);

@@ -167,6 +167,6 @@ export class Standby {
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);
-    else this.#ready.push(...this.#filter.push(bytes, endOffset, transactionMark(bytes)));
+    else this.#ready.push(...this.#filter.push(bytes, endOffset, transactionMark(bytes, header)));
   }
 }

@@ -15,7 +15,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BatchToAppend } from '../../raft/events.ts';
-import { chains, readBatchHeader, sealBatch, type UnsealedBatch } from '../../schema/bytes/batch.ts';
+import { type BatchHeader, chains, readBatchHeader, sealBatch, type UnsealedBatch } from '../../schema/bytes/batch.ts';
 import { encodeControlRecords } from '../../schema/bytes/control-records.ts';
 import type { Disk } from './disk.ts';
 import { type LogOptions, resolveLogOptions } from './log-options.ts';
@@ -109,7 +109,9 @@ export class Log {
     if (base !== this.#endOffset) broken(`log 1: a batch at ${base} does not follow ${this.#endOffset}`);
     if (epoch < this.#lastEpoch) broken(`log: epoch ${epoch} follows ${this.#lastEpoch}`);
     const bytes = this.#bytesOf(batch, wallMs, metadataVersion);
-    const { bodyCrc, baseOffset, endOffset } = readBatchHeader(bytes);
+    const header = readBatchHeader(bytes);
+    if (!chains(this.#lastBodyCrc, header)) throw notChained(header, this.#lastBodyCrc);
+    const { bodyCrc, baseOffset, endOffset } = header;
     if (endOffset !== end) broken(`log 1: a batch ends at ${endOffset}, not at ${end}`);
     const cached = { baseOffset, endOffset, bodyCrc, bytes };
     this.#cache.add(cached);
@@ -242,7 +244,8 @@ export class Log {
   }
 
   #bytesOf(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
-    if (batch.kind === 'stored') return this.#takenOver(batch.batch.bytes);
+    // A copy, because the local part of its header will be overwritten.
+    if (batch.kind === 'stored') return this.#pool.copy(batch.batch.bytes);
     const control = batch.kind === 'control';
     const unsealed: UnsealedBatch = {
       baseOffset: batch.baseOffset,
@@ -259,17 +262,9 @@ export class Log {
     };
     return sealBatch(unsealed, this.#pool);
   }
+}
 
-  /** A copy of a batch from the leader, which was checked on arrival. The local part of its header will be overwritten. */
-  #takenOver(bytes: Uint8Array): Uint8Array {
-    const header = readBatchHeader(bytes);
-    if (!chains(this.#lastBodyCrc, header)) {
-      const what = `the batch at offset ${header.baseOffset} does not follow the log: it names ${header.prevBodyCrc}`;
-      throw new QuorateError(
-        'CORRUPT',
-        `${what} as the checksum of the batch before it, which is ${this.#lastBodyCrc}`,
-      );
-    }
-    return this.#pool.copy(bytes);
-  }
+function notChained({ baseOffset, prevBodyCrc }: BatchHeader, lastBodyCrc: number): QuorateError {
+  const what = `the batch at offset ${baseOffset} does not follow the log: it names ${prevBodyCrc}`;
+  return new QuorateError('CORRUPT', `${what} as the checksum of the batch before it, which is ${lastBodyCrc}`);
 }
