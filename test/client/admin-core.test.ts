@@ -542,3 +542,19 @@ describe('AdminCore', () => {
 function refuse(h: Harness): void {
   h.step({ kind: 'linkRefused', link: h.link, failure: failure('CLUSTER_AUTHORIZATION_FAILED', 'test') });
 }
+
+test('a command after a lost leader goes to another controller without a backoff, also if no command was left in between', () => {
+  const harness = new Harness({ retryBackoffMs: 1_000 });
+  harness.submit(1, DELETE);
+  harness.open();
+  harness.answer(1, DELETED);
+  const leader = harness.address;
+  harness.submit(2, DELETE);
+  harness.lost();
+  expect(harness.settled.get(2)).toBe('OUTCOME_UNKNOWN');
+  harness.submit(3, DELETE);
+  if (harness.opened === 1) harness.tick();
+  expect(harness.opened).toBe(2);
+  expect(harness.address).not.toBe(leader);
+  expect(harness.nowMs).toBeLessThanOrEqual(20);
+});

@@ -381,9 +381,9 @@ export class AdminCore {
     out.push({ kind: 'settle', number, result });
   }
 
-  /** The client is idle: stops looking for a controller. */
+  /** The client is idle: stops looking for a controller. An attempt that was planned stays the first one of the next command. */
   #rest(out: AdminEffect[]): void {
-    this.#link.close(out);
+    if (this.#link.open !== null) this.#link.close(out);
     this.#connected = false;
     this.#answersQuestions = false;
     this.#leaving = null;
