@@ -153,7 +153,7 @@ export class Core {
     this.outbox.emit({ kind: 'roleChanged', from: from.kind, to: role.kind, epoch: this.epoch, leaderId, reason });
   }
 
-  /** Writes the ballot if it changed. All later messages wait until it is durable. */
+  /** Writes the ballot if it changed. All later messages wait until its epoch and vote are durable. */
   changeBallot(next: QuorumState): void {
     const now = this.#ballot;
     assert(next.leaderEpoch >= now.leaderEpoch, `core 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`);
@@ -167,7 +167,7 @@ export class Core {
     }
     if (next.leaderEpoch > now.leaderEpoch) this.patience.noteEpoch();
     this.#ballot = next;
-    this.outbox.persist(next);
+    this.outbox.persist(next, next.leaderEpoch > now.leaderEpoch || next.votedId !== now.votedId);
   }
 
   /** Notes that everything before `offset` is committed. */

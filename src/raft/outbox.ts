@@ -2,8 +2,8 @@
  * Holds effects in order until they leave. Messages wait here while the quorum state is being written.
  *
  * Invariants:
- * 1. No message leaves before the quorum state under which it was written is durable. So the epoch and vote that it carries,
- *    and the vote that it grants, survive a crash of this node.
+ * 1. No message leaves before the epoch and vote under which it was written are durable. So the epoch that it carries, and
+ *    the vote that it grants, survive a crash of this node. The leader's id is only a hint for the next start: nothing waits for it.
  * 2. Messages leave in the order in which they were written.
  */
 import { sometimes } from '../base/coverage.ts';
@@ -16,6 +16,8 @@ export class Outbox {
   #effects: RaftEffect[] = [];
   #held: { readonly version: number; readonly message: Message }[] = [];
   #writtenVersion = 0;
+  /** The version that new messages wait for. */
+  #neededVersion = 0;
   #durableVersion = 0;
 
   /** The version of the newest quorum state. */
@@ -37,8 +39,10 @@ export class Outbox {
     this.#effects.push(effect);
   }
 
-  persist(state: QuorumState): void {
+  /** `isPromise`: the state has another epoch or vote than the one before. */
+  persist(state: QuorumState, isPromise: boolean): void {
     this.#writtenVersion++;
+    if (isPromise) this.#neededVersion = this.#writtenVersion;
     const write: RaftEffect = { kind: 'persistState', version: this.#writtenVersion, state };
     // One event may change the state twice (a new epoch, then a vote in it). One write is enough.
     const earlier = this.#effects.findIndex((effect) => effect.kind === 'persistState');
@@ -62,10 +66,10 @@ export class Outbox {
   }
 
   post(message: Message): void {
-    if (this.isDurable(this.#writtenVersion)) this.#effects.push(message);
+    if (this.isDurable(this.#neededVersion)) this.#effects.push(message);
     else {
       sometimes('raft: message waits for the ballot');
-      this.#held.push({ version: this.#writtenVersion, message });
+      this.#held.push({ version: this.#neededVersion, message });
     }
   }
 
