@@ -48,6 +48,7 @@ const ADAPTERS = new Set([
   'src/engine/storage/directory-lock.ts',
   'src/server/kafka/connection.ts',
   'src/server/kafka/listener.ts',
+  'src/server/metrics/process-metrics.ts',
   'src/schema/bounded-reader.ts',
 ]);
 const NODE_ONLY = /from 'node:|\bBuffer\b|\brequire\(/;

@@ -8,6 +8,7 @@ import { addressText } from '../../config/address.ts';
 import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/explain-broker.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { brokerStateOf } from '../metrics/row-counts.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
@@ -40,7 +41,7 @@ export class BrokersView {
     const fitting = this.#asker.node.driver
       .inspect()
       .state.brokers.all()
-      .filter((broker) => (wanted === null || stateOf(broker) === wanted) && isFound(broker, text));
+      .filter((broker) => (wanted === null || brokerStateOf(broker) === wanted) && isFound(broker, text));
     return {
       total: fitting.length,
       items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers)),
@@ -84,7 +85,7 @@ export class BrokersView {
     const leads = partitions.leadsOf(id);
     return {
       id,
-      state: stateOf(broker),
+      state: brokerStateOf(broker),
       reason: reasonOf(broker, session, leads, sessionTimeoutMs),
       msSinceLastContact: session?.msSinceLastContact ?? null,
       sessionTimeoutMs,
@@ -97,11 +98,6 @@ export class BrokersView {
       inIsrs: partitions.inIsrOf(id),
     };
   }
-}
-
-function stateOf({ fenced, inControlledShutdown }: BrokerRegistration): BrokerRow['state'] {
-  if (fenced) return 'fenced';
-  return inControlledShutdown ? 'stopping' : 'unfenced';
 }
 
 /** `text` is in lower case. */

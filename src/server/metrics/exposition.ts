@@ -1,45 +1,33 @@
-/**
- * Writes metrics as text for Prometheus (format 0.0.4). A table lists the metrics, and readings return their present
- * values. The compiler checks that every metric has a reading.
- */
-import type { Histogram } from './histogram.ts';
+/** Writes metrics as text for Prometheus (format 0.0.4). */
+import { Histogram } from './histogram.ts';
 
-export interface MetricAbout {
+/** A metric whose value is read from a `Source`. */
+export interface Metric<Source> {
   readonly type: 'gauge' | 'counter' | 'histogram' | 'untyped';
   /** One sentence, which also appears in docs/metrics.md. */
   readonly help: string;
+  /** null: there is no value at present. */
+  readonly read: (source: Source) => number | Series | Histogram | null;
 }
 
-export type MetricTable = Readonly<Record<string, MetricAbout>>;
+/** Metrics by name. */
+export type MetricTable<Source = never> = Readonly<Record<string, Metric<Source>>>;
 
 /** One value for each set of labels. Labels may contain text from users. */
 export type Series = readonly (readonly [labels: Readonly<Record<string, string>>, value: number])[];
 
-/** null: there is no value at present. */
-export type Reading = number | Series | null;
-
-/** The reading of each metric in a table, called on each scrape. */
-export type Readings<T extends MetricTable> = {
-  readonly [Name in keyof T]: T[Name]['type'] extends 'histogram' ? Histogram : () => Reading;
-};
-
 export const EXPOSITION_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-export function expose<T extends MetricTable>(table: T, readings: Readings<T>): string {
+export function expose<Source>(table: MetricTable<Source>, source: Source): string {
   const lines: string[] = [];
-  for (const [name, { type, help }] of Object.entries(table)) {
+  for (const [name, { type, help, read }] of Object.entries(table)) {
     lines.push(`# HELP ${name} ${escaped(help)}`, `# TYPE ${name} ${type}`);
-    const reading = readings[name] as Histogram | (() => Reading);
-    if (typeof reading === 'function') writeValues(lines, name, reading());
-    else writeHistogram(lines, name, reading);
+    const reading = read(source);
+    if (reading instanceof Histogram) writeHistogram(lines, name, reading);
+    else if (typeof reading === 'number') lines.push(`${name} ${numberText(reading)}`);
+    else for (const [labels, value] of reading ?? []) lines.push(`${name}${labelsText(labels)} ${numberText(value)}`);
   }
   return `${lines.join('\n')}\n`;
-}
-
-function writeValues(lines: string[], name: string, reading: Reading): void {
-  if (reading === null) return;
-  if (typeof reading === 'number') lines.push(`${name} ${numberText(reading)}`);
-  else for (const [labels, value] of reading) lines.push(`${name}${labelsText(labels)} ${numberText(value)}`);
 }
 
 function writeHistogram(lines: string[], name: string, histogram: Histogram): void {

@@ -25,13 +25,13 @@ export class HeldBackCounts {
 }
 
 export class Measures {
-  readonly commit: Histogram = new Histogram();
-  readonly queue: Histogram = new Histogram();
-  readonly flush: Histogram = new Histogram();
-  readonly fetch: Histogram = new Histogram();
-  readonly loopDelay: Histogram = new Histogram();
-  readonly leaderless: Histogram = new Histogram();
-  readonly heldBack: HeldBackCounts = new HeldBackCounts();
+  readonly commit = new Histogram();
+  readonly queue = new Histogram();
+  readonly flush = new Histogram();
+  readonly fetch = new Histogram();
+  readonly loopDelay = new Histogram();
+  readonly leaderless = new Histogram();
+  readonly heldBack = new HeldBackCounts();
   elections = 0;
   leaderChanges = 0;
   brokerFencings = 0;

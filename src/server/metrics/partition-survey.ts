@@ -73,7 +73,7 @@ export class PartitionSurvey {
     return this.#walk === null ? Promise.resolve() : new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Whether any partition of the topic had the problem at the last walk. For the exact present state of one topic, use `countTopic`. */
+  /** Whether any partition of the topic had the problem at the last walk. For the exact present state of one topic, use `countRows`. */
   hasProblem(topic: Topic, problem: PartitionProblem): boolean {
     this.#ask();
     return ((this.#last?.problems[topic.number] ?? 0) & PROBLEMS[problem]) !== 0;

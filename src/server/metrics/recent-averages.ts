@@ -53,11 +53,7 @@ export class RecentAverages {
     return ((sumSeconds - (first?.sumSeconds ?? 0)) * 1000) / (count - (first?.count ?? 0));
   }
 
-  /** The maximum in milliseconds; NaN: there was nothing. */
-  longest(histogram: Histogram): number {
-    return this.quantile(histogram, 1);
-  }
-
+  /** The q-th quantile in milliseconds, and with 1 the maximum; NaN: there was nothing. */
   quantile(histogram: Histogram, q: number): number {
     const first = this.#moments[0]?.marks.get(histogram);
     return (first && histogram.quantileSince(first.mark, q)) ?? Number.NaN;

@@ -1,14 +1,15 @@
-/** Counts partitions with problems in rows of the partition table: of one topic, or of a part of the table. */
+/** Classifies brokers and partitions for the metrics and the console, and counts the partitions with problems. */
 import {
   MIN_INSYNC_REPLICAS,
   minInsyncReplicas,
   neededInSync,
   type SettingsContext,
 } from '../../controller/topic-settings.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { maskSize } from '../../metadata/isr-mask.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
-import type { Topic } from '../../metadata/topics.ts';
+import type { BrokerRow } from '../console/api.ts';
 
 /** The problems of a partition, as bits of a mask. */
 export const PROBLEMS = { offline: 1, underReplicated: 2, underMinIsr: 4, notPreferred: 8 } as const;
@@ -24,11 +25,9 @@ export function noCounts(): RowCounts {
   return { offline: 0, underReplicated: 0, underMinIsr: 0, notPreferred: 0 };
 }
 
-/** The present counts of one topic. */
-export function countTopic(state: MetadataState, defaults: TopicDefaults, topic: Topic): RowCounts {
-  const counts = noCounts();
-  for (const { firstRow, count } of topic.extents) countRows(state, defaults, firstRow, firstRow + count, counts);
-  return counts;
+export function brokerStateOf({ fenced, inControlledShutdown }: BrokerRegistration): BrokerRow['state'] {
+  if (fenced) return 'fenced';
+  return inControlledShutdown ? 'stopping' : 'unfenced';
 }
 
 /** Adds the rows [from, to) to `counts`. `note` is called for each row with a problem: the number of its topic, a mask, and the row. */

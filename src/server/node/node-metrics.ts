@@ -2,7 +2,7 @@
  * The metrics of a running controller. Values that need no counting are read on request. Owns the partition counts and the samples of the
  * last minutes, which the console shows, too.
  */
-import { stat } from 'node:fs';
+import { stat, statfs } from 'node:fs';
 import { join } from 'node:path';
 import type { BoundUse } from '../../base/bound.ts';
 import type { Clock } from '../../base/clock.ts';
@@ -13,17 +13,17 @@ import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import type { Samples } from '../console/api.ts';
 import { CONTROLLER_METRICS } from '../metrics/controller-metrics.ts';
-import { expose, type Readings } from '../metrics/exposition.ts';
+import { expose } from '../metrics/exposition.ts';
 import type { Measures } from '../metrics/measures.ts';
 import { PartitionSurvey } from '../metrics/partition-survey.ts';
 import { RecentAverages } from '../metrics/recent-averages.ts';
 import { RecentSamples } from '../metrics/recent-samples.ts';
+import { brokerStateOf } from '../metrics/row-counts.ts';
+import type { Scrape } from '../metrics/scrape.ts';
 import { STRIMZI_METRICS } from '../metrics/strimzi-metrics.ts';
 import type { ControllerPorts } from './controller-ports.ts';
 import { busyMs } from './loop-monitor.ts';
-import { controllerReadings } from './metric-readings.ts';
-import { DiskSpaceWatch } from './process-figures.ts';
-import { strimziReadings } from './strimzi-readings.ts';
+import { ownVersion } from './own-version.ts';
 
 export interface NodeMetricsParts {
   readonly config: NodeConfig;
@@ -37,15 +37,15 @@ export interface NodeMetricsParts {
 
 export class NodeMetrics {
   readonly survey: PartitionSurvey;
-  readonly averages: RecentAverages;
-  readonly diskSpace: DiskSpaceWatch;
   readonly #parts: NodeMetricsParts;
   readonly #recent: RecentSamples;
-  readonly #readings: Readings<typeof CONTROLLER_METRICS>;
-  readonly #strimzi: Readings<typeof STRIMZI_METRICS>;
+  readonly #averages: RecentAverages;
+  readonly #version = ownVersion();
   readonly #records = { fetchedRecords: 0, appendedRecords: 0 };
   #logEndOffset: number;
   #snapshot: { readonly file: SnapshotFile; readonly writtenMs: number } | null = null;
+  #disk: Scrape['disk'] = null;
+  #isCheckingDisk = false;
 
   constructor(parts: NodeMetricsParts) {
     this.#parts = parts;
@@ -56,12 +56,9 @@ export class NodeMetrics {
       clock,
       defer: (callback) => setImmediate(callback),
     });
-    this.diskSpace = new DiskSpaceWatch(config.dir);
     this.#recent = new RecentSamples(measures.commit, measures.flush);
-    this.averages = new RecentAverages([measures.commit, measures.queue, measures.leaderless]);
+    this.#averages = new RecentAverages([measures.commit, measures.queue, measures.leaderless]);
     this.#logEndOffset = driver.status().logEndOffset;
-    this.#readings = controllerReadings(parts, this);
-    this.#strimzi = strimziReadings(parts, this);
     this.look();
   }
 
@@ -83,8 +80,34 @@ export class NodeMetrics {
   /** The text for Prometheus. With `compat` strimzi, it also has metrics with the names of Kafka's controllers. */
   async text(compat: MetricsConfig['compat'] = this.#parts.config.metrics.compat): Promise<string> {
     await this.survey.counted();
-    const own = expose(CONTROLLER_METRICS, this.#readings);
-    return compat === 'strimzi' ? own + expose(STRIMZI_METRICS, this.#strimzi) : own;
+    return expose(
+      compat === 'strimzi' ? { ...CONTROLLER_METRICS, ...STRIMZI_METRICS } : CONTROLLER_METRICS,
+      this.#scrape(),
+    );
+  }
+
+  #scrape(): Scrape {
+    const { driver, measures, transport, ports, bounds, clock } = this.#parts;
+    const inspection = driver.inspect();
+    const brokers = { unfenced: 0, fenced: 0, stopping: 0 };
+    for (const broker of inspection.state.brokers.all()) brokers[brokerStateOf(broker)]++;
+    const wallMs = clock.wallMs();
+    return {
+      ...inspection,
+      status: driver.status(),
+      partitions: this.survey.counts(),
+      brokers,
+      measures,
+      recent: this.#averages,
+      traffic: transport.traffic,
+      bounds: bounds(),
+      certificates: ports.certificates,
+      disk: this.#disk,
+      snapshotAgeMs: this.snapshotMs === null ? null : Math.max(0, wallMs - this.snapshotMs),
+      wallMs,
+      busyMs: busyMs(),
+      version: this.#version,
+    };
   }
 
   /** Must be called every {@link SAMPLE_INTERVAL_MS}. */
@@ -94,15 +117,23 @@ export class NodeMetrics {
     const monotonicMs = clock.monotonicMs();
     this.#recent.take({ monotonicMs, wallMs: clock.wallMs() }, highWatermark);
     // The log may have been truncated. Do not count that as negative records.
-    this.#records[role === 'leader' ? 'appendedRecords' : 'fetchedRecords'] += Math.max(
-      0,
-      logEndOffset - this.#logEndOffset,
-    );
+    const added = Math.max(0, logEndOffset - this.#logEndOffset);
+    this.#records[role === 'leader' ? 'appendedRecords' : 'fetchedRecords'] += added;
     this.#logEndOffset = logEndOffset;
-    this.averages.take(monotonicMs, { ...this.#records, busyMs: busyMs() });
+    this.#averages.take(monotonicMs, { ...this.#records, busyMs: busyMs() });
     this.survey.look();
-    this.diskSpace.look();
+    this.#lookAtDisk();
     this.#lookAtSnapshot(driver.inspect().snapshot);
+  }
+
+  /** Does not block, and runs one check at a time, because a file system may hang. */
+  #lookAtDisk(): void {
+    if (this.#isCheckingDisk) return;
+    this.#isCheckingDisk = true;
+    statfs(this.#parts.config.dir, (failed, found) => {
+      this.#isCheckingDisk = false;
+      this.#disk = failed ? null : { freeBytes: found.bavail * found.bsize, sizeBytes: found.blocks * found.bsize };
+    });
   }
 
   #lookAtSnapshot(file: SnapshotFile | null): void {

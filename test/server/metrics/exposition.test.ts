@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest';
-import { expose } from '../../../src/server/metrics/exposition.ts';
+import { expose, type MetricTable } from '../../../src/server/metrics/exposition.ts';
 
 test("exposition: users' text stays text, and every number can be read", () => {
-  const table = {
-    some_info: { type: 'gauge', help: 'With a \\ and\na new line.' },
-    some_values: { type: 'gauge', help: 'Numbers.' },
-    some_absent: { type: 'gauge', help: 'Nothing now.' },
-  } as const;
-  const text = expose(table, {
-    some_info: () => [[{ name: 'a"} 1\nfake_metric 2\\', other: 'é' }, 1]],
-    some_values: () => [Number.POSITIVE_INFINITY, Number.NaN, 1e21, 0.5].map((value, i) => [{ i: String(i) }, value]),
-    some_absent: () => null,
-  });
+  const values = [Number.POSITIVE_INFINITY, Number.NaN, 1e21, 0.5];
+  const table: MetricTable<null> = {
+    some_info: {
+      type: 'gauge',
+      help: 'With a \\ and\na new line.',
+      read: () => [[{ name: 'a"} 1\nfake_metric 2\\', other: 'é' }, 1]],
+    },
+    some_values: { type: 'gauge', help: 'Numbers.', read: () => values.map((value, i) => [{ i: String(i) }, value]) },
+    some_absent: { type: 'gauge', help: 'Nothing now.', read: () => null },
+  };
+  const text = expose(table, null);
   expect(text.split('\n')).toEqual([
     '# HELP some_info With a \\\\ and\\na new line.',
     '# TYPE some_info gauge',

@@ -5,7 +5,7 @@ import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { Topic } from '../../../src/metadata/topics.ts';
 import { PartitionSurvey } from '../../../src/server/metrics/partition-survey.ts';
-import { countTopic } from '../../../src/server/metrics/row-counts.ts';
+import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
 import { partitionRecord } from '../../fixtures/records.ts';
 
 const random = new SeededRandom(7);
@@ -85,7 +85,9 @@ test('every problem is counted, by the settings of the topic; a partition withou
     notPreferred: 1,
     countedMs: 1000,
   });
-  expect(countTopic(world.state, DEFAULTS, bad)).toEqual({
+  const ofTopic = noCounts();
+  for (const { firstRow, count } of bad.extents) countRows(world.state, DEFAULTS, firstRow, firstRow + count, ofTopic);
+  expect(ofTopic).toEqual({
     offline: 1,
     underReplicated: 2,
     underMinIsr: 1,

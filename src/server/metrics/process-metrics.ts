@@ -1,0 +1,38 @@
+/** The metrics that the operating system and Node report about this process. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { counter, gauge } from './scrape.ts';
+
+const STARTED_MS = Date.now() - performance.now();
+
+export const PROCESS_METRICS = {
+  process_cpu_seconds_total: counter('Processor time of the process, user and system.', cpuSeconds),
+  process_resident_memory_bytes: gauge('Resident memory of the process.', () => process.memoryUsage.rss()),
+  process_open_fds: gauge('Open file descriptors; absent if the system does not report them.', openFiles),
+  process_max_fds: gauge('Limit for open file descriptors; absent if the system does not report it.', maxOpenFiles),
+  process_start_time_seconds: gauge('When the process started, since 1970.', () => Math.round(STARTED_MS) / 1000),
+  quorate_heap_used_bytes: gauge('Memory of JavaScript objects.', () => process.memoryUsage().heapUsed),
+};
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+/** null: this system has no /proc. */
+function openFiles(): number | null {
+  try {
+    return readdirSync('/proc/self/fd').length;
+  } catch {
+    return null;
+  }
+}
+
+/** null: no limit, or this system has no /proc. */
+function maxOpenFiles(): number | null {
+  try {
+    const limit = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'));
+    return limit === null ? null : Number(limit[1]);
+  } catch {
+    return null;
+  }
+}

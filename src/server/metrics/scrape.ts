@@ -1,0 +1,40 @@
+/** The data from which metrics are read, and the functions that declare a metric. */
+import type { BoundUse } from '../../base/bound.ts';
+import type { DriverInspection } from '../../engine/driver/inspection.ts';
+import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
+import type { NodeStatus } from '../../schema/descriptions.ts';
+import type { BrokerRow, PartitionCounts } from '../console/api.ts';
+import type { Metric } from './exposition.ts';
+import type { Measures } from './measures.ts';
+import type { RecentAverages } from './recent-averages.ts';
+
+/** A controller at the moment of a scrape. */
+export interface Scrape extends DriverInspection {
+  readonly status: NodeStatus;
+  readonly partitions: PartitionCounts;
+  /** Number of brokers in each state. */
+  readonly brokers: Readonly<Record<BrokerRow['state'], number>>;
+  readonly measures: Measures;
+  readonly recent: RecentAverages;
+  readonly traffic: GrpcTransport['traffic'];
+  readonly bounds: readonly BoundUse[];
+  readonly certificates: readonly { readonly listener: string; readonly validTo: string }[];
+  /** null: unknown. */
+  readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;
+  /** null: there is no snapshot. */
+  readonly snapshotAgeMs: number | null;
+  readonly wallMs: number;
+  /** How long the event loop has been busy. */
+  readonly busyMs: number;
+  /** The release of Quorate. */
+  readonly version: string;
+}
+
+function metric(type: Metric<Scrape>['type']): (help: string, read: Metric<Scrape>['read']) => Metric<Scrape> {
+  return (help, read) => ({ type, help, read });
+}
+
+export const gauge = metric('gauge');
+export const counter = metric('counter');
+export const histogram = metric('histogram');
+export const untyped = metric('untyped');
