@@ -2,81 +2,57 @@
 import { QuorateError } from '../../base/error.ts';
 
 /** Limits of the gRPC listener, in bytes and items. Each has a named error. */
-export interface GrpcLimits {
-  /** The largest message that a client may send (default 16 MiB); beyond it the call ends with RESOURCE_EXHAUSTED. */
-  readonly maxRequestBytes: number;
-  /** The largest answer to a command (default 16 MiB); beyond it the answer is MESSAGE_TOO_LARGE. */
-  readonly maxAnswerBytes: number;
-  /** Commands in flight on one pipelined stream (default 4096); beyond it a command is answered OVERLOADED. */
-  readonly maxCommandsPerStream: number;
-  /** Pipelined command streams on the whole listener (default 10,000); beyond it a stream ends with OVERLOADED. */
-  readonly maxCommandStreams: number;
-  /** Unary calls in flight on the whole listener (default 4096); beyond it a call is answered OVERLOADED. */
-  readonly maxUnaryCalls: number;
-  /** Bytes that may wait for one slow reader before its stream is paused (default 2 MiB). */
-  readonly maxPendingBytes: number;
-  /** Bytes of answers that may wait for one client that does not read (default 32 MiB); beyond it reads are OVERLOADED. */
-  readonly maxWaitingAnswerBytes: number;
+const DEFAULT_LIMITS = {
+  /** The largest message that a client may send; beyond it the call ends with RESOURCE_EXHAUSTED. */
+  maxRequestBytes: 16 * 1024 * 1024,
+  /** The largest answer to a command; beyond it the answer is MESSAGE_TOO_LARGE. */
+  maxAnswerBytes: 16 * 1024 * 1024,
+  /** Commands in flight on one pipelined stream; beyond it a command is answered OVERLOADED. */
+  maxCommandsPerStream: 4096,
+  /** Pipelined command streams on the whole listener; beyond it a stream ends with OVERLOADED. */
+  maxCommandStreams: 10_000,
+  /** Unary calls in flight on the whole listener; beyond it a call is answered OVERLOADED. */
+  maxUnaryCalls: 4096,
+  /** Bytes that may wait for one slow reader before its stream is paused. */
+  maxPendingBytes: 2 * 1024 * 1024,
+  /** Bytes of answers that may wait for one client that does not read; beyond it reads are OVERLOADED. */
+  maxWaitingAnswerBytes: 32 * 1024 * 1024,
   /**
-   * Requests of one controller on one stream that have no answer yet, or whose answer it has not read (default 64);
+   * Requests of one controller on one stream that have no answer yet, or whose answer it has not read;
    * beyond it the stream ends with OVERLOADED.
    */
-  readonly maxRaftRequestsPerStream: number;
-  /** Streams of other controllers, two for each (default 4096); beyond it a stream ends with OVERLOADED. */
-  readonly maxRaftStreams: number;
-  /** Bytes of answers to unary calls that clients have not read yet (default 256 MiB); beyond it reads are OVERLOADED. */
-  readonly maxUnaryAnswerBytes: number;
-  /** Calls at once on one connection (default 1000). */
-  readonly maxCallsPerConnection: number;
-  /** Health watchers at once (default 1000); beyond it a watch ends with RESOURCE_EXHAUSTED. */
-  readonly maxHealthWatchers: number;
-}
-
-/** Settings of the connections to other controllers. */
-export interface PeerOptions {
-  /** The listener of other controllers to connect to (default `QUORATE`). */
-  readonly listenerName: string;
-  /** How long a first connection may take, milliseconds (default 1000). */
-  readonly connectTimeoutMs: number;
-  /** How long the one reconnect after a break may take, milliseconds (default 50). A refused connection fails at once. */
-  readonly reconnectTimeoutMs: number;
-  /** The first pause after a failed connection, milliseconds (default 10); it doubles up to the next value. */
-  readonly minBackoffMs: number;
-  /** The longest pause between connections, milliseconds (default 160). */
-  readonly maxBackoffMs: number;
-  /** How often a silent connection is probed, milliseconds (default 1000). */
-  readonly keepaliveIntervalMs: number;
-  /** How long a probe may take before the connection counts as broken, milliseconds (default 1000). */
-  readonly keepaliveTimeoutMs: number;
-  /** Requests to one node that wait or are in flight at once (default 64); beyond it a request fails at once. */
-  readonly maxRequestsPerPeer: number;
-}
-
-const DEFAULT_LIMITS: GrpcLimits = {
-  maxRequestBytes: 16 * 1024 * 1024,
-  maxAnswerBytes: 16 * 1024 * 1024,
-  maxCommandsPerStream: 4096,
-  maxCommandStreams: 10_000,
-  maxUnaryCalls: 4096,
-  maxUnaryAnswerBytes: 256 * 1024 * 1024,
-  maxPendingBytes: 2 * 1024 * 1024,
-  maxWaitingAnswerBytes: 32 * 1024 * 1024,
   maxRaftRequestsPerStream: 64,
+  /** Streams of other controllers, two for each; beyond it a stream ends with OVERLOADED. */
   maxRaftStreams: 4096,
+  /** Bytes of answers to unary calls that clients have not read yet; beyond it reads are OVERLOADED. */
+  maxUnaryAnswerBytes: 256 * 1024 * 1024,
+  /** Calls at once on one connection. */
   maxCallsPerConnection: 1000,
+  /** Health watchers at once; beyond it a watch ends with RESOURCE_EXHAUSTED. */
   maxHealthWatchers: 1000,
 };
+export type GrpcLimits = Readonly<typeof DEFAULT_LIMITS>;
 
-const DEFAULT_PEER_OPTIONS: PeerOptions = {
+/** Settings of the connections to other controllers. */
+const DEFAULT_PEER_OPTIONS = {
+  /** The listener of other controllers to connect to. */
   listenerName: 'QUORATE',
+  /** How long a first connection may take, milliseconds. */
   connectTimeoutMs: 1000,
+  /** How long the one reconnect after a break may take, milliseconds. A refused connection fails at once. */
   reconnectTimeoutMs: 50,
+  /** The first pause after a failed connection, milliseconds; it doubles up to the next value. */
   minBackoffMs: 10,
+  /** The longest pause between connections, milliseconds. */
   maxBackoffMs: 160,
+  /** How often a silent connection is probed, milliseconds. */
   keepaliveIntervalMs: 1000,
+  /** How long a probe may take before the connection counts as broken, milliseconds. */
   keepaliveTimeoutMs: 1000,
+  /** Requests to one node that wait or are in flight at once; beyond it a request fails at once. */
   maxRequestsPerPeer: 64,
 };
+export type PeerOptions = Readonly<typeof DEFAULT_PEER_OPTIONS>;
 
 /** The largest message between controllers: the largest possible batch (MAX_STORED_BATCH_BYTES) and its envelope. */
 export const MAX_PEER_MESSAGE_BYTES: number = 65 * 1024 * 1024;
