@@ -1,19 +1,26 @@
 /**
- * The methods of all services by path. Messages pass through gRPC as bytes. Our own code encodes and decodes them, so
- * that bad bytes cause our typed errors, and stored batches are not copied through objects.
+ * The methods of all services, each with the role that it requires. Messages pass through gRPC as bytes. Our own code
+ * encodes and decodes them, so that bad bytes cause our typed errors, and stored batches are not copied through objects.
  */
-import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js';
+import type { MethodDefinition } from '@grpc/grpc-js';
+import type { Role } from '../../base/roles.ts';
 import { type BrokerKinds, COMMANDS, type Command } from '../../schema/commands/commands.ts';
 import { asBuffer } from './stream-writer.ts';
 
+/** `anyone`: also clients that have not authenticated. */
+type RequiredRole = Role | 'anyone';
+
 /** A method whose messages are bytes. */
-export type BytesMethod = MethodDefinition<Buffer, Buffer>;
+export interface BytesMethod extends MethodDefinition<Buffer, Buffer> {
+  readonly role: RequiredRole;
+}
 
-type Shape = 'unary' | 'serverStream' | 'duplex';
+type Row = readonly [shape: 'unary' | 'serverStream' | 'duplex', role: RequiredRole];
 
-function method(path: string, shape: Shape): BytesMethod {
+function method(path: string, [shape, role]: Row): BytesMethod {
   return {
     path,
+    role,
     requestStream: shape === 'duplex',
     responseStream: shape !== 'unary',
     requestSerialize: asBuffer,
@@ -23,11 +30,8 @@ function method(path: string, shape: Shape): BytesMethod {
   };
 }
 
-function service<Name extends string>(
-  name: string,
-  methods: Readonly<Record<Name, Shape>>,
-): Readonly<Record<Name, BytesMethod>> {
-  const entries = Object.entries<Shape>(methods).map(([key, shape]) => [key, method(`/${name}/${key}`, shape)]);
+function service<Name extends string>(name: string, rows: Record<Name, Row>): Readonly<Record<Name, BytesMethod>> {
+  const entries = Object.entries<Row>(rows).map(([key, row]) => [key, method(`/${name}/${key}`, row)]);
   return Object.fromEntries(entries) as Record<Name, BytesMethod>;
 }
 
@@ -38,65 +42,51 @@ export const SERVICE_NAMES = {
   admin: 'quorate.v1.AdminService',
 } as const;
 
-export const RAFT_SERVICE: Readonly<Record<'Fetch' | 'Epoch', BytesMethod>> = service(SERVICE_NAMES.raft, {
-  Fetch: 'duplex',
-  Epoch: 'duplex',
-});
-
-/** Each command can also be called by itself, beside the stream for many of them. */
-function callsOf<Kind extends Command['kind']>(stream: 'commands' | 'session'): Readonly<Record<Kind, Shape>> {
-  const all = Object.values(COMMANDS).filter((declaration) => declaration.stream === stream);
-  return Object.fromEntries(all.map(({ kind }) => [kind, 'unary'])) as Record<Kind, Shape>;
-}
-
-export const BROKER_SERVICE: Readonly<Record<BrokerKinds | 'Session' | 'Follow', BytesMethod>> = service(
-  SERVICE_NAMES.broker,
-  { ...callsOf<BrokerKinds>('session'), Session: 'duplex', Follow: 'serverStream' },
-);
-
-type QuorumCall =
-  | 'DescribeQuorum'
-  | 'DescribeCluster'
-  | 'ChangeVoters'
-  | 'TransferLeadership'
-  | 'DescribeElectionHistory';
-type AdminKinds = Exclude<Command['kind'], BrokerKinds>;
-
-export const ADMIN_SERVICE: Readonly<Record<AdminKinds | QuorumCall | 'Commands', BytesMethod>> = service(
-  SERVICE_NAMES.admin,
-  {
-    ...callsOf<AdminKinds>('commands'),
-    DescribeQuorum: 'unary',
-    DescribeCluster: 'unary',
-    ChangeVoters: 'unary',
-    TransferLeadership: 'unary',
-    DescribeElectionHistory: 'unary',
-    Commands: 'duplex',
-  },
-);
-
-export const HEALTH_SERVICE: Readonly<Record<'Check' | 'Watch', BytesMethod>> = service('grpc.health.v1.Health', {
-  Check: 'unary',
-  Watch: 'serverStream',
-});
-
-type ReflectionMethods = Readonly<Record<'ServerReflectionInfo', BytesMethod>>;
-
-export const REFLECTION_SERVICE: ReflectionMethods = service('grpc.reflection.v1.ServerReflection', {
-  ServerReflectionInfo: 'duplex',
-});
-
-/** The former name of the service, which many tools still use. The messages are the same. */
-export const FIRST_REFLECTION_SERVICE: ReflectionMethods = service('grpc.reflection.v1alpha.ServerReflection', {
-  ServerReflectionInfo: 'duplex',
+export const RAFT_SERVICE = service(SERVICE_NAMES.raft, {
+  Fetch: ['duplex', 'controller'],
+  Epoch: ['duplex', 'controller'],
 });
 
 /**
- * The service definition for grpc-js. On the wire, a single answer is a stream with one message. Served as a stream, it
- * reports when the client has read the answer, which gRPC does not do for unary calls.
+ * Each command is also a unary method, with the role in its declaration. A stream of commands requires the lowest of their
+ * roles, and each command on it is checked again.
  */
-export function definitionOf(methods: Readonly<Record<string, BytesMethod>>): ServiceDefinition {
-  return Object.fromEntries(
-    Object.entries(methods).map(([name, method]) => [name, { ...method, responseStream: true }]),
-  );
+function callsOf<Kind extends Command['kind']>(stream: 'commands' | 'session'): Record<Kind, Row> {
+  const all = Object.values(COMMANDS).filter((declaration) => declaration.stream === stream);
+  return Object.fromEntries(all.map(({ kind, role }): [string, Row] => [kind, ['unary', role]])) as Record<Kind, Row>;
 }
+
+export const BROKER_SERVICE = service(SERVICE_NAMES.broker, {
+  ...callsOf<BrokerKinds>('session'),
+  Session: ['duplex', 'broker'],
+  // Tools follow the metadata too.
+  Follow: ['serverStream', 'readOnly'],
+});
+
+export const ADMIN_SERVICE = service(SERVICE_NAMES.admin, {
+  ...callsOf<Exclude<Command['kind'], BrokerKinds>>('commands'),
+  DescribeQuorum: ['unary', 'readOnly'],
+  DescribeCluster: ['unary', 'readOnly'],
+  ChangeVoters: ['unary', 'admin'],
+  TransferLeadership: ['unary', 'admin'],
+  DescribeElectionHistory: ['unary', 'readOnly'],
+  Commands: ['duplex', 'readOnly'],
+});
+
+/** Probes of orchestrators and load balancers have no certificate, and only learn whether the node is serving. */
+export const HEALTH_SERVICE = service('grpc.health.v1.Health', {
+  Check: ['unary', 'anyone'],
+  Watch: ['serverStream', 'anyone'],
+});
+
+const REFLECTION = { ServerReflectionInfo: ['duplex', 'readOnly'] } as const;
+export const REFLECTION_SERVICE = service('grpc.reflection.v1.ServerReflection', REFLECTION);
+/** The former name of the service, which many tools still use. The messages are the same. */
+export const FIRST_REFLECTION_SERVICE = service('grpc.reflection.v1alpha.ServerReflection', REFLECTION);
+
+/** The role for each path, such as `/quorate.v1.AdminService/ListTopics`, for the docs. */
+export const METHOD_ROLES: ReadonlyMap<string, RequiredRole> = new Map(
+  [RAFT_SERVICE, BROKER_SERVICE, ADMIN_SERVICE, HEALTH_SERVICE, REFLECTION_SERVICE, FIRST_REFLECTION_SERVICE]
+    .flatMap((methods) => Object.values<BytesMethod>(methods))
+    .map(({ path, role }) => [path, role]),
+);

@@ -1,23 +1,17 @@
 /** Logs clients whose TLS handshake fails: each address and reason once, with an explanation. */
 import type { Socket } from 'node:net';
 import { messageOf } from '../../base/error.ts';
-
-/** Writes log lines. */
-export type PortLog = (
-  level: 'debug' | 'info' | 'warn' | 'error',
-  event: 'tls-handshake-failed',
-  detail: Readonly<Record<string, unknown>>,
-) => void;
+import type { DriverObserver } from '../../engine/driver/options.ts';
 
 /** Number of logged failures that are remembered. */
 const MAX_LOGGED = 1000;
 
 export class FailedHandshakes {
-  readonly #log: PortLog;
+  readonly #log: DriverObserver['log'];
   readonly #logged = new Set<string>();
   #closed = false;
 
-  constructor(log: PortLog) {
+  constructor(log: DriverObserver['log']) {
     this.#log = log;
   }
 

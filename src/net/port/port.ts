@@ -9,8 +9,9 @@
 import { lookup } from 'node:dns/promises';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
-import { FailedHandshakes, type PortLog } from './failed-handshakes.ts';
+import { FailedHandshakes } from './failed-handshakes.ts';
 import { firstWords } from './first-words.ts';
 import { certificateProblemOf, createTlsServer } from './tls-server.ts';
 
@@ -25,13 +26,11 @@ export interface Arrival {
   readonly isCurrent?: () => boolean;
 }
 
-/** The handlers for the connections of each protocol. */
-export interface Takers {
-  grpc(arrival: Arrival): void;
-  kafka(arrival: Arrival): void;
-  /** If left out, the client is told which protocols this port supports. */
-  http?(arrival: Arrival): void;
-}
+/** Serves a connection, and owns its socket from then on. */
+export type Taker = (arrival: Arrival) => void;
+
+/** The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client is told why. */
+export type Takers = Partial<Record<'grpc' | 'kafka' | 'http', Taker>>;
 
 export interface PortOptions {
   /** A name or an address of this machine; '' for every interface. */
@@ -43,7 +42,7 @@ export interface PortOptions {
   /** Asks clients for a certificate. */
   readonly mutual: boolean;
   readonly takers: Takers;
-  readonly log: PortLog;
+  readonly log: DriverObserver['log'];
   /** Timeout for the handshake, and then for the first bytes (default 10,000). */
   readonly patienceMs?: number;
 }
@@ -133,17 +132,11 @@ export class Port {
     socket.on('error', () => {});
     firstWords(socket, this.#patienceMs, (protocol) => {
       this.#waiting.delete(client);
-      switch (protocol) {
-        case 'tls':
-          this.#failures.noteTlsOnPlainPort(socket);
-          return;
-        case 'http':
-          if (this.#options.takers.http === undefined) socket.end(NO_HTTP);
-          else this.#options.takers.http({ socket, certificateProblem, user: null });
-          return;
-        default:
-          this.#options.takers[protocol]({ socket, certificateProblem, user: null });
-      }
+      const take = protocol === 'tls' ? undefined : this.#options.takers[protocol];
+      if (take !== undefined) take({ socket, certificateProblem, user: null });
+      else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
+      else if (protocol === 'http') socket.end(NO_HTTP);
+      else socket.destroy();
     });
   }
 }

@@ -9,19 +9,13 @@
 import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
+import type { DriverObserver } from '../../engine/driver/options.ts';
 import { COMMANDS, type Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
 import type { AclJudge } from './acl-judge.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
 import { type AccessRules, type Principal, Principals } from './principals.ts';
 import { isOwnAffair } from './requester.ts';
-
-/** Writes log lines. */
-export type AccessLog = (
-  level: 'debug' | 'info' | 'warn' | 'error',
-  event: 'access-refused',
-  detail: Readonly<Record<string, unknown>>,
-) => void;
 
 /** The client of a connection. */
 export interface Connected {
@@ -86,11 +80,11 @@ const CERTIFICATE = 'Show one of an authority of this listener (caFile in securi
 
 export class Gate {
   readonly #principals: Principals;
-  readonly #log: AccessLog;
+  readonly #log: DriverObserver['log'];
   readonly #options: GateOptions;
   readonly #logged = new Set<string>();
 
-  constructor(rules: AccessRules, log: AccessLog, options: GateOptions = { judge: null, anonymous: null }) {
+  constructor(rules: AccessRules, log: DriverObserver['log'], options: GateOptions = { judge: null, anonymous: null }) {
     this.#principals = new Principals(rules);
     this.#log = log;
     this.#options = options;

@@ -1,47 +1,33 @@
 /**
- * Access control of a gRPC listener whose clients authenticate. Every call, unary or stream, is checked before its
- * handler runs. Every command is checked again, because a stream carries commands of several roles, and a broker's
- * certificate may be valid for one id only. A method without a role in {@link METHOD_ROLES} is refused to everyone.
+ * Access control of a gRPC listener whose clients authenticate. Every call, unary or stream, is checked for the role of
+ * its method before its handler runs. Every command is checked again, because a stream carries commands of several
+ * roles, and a broker's certificate may be valid for one id only.
  */
 
 import { TLSSocket } from 'node:tls';
-import {
-  type ServerDuplexStream,
-  type ServerWritableStream,
-  status as Status,
-  type UntypedHandleCall,
-} from '@grpc/grpc-js';
+import { type ServerWritableStream, status as Status } from '@grpc/grpc-js';
 import type { Failure } from '../../base/error.ts';
 import type { BytesMethod } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
-import type { GrpcLog } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
-import { type Caller, Gate, type GateOptions } from '../access/gate.ts';
-import type { AccessRules } from '../access/principals.ts';
-import type { KnownConnections } from './known-connections.ts';
-import { METHOD_ROLES } from './method-roles.ts';
+import type { Caller, Gate } from '../access/gate.ts';
 
-type AnyCall = ServerDuplexStream<Buffer, Buffer> | ServerWritableStream<Buffer, Buffer>;
+type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext'>;
 
 export class AccessControl {
   readonly #gate: Gate;
-  readonly #known: KnownConnections;
+  /** What the port knows about each connection, by `address:port`: its user, or why its certificate is not accepted. */
+  readonly #known = new Map<string, Omit<Arrival, 'socket'>>();
 
-  constructor(rules: AccessRules, known: KnownConnections, log: GrpcLog, options?: GateOptions) {
-    this.#gate = new Gate(rules, log, options);
-    this.#known = known;
+  constructor(gate: Gate) {
+    this.#gate = gate;
   }
 
-  /** Wraps the handlers of a service with the check of their methods. */
-  guarded<Name extends string>(
-    methods: Readonly<Record<Name, BytesMethod>>,
-    handlers: Readonly<Record<Name, UntypedHandleCall>>,
-  ): Record<Name, UntypedHandleCall> {
-    const guarded: Record<Name, UntypedHandleCall> = { ...handlers };
-    for (const name of Object.keys(handlers) as Name[]) {
-      guarded[name] = this.#guard(methods[name].path, handlers[name]);
-    }
-    return guarded;
+  /** Remembers a connection until it closes, because gRPC tells only the address and certificate of a call. */
+  remember({ socket, ...known }: Arrival): void {
+    const client = clientOf(socket);
+    this.#known.set(client, known);
+    socket.once('close', () => this.#known.delete(client));
   }
 
   /** The caller for the commands of this call. */
@@ -49,7 +35,7 @@ export class AccessControl {
     const peer = call.getPeer();
     // grpc-js returns a certificate only if TLS has verified it.
     const certificate = call.getAuthContext().sslPeerCertificate ?? null;
-    return this.#gate.callerOf({ peer, certificate, ...this.#known.of(peer) });
+    return this.#gate.callerOf({ peer, certificate, certificateProblem: null, ...this.#known.get(peer) });
   }
 
   /** The caller on a connection with frames. */
@@ -58,24 +44,17 @@ export class AccessControl {
     return this.#gate.callerOf({ peer: clientOf(socket), certificate, ...known });
   }
 
-  /** Why `caller` may not use a method at all; null: it may. */
-  refusalOf(caller: Caller, { path }: Pick<BytesMethod, 'path'>): Failure | null {
-    const role = METHOD_ROLES.get(path);
-    return role === 'anyone' ? null : caller.refusalOf(path.slice(path.lastIndexOf('/') + 1), role);
-  }
-
-  #guard(path: string, handler: UntypedHandleCall): UntypedHandleCall {
-    return (call: AnyCall): void => {
-      const problem = METHOD_ROLES.get(path) === 'anyone' ? null : this.#refusedCall(call, path);
-      if (problem === null) (handler as (call: AnyCall) => void)(call);
-      else call.emit('error', problem);
-    };
-  }
-
-  #refusedCall(call: AnyCall, path: string): FailedCall | null {
+  /** The error with which a call must end; null: its handler may run. */
+  refusedCall(call: AnyCall, method: BytesMethod): FailedCall | null {
+    if (method.role === 'anyone') return null;
     const caller = this.callerOf(call);
-    const refusal = this.refusalOf(caller, { path });
+    const refusal = methodRefusal(caller, method);
     if (refusal === null) return null;
     return caller.isKnown ? failedCall(refusal) : { ...failedCall(refusal), code: Status.UNAUTHENTICATED };
   }
+}
+
+/** Why `caller` may not use a method at all; null: it may. */
+export function methodRefusal(caller: Caller, { path, role }: BytesMethod): Failure | null {
+  return role === 'anyone' ? null : caller.refusalOf(path.slice(path.lastIndexOf('/') + 1), role);
 }

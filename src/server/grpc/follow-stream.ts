@@ -26,21 +26,16 @@ import { failureOf, refuse } from '../../schema/refuse.ts';
 /** The approximate maximum size of a frame with several stored batches. A larger batch gets its own frame. */
 const FRAME_BYTES = 1024 * 1024;
 
-/** Serves one call from its first to its last message. */
+/** Serves one call from its first to its last message. Throws if the request is invalid. */
 export function serveFollow(
   call: ServerWritableStream<Buffer, Buffer>,
   service: Pick<ControllerService, 'follow'>,
   limits: GrpcLimits,
 ): void {
-  try {
-    const { length } = call.request;
-    if (length > MAX_KEPT_REQUEST_BYTES)
-      refuse(`a request to follow has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
-    const request = followRequest.decode(call.request);
-    new FollowStream(call, request, limits).start(service);
-  } catch (error) {
-    call.emit('error', failedCall(failureOf(error)));
-  }
+  const { length } = call.request;
+  if (length > MAX_KEPT_REQUEST_BYTES)
+    refuse(`a request to follow has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
+  new FollowStream(call, followRequest.decode(call.request), limits).start(service);
 }
 
 class FollowStream implements FollowSink {

@@ -2,12 +2,12 @@
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { status as Status } from '@grpc/grpc-js';
 import { Bound, type BoundUse } from '../../base/bound.ts';
-import { failure } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import { MAX_KEPT_REQUEST_BYTES } from '../../net/channel/options.ts';
-import { failedCall, presentable } from '../../net/channel/status.ts';
+import { presentable } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
 import { healthCheckRequest, healthCheckResponse } from '../../schema/health-check.ts';
-import { failureOf, refuse } from '../../schema/refuse.ts';
+import { refuse } from '../../schema/refuse.ts';
 
 type Watcher = ServerWritableStream<Buffer, Buffer>;
 
@@ -40,37 +40,25 @@ export class Health {
   }
 
   check(call: Watcher): void {
-    try {
-      const service = healthCheckRequest.decode(call.request).service;
-      const details = presentable(`service '${service.slice(0, 200)}' is not known`);
-      if (!this.#serving.has(service)) call.emit('error', { code: Status.NOT_FOUND, details });
-      else {
-        call.write(this.#answer(service));
-        call.end();
-      }
-    } catch (error) {
-      call.emit('error', failedCall(failureOf(error)));
-    }
+    const { service } = healthCheckRequest.decode(call.request);
+    const details = presentable(`service '${service.slice(0, 200)}' is not known`);
+    if (this.#serving.has(service)) {
+      call.write(this.#answer(service));
+      call.end();
+    } else call.emit('error', { code: Status.NOT_FOUND, details });
   }
 
   watch(call: Watcher): void {
-    try {
-      if (!this.#bound.admits(this.#watchers.size)) {
-        const message = `${this.#bound.limit} health watchers are served already`;
-        call.emit('error', failedCall(failure('OVERLOADED', message)));
-        return;
-      }
-      const { length } = call.request;
-      if (length > MAX_KEPT_REQUEST_BYTES)
-        refuse(`a request to watch has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
-      const service = healthCheckRequest.decode(call.request).service;
-      this.#watchers.set(call, service);
-      call.on('cancelled', () => this.#watchers.delete(call));
-      call.on('close', () => this.#watchers.delete(call));
-      call.write(this.#answer(service));
-    } catch (error) {
-      call.emit('error', failedCall(failureOf(error)));
-    }
+    if (!this.#bound.admits(this.#watchers.size))
+      throw new QuorateError('OVERLOADED', `${this.#bound.limit} health watchers are served already`);
+    const { length } = call.request;
+    if (length > MAX_KEPT_REQUEST_BYTES)
+      refuse(`a request to watch has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
+    const { service } = healthCheckRequest.decode(call.request);
+    this.#watchers.set(call, service);
+    call.on('cancelled', () => this.#watchers.delete(call));
+    call.on('close', () => this.#watchers.delete(call));
+    call.write(this.#answer(service));
   }
 
   /** Ends every watch. */

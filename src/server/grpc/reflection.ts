@@ -1,55 +1,29 @@
 /** gRPC's standard server reflection, from the descriptors that were generated together with the code. */
 import { type ServerDuplexStream, status as Status } from '@grpc/grpc-js';
 import descriptor, { type IFileDescriptorProto } from 'protobufjs/ext/descriptor.js';
-import { assertNever } from '../../base/assert.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { int32, kinds, list, mapped, text, view } from '../../schema/fields.ts';
-import { type Item, message } from '../../schema/message.ts';
+import { boxed, int32, kinds, list, optional, text, view } from '../../schema/fields.ts';
+import { message } from '../../schema/message.ts';
 import { failureOf } from '../../schema/refuse.ts';
 
-interface Text {
-  readonly text: string;
-}
-const aText = message<Text>({ text: [1, text] });
-/** The field of the request contains the text itself, not a message with it. */
-const plainText: Item<Text> = mapped<string, Text>(
-  text,
-  (found) => ({ text: found }),
-  (value) => value.text,
-);
-const names: Item<string> = mapped<Text, string>(
-  aText,
-  (found) => found.text,
-  (value) => ({ text: value }),
-);
-
-type Question =
-  | ({ readonly kind: 'fileByFilename' } & Text)
-  | ({ readonly kind: 'fileContainingSymbol' } & Text)
-  | ({ readonly kind: 'extensionNumbers' } & Text)
-  | ({ readonly kind: 'listServices' } & Text)
-  | { readonly kind: 'extension' }
-  | { readonly kind: 'nothing' };
-
+/** One of the fields after `host` is set. */
 interface Request {
   readonly host: string;
-  readonly question: Question;
+  readonly fileByFilename: string | null;
+  readonly fileContainingSymbol: string | null;
+  readonly fileContainingExtension: Uint8Array | null;
+  readonly extensionNumbersOfType: string | null;
+  readonly listServices: string | null;
 }
 
 const request = message<Request>({
   host: [1, text],
-  question: kinds<Question>(
-    {
-      fileByFilename: [3, plainText],
-      fileContainingSymbol: [4, plainText],
-      extension: [5, message<object>({})],
-      extensionNumbers: [6, plainText],
-      listServices: [7, plainText],
-      nothing: [0, message<object>({})],
-    },
-    { kind: 'nothing' },
-  ),
+  fileByFilename: [3, optional(text)],
+  fileContainingSymbol: [4, optional(text)],
+  fileContainingExtension: [5, optional(view)],
+  extensionNumbersOfType: [6, optional(text)],
+  listServices: [7, optional(text)],
 });
 
 type Answer =
@@ -69,7 +43,7 @@ const response = message<Response>({
   originalRequest: [2, view],
   answer: kinds<Answer>({
     files: [4, message<{ readonly descriptors: readonly Uint8Array[] }>({ descriptors: [1, list(view)] })],
-    services: [6, message<{ readonly names: readonly string[] }>({ names: [1, list(names)] })],
+    services: [6, message<{ readonly names: readonly string[] }>({ names: [1, list(boxed(text))] })],
     error: [7, message<{ readonly code: number; readonly message: string }>({ code: [1, int32], message: [2, text] })],
   }),
 });
@@ -84,28 +58,12 @@ interface DescribedFile {
 }
 
 export class Reflection {
-  readonly #files = new Map<string, DescribedFile>();
-  readonly #fileOfSymbol = new Map<string, DescribedFile>();
-
   readonly #descriptors: () => Uint8Array;
+  #files: readonly DescribedFile[] | null = null;
 
   /** `descriptors` returns an encoded FileDescriptorSet. It is called with the first request. */
   constructor(descriptors: () => Uint8Array) {
     this.#descriptors = descriptors;
-  }
-
-  #load(): void {
-    if (this.#files.size > 0) return;
-    for (const bytes of fileSet.decode(this.#descriptors()).files) {
-      const file = describedFile(bytes);
-      this.#files.set(file.name, file);
-      for (const symbol of file.symbols) this.#fileOfSymbol.set(symbol, file);
-    }
-  }
-
-  /** Full names of all services. */
-  services(): readonly string[] {
-    return [...this.#files.values()].flatMap((file) => file.services).sort();
   }
 
   /** Serves one call. */
@@ -122,44 +80,28 @@ export class Reflection {
   }
 
   #respond(bytes: Buffer): Buffer {
+    this.#files ??= fileSet.decode(this.#descriptors()).files.map(describedFile);
     const asked = request.decode(bytes);
-    return asBuffer(response.encode({ validHost: asked.host, originalRequest: bytes, answer: this.#answer(asked) }));
+    const answer = answerTo(asked, this.#files);
+    return asBuffer(response.encode({ validHost: asked.host, originalRequest: bytes, answer }));
   }
+}
 
-  #answer({ question }: Request): Answer {
-    this.#load();
-    switch (question.kind) {
-      case 'listServices':
-        return { kind: 'services', names: this.services() };
-      case 'fileByFilename':
-        return this.#fileAnswer(this.#files.get(question.text), `file '${question.text}'`);
-      case 'fileContainingSymbol':
-        return this.#fileAnswer(this.#fileOfSymbol.get(question.text), `symbol '${question.text}'`);
-      case 'extension':
-      case 'extensionNumbers':
-        return notFound('this schema has no extensions');
-      case 'nothing':
-        return { kind: 'error', code: Status.INVALID_ARGUMENT, message: 'the request asks for nothing' };
-      default:
-        return assertNever(question);
-    }
-  }
-
-  #fileAnswer(file: DescribedFile | undefined, what: string): Answer {
-    if (file === undefined) return notFound(`${what} is not known`);
-    return { kind: 'files', descriptors: this.#withDependencies(file).map(({ bytes }) => bytes) };
-  }
-
-  #withDependencies(file: DescribedFile): DescribedFile[] {
-    const found = new Set<DescribedFile>([file]);
-    for (const one of found) {
-      for (const name of one.dependencies) {
-        const dependency = this.#files.get(name);
-        if (dependency !== undefined) found.add(dependency);
-      }
-    }
-    return [...found];
-  }
+function answerTo(asked: Request, files: readonly DescribedFile[]): Answer {
+  const { fileByFilename: fileName, fileContainingSymbol: symbol } = asked;
+  if (asked.listServices !== null) return { kind: 'services', names: files.flatMap(({ services }) => services).sort() };
+  if (asked.fileContainingExtension !== null || asked.extensionNumbersOfType !== null)
+    return notFound('this schema has no extensions');
+  if (fileName === null && symbol === null)
+    return { kind: 'error', code: Status.INVALID_ARGUMENT, message: 'the request asks for nothing' };
+  const file = files.find(({ name, symbols }) => (symbol === null ? name === fileName : symbols.includes(symbol)));
+  if (file === undefined)
+    return notFound(`${symbol === null ? `file '${fileName}'` : `symbol '${symbol}'`} is not known`);
+  // The loop also visits the files that it adds.
+  const needed = new Set([file]);
+  for (const { dependencies } of needed)
+    for (const other of files) if (dependencies.includes(other.name)) needed.add(other);
+  return { kind: 'files', descriptors: [...needed].map(({ bytes }) => bytes) };
 }
 
 function notFound(message: string): Answer {

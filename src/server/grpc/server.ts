@@ -23,31 +23,26 @@ import {
   ADMIN_SERVICE,
   BROKER_SERVICE,
   type BytesMethod,
-  definitionOf,
   FIRST_REFLECTION_SERVICE,
   HEALTH_SERVICE,
   RAFT_SERVICE,
   REFLECTION_SERVICE,
   SERVICE_NAMES,
 } from '../../net/channel/service-definitions.ts';
-import {
-  type GrpcLog,
-  type RaftStreamBounds,
-  type RaftStreams,
-  raftStreamBounds,
-} from '../../net/peer/raft-streams.ts';
+import { failedCall } from '../../net/channel/status.ts';
+import { FramedStreams } from '../../net/peer/framed-streams.ts';
+import { type RaftStreams, raftStreamBounds } from '../../net/peer/raft-streams.ts';
 import type { Arrival } from '../../net/port/port.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
-import type { GateOptions } from '../access/gate.ts';
-import type { AccessRules } from '../access/principals.ts';
+import { failureOf } from '../../schema/refuse.ts';
+import type { Caller, Gate } from '../access/gate.ts';
 import { AccessControl } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
-import { FramedConnections } from './framed-connections.ts';
+import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
-import { KnownConnections } from './known-connections.ts';
 import { Reflection } from './reflection.ts';
-import { type ProcessFigures, UnaryMethods } from './unary-methods.ts';
+import { UnaryMethods } from './unary-methods.ts';
 
 export interface GrpcServerOptions {
   readonly service: ControllerService;
@@ -59,12 +54,9 @@ export interface GrpcServerOptions {
   readonly flushP99Ms: () => number | null;
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
-  readonly log: GrpcLog;
   readonly limits?: Partial<GrpcLimits>;
-  /** With mtls: the rights of clients; null: clients need no certificate and may do everything. */
-  readonly access: AccessRules | null;
-  /** If left out, roles decide, and clients need a certificate. */
-  readonly gate?: GateOptions;
+  /** Checks the rights of clients; null: clients need not authenticate, and may do everything. */
+  readonly gate: Gate | null;
 }
 
 /** A server that gets its connections from a port. */
@@ -95,24 +87,60 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const server = new Server(channelOptions(limits));
   // Calls are read before they are refused, so clients that have not authenticated get a server with a small limit.
   const unauthenticated = new Server(channelOptions({ ...limits, maxRequestBytes: UNAUTHENTICATED_REQUEST_BYTES }));
-  const known = new KnownConnections();
-  const access = options.access && new AccessControl(options.access, known, options.log, options.gate);
+  const servers = [server, unauthenticated];
+  const { service, raft } = options;
+  const access = options.gate && new AccessControl(options.gate);
   const raftBounds = raftStreamBounds(limits);
-  const commands = new CommandStreams(options.service, limits);
-  const bounds = addServices([server, unauthenticated], options, limits, raftBounds, health, access, commands);
-  const framed = new FramedConnections({ raft: options.raft, raftBounds, commands, limits, access });
+  const commands = new CommandStreams(service, limits);
+  const bounds = (): readonly BoundUse[] => [
+    ...options.bounds(),
+    ...raft.use(raftBounds),
+    ...commands.bounds(),
+    ...unary.bounds(),
+    health.bound(),
+  ];
+  const unary: UnaryMethods = new UnaryMethods(service, limits, access);
+  const calls = unary.handlers(options.electionHistory, () => ({
+    ...service.status(),
+    bounds: bounds(),
+    flushP99Ms: options.flushP99Ms(),
+  }));
+  const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
+  const add = <Name extends string>(
+    methods: Record<Name, BytesMethod>,
+    handlers: Record<NoInfer<Name>, Handler>,
+  ): void => {
+    for (const name in methods) register(servers, methods[name], handlers[name], access);
+  };
+  add(RAFT_SERVICE, {
+    Fetch: (call) => raft.serve('fetch', call, raftBounds),
+    Epoch: (call) => raft.serve('epoch', call, raftBounds),
+  });
+  add(BROKER_SERVICE, {
+    ...calls,
+    Session: (call) => commands.serve('session', call, callerOf(call)),
+    Follow: (call) =>
+      serveFollow(call, callerOf(call)?.isToldSecrets === false ? followedWithoutSecrets(service) : service, limits),
+  });
+  add(ADMIN_SERVICE, { ...calls, Commands: (call) => commands.serve('commands', call, callerOf(call)) });
+  add(HEALTH_SERVICE, { Check: (call) => health.check(call), Watch: (call) => health.watch(call) });
+  // The build creates the file from `proto/`.
+  const reflection = new Reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
+  for (const methods of [REFLECTION_SERVICE, FIRST_REFLECTION_SERVICE])
+    add(methods, { ServerReflectionInfo: (call) => reflection.serve(call) });
+  const framed = { streams: new FramedStreams(), raft, raftBounds, commands, limits, access };
   const connections = { accepted: injectorOf(server), refused: injectorOf(unauthenticated) };
   return {
     take(arrival) {
-      if (framed.take(arrival)) return;
+      if (takeFramed(arrival, framed)) return;
       const { socket, certificateProblem, user } = arrival;
-      if (certificateProblem !== null || user !== null) known.add(arrival);
+      if (certificateProblem !== null || user !== null) access?.remember(arrival);
       (certificateProblem === null ? connections.accepted : connections.refused).injectConnection(socket);
     },
     bounds,
     setServing: (service, serving) => health.set(service, serving),
     close: async (graceMs = 500) => {
-      await Promise.all([framed.close(graceMs), closed([server, unauthenticated], health, graceMs)]);
+      await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);
     },
   };
 }
@@ -138,72 +166,30 @@ function channelOptions(limits: GrpcLimits): ChannelOptions {
   };
 }
 
-type Duplex = ServerDuplexStream<Buffer, Buffer>;
-type Writable = ServerWritableStream<Buffer, Buffer>;
+/** A call of any method. Its handler uses either `request` or the readable side. */
+type Call = ServerDuplexStream<Buffer, Buffer> & ServerWritableStream<Buffer, Buffer>;
+type Handler = (call: Call) => void;
 
-function addServices(
+/** Serves a method: checks the client's role, runs the handler, and ends the call with the error that it throws. */
+function register(
   servers: readonly Server[],
-  options: GrpcServerOptions,
-  limits: GrpcLimits,
-  raftBounds: RaftStreamBounds,
-  health: Health,
+  method: BytesMethod,
+  handler: Handler,
   access: AccessControl | null,
-  commands: CommandStreams,
-): () => readonly BoundUse[] {
-  const { service, raft } = options;
-  const bounds = (): readonly BoundUse[] => [
-    ...options.bounds(),
-    ...raft.use(raftBounds),
-    ...commands.bounds(),
-    ...methods.bounds(),
-    health.bound(),
-  ];
-  const figures = (): ProcessFigures => ({ bounds: bounds(), flushP99Ms: options.flushP99Ms() });
-  const methods = new UnaryMethods(service, options.electionHistory, figures, limits, access);
-  const { RegisterBroker, BrokerHeartbeat, AlterPartition, AllocateProducerIds, AssignReplicasToDirs, ...admin } =
-    methods.handlers();
-  const reflection = new Reflection(readDescriptors);
-  const add = <Name extends string>(
-    definition: Readonly<Record<Name, BytesMethod>>,
-    handlers: Record<Name, UntypedHandleCall>,
-  ): void => {
-    const guarded = access?.guarded(definition, handlers) ?? handlers;
-    for (const server of servers) server.addService(definitionOf(definition), guarded);
+): void {
+  const serve: Handler = (call) => {
+    try {
+      const refusal = access?.refusedCall(call, method) ?? null;
+      if (refusal === null) handler(call);
+      else call.emit('error', refusal);
+    } catch (error) {
+      call.emit('error', failedCall(failureOf(error)));
+    }
   };
-  add(RAFT_SERVICE, {
-    Fetch: (call: Duplex) => raft.serve('fetch', call, raftBounds),
-    Epoch: (call: Duplex) => raft.serve('epoch', call, raftBounds),
-  });
-  add(BROKER_SERVICE, {
-    RegisterBroker,
-    BrokerHeartbeat,
-    AlterPartition,
-    AllocateProducerIds,
-    AssignReplicasToDirs,
-    Session: (call: Duplex) => commands.serve('session', call, access?.callerOf(call) ?? null),
-    Follow: (call: Writable) =>
-      serveFollow(
-        call,
-        access?.callerOf(call).isToldSecrets === false ? followedWithoutSecrets(service) : service,
-        limits,
-      ),
-  });
-  add(ADMIN_SERVICE, {
-    ...admin,
-    Commands: (call: Duplex) => commands.serve('commands', call, access?.callerOf(call) ?? null),
-  });
-  add(HEALTH_SERVICE, {
-    Check: (call: Writable) => health.check(call),
-    Watch: (call: Writable) => health.watch(call),
-  });
-  for (const definition of [REFLECTION_SERVICE, FIRST_REFLECTION_SERVICE])
-    add(definition, { ServerReflectionInfo: (call: Duplex) => reflection.serve(call) });
-  return bounds;
-}
-
-/** The build creates the file from `proto/`. */
-function readDescriptors(): Uint8Array {
-  return readFileSync(packageFile('dist/descriptors.binpb'));
+  // On the wire, a single answer is a stream with one message. Served as a stream, it reports when the client has read
+  // the answer, which gRPC does not do for unary calls.
+  const definition = { serve: { ...method, responseStream: true } };
+  for (const server of servers) server.addService(definition, { serve: serve as UntypedHandleCall });
 }
 
 function closed(servers: readonly Server[], health: Health, graceMs: number): Promise<void> {

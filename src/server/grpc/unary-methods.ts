@@ -2,8 +2,8 @@
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
-import { type Failure, failure } from '../../base/error.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import type { ControllerService, LeadershipTransferDone, QuorumChangeDone } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
@@ -16,12 +16,13 @@ import {
   controllerDescription,
   type ElectionHistory,
   electionHistory,
+  type FailureHere,
   type LeaderAddress,
   leadershipTransfer,
-  type NodeStatus,
   type Origin,
   quorumDescription,
 } from '../../schema/descriptions.ts';
+import { type Message, message } from '../../schema/message.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { wholeOf } from '../access/allowed-part.ts';
@@ -30,21 +31,16 @@ import { askedBy } from '../access/requester.ts';
 import type { AccessControl } from './access-control.ts';
 import { EncodedParts, joinedReply, tooLargeAnswer } from './answer-parts.ts';
 
-const NOTHING = new Uint8Array();
+const EMPTY = message<object>({});
 
-/** A stream with a single answer: see `definitionOf`. */
+/** A stream with a single answer: see `register` in server.ts. */
 type UnaryCall = ServerWritableStream<Buffer, Buffer>;
 type UnaryHandler = (call: UnaryCall) => void;
 type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVICE, 'Session' | 'Follow' | 'Commands'>;
 
-/** The figures about the process in a controller's description. */
-export type ProcessFigures = Omit<ControllerDescription, keyof NodeStatus>;
-
 /** The unary methods of BrokerService and AdminService, with a common limit. */
 export class UnaryMethods {
   readonly #service: ControllerService;
-  readonly #electionHistory: () => ElectionHistory;
-  readonly #figures: () => ProcessFigures;
   readonly #limits: GrpcLimits;
   readonly #access: AccessControl | null;
   readonly #bound: Bound;
@@ -54,16 +50,8 @@ export class UnaryMethods {
   #untaken = 0;
 
   /** If `access` is null, everybody may do everything. */
-  constructor(
-    service: ControllerService,
-    electionHistory: () => ElectionHistory,
-    figures: () => ProcessFigures,
-    limits: GrpcLimits,
-    access: AccessControl | null,
-  ) {
+  constructor(service: ControllerService, limits: GrpcLimits, access: AccessControl | null) {
     this.#service = service;
-    this.#electionHistory = electionHistory;
-    this.#figures = figures;
     this.#limits = limits;
     this.#access = access;
     this.#bound = new Bound('unary_calls', limits.maxUnaryCalls);
@@ -74,17 +62,31 @@ export class UnaryMethods {
     return [this.#bound.use(this.#inFlight), this.#answerBytes.use(this.#untaken)];
   }
 
-  /** One handler for each method. */
-  handlers(): Readonly<Record<UnaryName, UnaryHandler>> {
+  /** One handler for each method. `history` and `description` return what this controller knows about itself. */
+  handlers(
+    history: () => ElectionHistory,
+    description: () => ControllerDescription,
+  ): Readonly<Record<UnaryName, UnaryHandler>> {
     const kinds = Object.keys(COMMANDS) as Command['kind'][];
     const ofCommands = kinds.map((kind) => [kind, this.#command(declarationOf(kind))]);
     return {
       ...(Object.fromEntries(ofCommands) as Record<Command['kind'], UnaryHandler>),
-      DescribeQuorum: this.#describeQuorum(),
-      DescribeCluster: (call) => this.#describeCluster(call),
-      DescribeElectionHistory: (call) => this.#describeElectionHistory(call),
-      ChangeVoters: this.#changeVoters(),
-      TransferLeadership: this.#transferLeadership(),
+      DescribeCluster: (call) => this.#send(call, controllerDescription.encode(description())),
+      DescribeElectionHistory: (call) => this.#send(call, electionHistory.encode(history())),
+      DescribeQuorum: this.#bounded((call) => {
+        const { consistency } = describeQuorum.decode(call.request);
+        this.#service.describeQuorum((result) => this.#end(call, result, quorumDescription), consistency);
+      }),
+      ChangeVoters: this.#bounded((call) => {
+        const { change, dryRun } = changeVoters.decode(call.request);
+        const done: QuorumChangeDone = (problem) => this.#end(call, problem ?? {}, EMPTY);
+        this.#service.changeVoters(change, dryRun, done, this.#originOf(call));
+      }),
+      TransferLeadership: this.#bounded((call) => {
+        const { to, dryRun } = transferLeadership.decode(call.request);
+        const done: LeadershipTransferDone = (result) => this.#end(call, result, leadershipTransfer);
+        this.#service.transferLeadership(to, dryRun, done, this.#originOf(call));
+      }),
     };
   }
 
@@ -94,7 +96,7 @@ export class UnaryMethods {
       const command = askedBy(caller, request.decode(call.request));
       const part = caller?.allowed(command) ?? wholeOf(command);
       if ('code' in part) {
-        this.#fail(call, part, null);
+        this.#fail(call, part);
         return;
       }
       const parts = new EncodedParts(part, (reply) => replyOf.encode(reply));
@@ -115,67 +117,22 @@ export class UnaryMethods {
     return { principal: this.#access?.callerOf(call)?.name ?? null, address: call.getPeer() };
   }
 
-  #describeQuorum(): UnaryHandler {
-    return this.#bounded((call) => {
-      const { consistency } = describeQuorum.decode(call.request);
-      this.#service.describeQuorum((result) => {
-        if ('code' in result) this.#fail(call, result, result.leader);
-        else this.#reply(call, quorumDescription.encode(result));
-      }, consistency);
-    });
-  }
-
-  #changeVoters(): UnaryHandler {
-    return this.#bounded((call) => {
-      const { change, dryRun } = changeVoters.decode(call.request);
-      this.#service.changeVoters(
-        change,
-        dryRun,
-        (problem) => {
-          if (problem !== null) this.#fail(call, problem, problem.leader);
-          else this.#reply(call, NOTHING);
-        },
-        this.#originOf(call),
-      );
-    });
-  }
-
-  #transferLeadership(): UnaryHandler {
-    return this.#bounded((call) => {
-      const { to, dryRun } = transferLeadership.decode(call.request);
-      this.#service.transferLeadership(
-        to,
-        dryRun,
-        (result) => {
-          if ('code' in result) this.#fail(call, result, result.leader);
-          else this.#reply(call, leadershipTransfer.encode(result));
-        },
-        this.#originOf(call),
-      );
-    });
-  }
-
-  #describeCluster(call: UnaryCall): void {
-    this.#send(call, controllerDescription.encode({ ...this.#service.status(), ...this.#figures() }));
-  }
-
-  #describeElectionHistory(call: UnaryCall): void {
-    this.#send(call, electionHistory.encode(this.#electionHistory()));
+  /** Ends a call that is not a command with its result. */
+  #end<T extends object>(call: UnaryCall, result: T | FailureHere, answer: Message<T>): void {
+    if ('code' in result) this.#fail(call, result, result.leader);
+    else this.#reply(call, answer.encode(result));
   }
 
   /** Counts the call against the limit, and reports errors of `run` to the client. */
   #bounded(run: UnaryHandler): UnaryHandler {
     return (call) => {
-      if (!this.#bound.admits(this.#inFlight)) {
-        const message = `${this.#bound.limit} unary calls are in flight already; try again later`;
-        call.emit('error', failedCall(failure('OVERLOADED', message)));
-        return;
-      }
+      if (!this.#bound.admits(this.#inFlight))
+        throw new QuorateError('OVERLOADED', `${this.#bound.limit} unary calls are in flight already; try again later`);
       this.#inFlight++;
       try {
         run(call);
       } catch (error) {
-        this.#fail(call, failureOf(error), null);
+        this.#fail(call, failureOf(error));
       }
     };
   }
@@ -184,14 +141,10 @@ export class UnaryMethods {
   #reply(call: UnaryCall, bytes: Uint8Array, reply: Reply | null = null): void {
     const { maxAnswerBytes } = this.#limits;
     const { limit } = this.#answerBytes;
-    if (bytes.length > maxAnswerBytes) this.#fail(call, tooLargeAnswer(reply, bytes.length, maxAnswerBytes), null);
+    if (bytes.length > maxAnswerBytes) this.#fail(call, tooLargeAnswer(reply, bytes.length, maxAnswerBytes));
     else if ((reply === null || isRead(reply)) && this.#untaken + bytes.length > limit) {
       this.#answerBytes.noteRefused();
-      this.#fail(
-        call,
-        failure('OVERLOADED', `${limit} bytes of answers wait to be taken on this listener already`),
-        null,
-      );
+      this.#fail(call, failure('OVERLOADED', `${limit} bytes of answers wait to be taken on this listener already`));
     } else {
       this.#inFlight--;
       this.#send(call, bytes);
@@ -210,7 +163,7 @@ export class UnaryMethods {
     call.end();
   }
 
-  #fail(call: UnaryCall, problem: Failure, leader: LeaderAddress | null): void {
+  #fail(call: UnaryCall, problem: Failure, leader: LeaderAddress | null = null): void {
     this.#inFlight--;
     call.emit('error', failedCall(problem, leader));
   }

@@ -10,6 +10,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { Socket } from 'node:net';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { Caller } from '../access/gate.ts';
 import type { HttpAnswer, HttpEvents, HttpRequest, Route } from './http-route.ts';
 import { parametersOf, REST } from './http-route.ts';
@@ -21,11 +22,7 @@ export interface HttpListenerOptions {
   readonly routes: readonly Route[];
   /** Host names of this machine, in lower case. */
   readonly names: ReadonlySet<string>;
-  readonly log: (
-    level: 'debug' | 'info' | 'warn' | 'error',
-    event: 'http-failed',
-    detail: Readonly<Record<string, unknown>>,
-  ) => void;
+  readonly log: DriverObserver['log'];
   /** How long a correct password is remembered on a connection before it is checked again (default 60,000). */
   readonly passwordMemoryMs?: number;
 }

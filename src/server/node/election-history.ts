@@ -30,11 +30,7 @@ export class ElectionHistory {
   #hasFailed = false;
 
   /** Loads the changes of earlier runs. Blocks while it reads: use it only at the start of a process. */
-  static open(disk: Disk, log: DriverObserver['log']): ElectionHistory {
-    return new ElectionHistory(disk, log);
-  }
-
-  private constructor(disk: Disk, log: DriverObserver['log']) {
+  constructor(disk: Disk, log: DriverObserver['log']) {
     this.#disk = disk;
     this.#log = log;
     this.#changes = this.#load();

@@ -1,36 +1,36 @@
 /** The routes of a controller's HTTP listener. */
 import { hostname } from 'node:os';
-import type { BoundUse } from '../../base/bound.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import type { Driver } from '../../engine/driver/driver.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
-import type { ControllerService } from '../../engine/driver/ports.ts';
+import { METRICS_COMPAT } from '../../config/config.ts';
+import type { ConsoleNode } from '../console/console-node.ts';
 import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';
-import type { Route } from '../http/http-route.ts';
+import type { HttpAnswer, Route } from '../http/http-route.ts';
+import { refusal } from '../http/json-answer.ts';
 import { probeRoutes } from '../http/probe-routes.ts';
-import type { ElectionHistory } from './election-history.ts';
-import { metricsRoute } from './metrics-route.ts';
+import { EXPOSITION_TYPE } from '../metrics/exposition.ts';
 import type { NodeMetrics } from './node-metrics.ts';
 import type { Readiness } from './readiness.ts';
 
 /** The parts of a controller that the routes read. */
-export interface Looked {
-  readonly config: NodeConfig;
-  readonly driver: Driver;
-  readonly service: ControllerService;
-  readonly history: ElectionHistory;
+interface ServedNode extends ConsoleNode {
   readonly readiness: Readiness;
-  /** Includes partition counts and samples of the last ten minutes. */
   readonly metrics: NodeMetrics;
-  readonly log: DriverObserver['log'];
-  /** Settles when the controller has stopped. */
-  readonly stopped: Promise<unknown>;
-  bounds(): readonly BoundUse[];
 }
 
-export function httpRoutes(looked: Looked): readonly Route[] {
-  return [...probeRoutes(looked.readiness), metricsRoute(looked.metrics), ...consoleRoutes(looked), ...consolePage()];
+export function httpRoutes(node: ServedNode): readonly Route[] {
+  return [...probeRoutes(node.readiness), metricsRoute(node.metrics), ...consoleRoutes(node), ...consolePage()];
+}
+
+/** `/metrics`, for Prometheus. */
+function metricsRoute(metrics: NodeMetrics): Route {
+  const answer = async (asked: string | null): Promise<HttpAnswer> => {
+    const compat = METRICS_COMPAT.find((known) => known === asked);
+    if (asked !== null && compat === undefined)
+      return refusal('INVALID_ARGUMENT', `compat is '${asked}'; allowed: ${METRICS_COMPAT.join(', ')}`, 400);
+    return { type: EXPOSITION_TYPE, body: await metrics.text(compat) };
+  };
+  return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => answer(query.get('compat')) };
 }
 
 /** Host names under which browsers may request changes: the names of this machine, and those in this node's configuration. */

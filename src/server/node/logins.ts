@@ -1,9 +1,36 @@
-/** Checks the user and password in HTTP requests (Basic authentication). The users are those of the listener. */
+/** Password logins: the users of a port, and the check of user and password in HTTP requests (Basic authentication). */
 import { setTimeout as after } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
+import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { introduce } from '../../net/sasl/client-exchange.ts';
-import type { Caller } from '../access/gate.ts';
+import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
+import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
+import { tokenSigner } from '../../net/tls/token-signer.ts';
+import type { Caller, Gate } from '../access/gate.ts';
 import type { LoginOptions } from '../kafka/sasl-session.ts';
+
+/**
+ * The login options for each connection (`peer`) of a port, with the users from the configuration and from the metadata.
+ * null: the port has no password logins.
+ */
+export function loginOptionsOf(
+  { security: { sasl } }: PortConfig,
+  { timers, security: { tokenSecretKey } }: NodeConfig,
+  gate: Gate | null,
+  state: () => CredentialSource & TokenSource,
+): ((peer: string) => LoginOptions) | null {
+  if (sasl === null || gate === null) return null;
+  const signToken = tokenSigner(tokenSecretKey);
+  const tokens = signToken === null ? null : new KnownTokens(signToken, state);
+  const users = new KnownUsers(sasl.users, sasl.controller, state, tokens);
+  return (peer) => ({
+    mechanisms: sasl.mechanisms,
+    exchange: (mechanism) => users.exchange(mechanism),
+    callerOf: (user) => gate.callerOf({ peer, certificate: null, certificateProblem: null, user }),
+    failureDelayMs: timers.failedAuthenticationDelayMs,
+    maxSessionMs: timers.maxReauthMs,
+  });
+}
 
 /**
  * Checks one login at a time. A check takes milliseconds on the threads that also write the log to disk. Clients that try many passwords

@@ -18,11 +18,10 @@ import type { DriverObserver, DriverOptions } from '../../engine/driver/options.
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type DirectoryLock, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
+import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/tls/token-signer.ts';
-import { AclJudge } from '../access/acl-judge.ts';
-import type { GateOptions } from '../access/gate.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
 import { KafkaListener } from '../kafka/listener.ts';
@@ -30,7 +29,7 @@ import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
 import { BoundWatch } from './bound-watch.ts';
 import { type LoggedService, withCommandLog } from './command-log.ts';
-import { ControllerPorts, type Protection } from './controller-ports.ts';
+import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
 import type { Logger } from './logger.ts';
@@ -52,9 +51,7 @@ const SILENT_AFTER_TIMEOUTS = 2;
 /** How often to check whether the node can serve. */
 const READINESS_CHECK_MS = 200;
 
-const EITHER_WANTED =
-  'Use a certificate from an authority of this listener, or a user and a password (security.listeners of the controllers)';
-const PASSWORD_WANTED = 'Use a user and a password (sasl in security.listeners of the controllers)';
+type Log = DriverObserver['log'];
 
 /** A controller that runs in this process. */
 export interface RunningController {
@@ -92,13 +89,14 @@ export interface StartOptions {
  * cluster, or in use), CORRUPT, INVALID_ARGUMENT (port in use).
  */
 export async function startController(options: StartOptions): Promise<RunningController> {
-  const { config, logger, interrupted } = options;
-  logger.log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
+  const { config, logger } = options;
+  const log: Log = (level, event, detail) => logger.log(level, event, detail);
+  log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
   const lock = lockDirectory(config.dir);
   let ports: ControllerPorts | null = null;
   try {
-    ports = new ControllerPorts(config, logger);
-    return await start(config, logger, lock, ports, interrupted);
+    ports = new ControllerPorts(config, log);
+    return await start(options, log, lock, ports);
   } catch (error) {
     ports?.close();
     lock.release();
@@ -107,32 +105,29 @@ export async function startController(options: StartOptions): Promise<RunningCon
 }
 
 async function start(
-  config: NodeConfig,
-  logger: Logger,
+  { config, logger, interrupted }: StartOptions,
+  log: Log,
   lock: DirectoryLock,
   ports: ControllerPorts,
-  interrupted: AbortSignal | undefined,
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
   const transport = new GrpcTransport({
     fetched: (ms) => measures.fetch.observe(ms),
-    log: (level, event, detail) => logger.log(level, event, detail),
-    tls: new ChannelTls(ports.protection.tls, ownUser(config.security)),
+    log,
+    tls: new ChannelTls(ports.first.tls, ownUser(config.security)),
   });
-  const ending = new Ending(logger, lock, transport, ports, new LoopMonitor(measures.loopDelay));
+  const ending = new Ending({ log, lock, transport, ports, monitor: new LoopMonitor(measures.loopDelay) });
   // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
-  const history = ElectionHistory.open(new NodeDisk(config.dir), (level, event, detail) =>
-    logger.log(level, event, detail),
-  );
+  const history = new ElectionHistory(new NodeDisk(config.dir), log);
   const observer: DriverObserver = {
     log: (level, event, detail) => {
-      logger.log(level, event, detail);
+      log(level, event, detail);
       measures.logged(event, detail);
     },
     roleChanged: (change) => history.add(change),
     measured: (what, ms) => measures[what].observe(ms),
     fatal: (error) => ending.failed(error),
-    shutdownComplete: () => ending.driverStopped(),
+    shutdownComplete: () => ending.end(0),
   };
   const scheduler = new NodeScheduler();
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
@@ -154,183 +149,142 @@ async function start(
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
   });
-  const { authorizer, allowEveryoneIfNoAclFound } = config.security;
-  const judge = authorizer === 'acls' ? new AclJudge(() => driver.inspect().state, allowEveryoneIfNoAclFound) : null;
-  const gateOptions = ({ mutual, hasPasswords }: Protection): GateOptions => ({
-    judge,
-    anonymous: mutual || hasPasswords ? null : config.security.anonymousPrincipal,
-    ...(hasPasswords ? { wanted: mutual ? EITHER_WANTED : PASSWORD_WANTED } : {}),
-  });
+  const state = (): MetadataState => driver.inspect().state;
   const grpc: GrpcServer = createGrpcServer({
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
     bounds: () => [...driver.bounds(), ...transport.bounds(), ...kafka.bounds(), ...http.bounds()],
     flushP99Ms: () => metrics.flushP99Ms,
     raft: transport.incoming,
-    log: observer.log,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,
       // Clients that follow the metadata also send commands.
       maxCommandStreams: 10 * config.limits.maxFollowStreams,
     },
-    access: ports.protection.access,
-    gate: gateOptions(ports.protection),
+    gate: ports.gateOf(ports.first, state),
   });
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
-  const bounds = (): readonly BoundUse[] => grpc.bounds();
+  const { bounds } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
-  const http: HttpListener = new HttpListener({
-    routes: httpRoutes({
-      config,
-      driver,
-      service,
-      history,
-      readiness,
-      metrics,
-      log: observer.log,
-      stopped: ending.stopped,
-      bounds,
-    }),
-    names: namesOf(config),
-    log: (level, event, detail) => logger.log(level, event, detail),
-  });
-  const address = await ports.open({ grpc, kafka, http, gateOptions, state: () => driver.inspect().state });
+  const { stopped } = ending;
+  const routes = httpRoutes({ config, driver, service, history, readiness, metrics, log, stopped, bounds });
+  const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
+  const address = await ports.open({ grpc, kafka, http }, state);
   const { clusterId, directoryId } = driver.status();
-  logger.log('info', 'controller-started', { clusterId, directoryId, address });
+  log('info', 'controller-started', { clusterId, directoryId, address });
   history.started(Date.now());
   scheduler.start();
-  ending.watch({ driver, logged, server: grpc, kafka, http, readiness, metrics });
+  ending.watch({ driver, logged, grpc, kafka, http, readiness, metrics });
   return {
     address,
     service: driver,
     bounds,
     cutOff: (isCutOff) => transport.cutOff(isCutOff),
     stop: (reason) => ending.stop(reason),
-    stopped: ending.stopped,
+    stopped,
   };
 }
 
+/** The parts that exist before the driver starts, which may already fail. */
+interface Started {
+  readonly log: Log;
+  readonly lock: DirectoryLock;
+  readonly transport: GrpcTransport;
+  readonly ports: ControllerPorts;
+  readonly monitor: LoopMonitor;
+}
+
 /** The parts that serve clients of a running controller. */
-interface Serving {
+interface Serving extends Servers {
   readonly driver: Driver;
   readonly logged: LoggedService;
-  readonly server: GrpcServer;
-  readonly kafka: KafkaListener;
-  readonly http: HttpListener;
   readonly readiness: Readiness;
   readonly metrics: NodeMetrics;
 }
 
 /** Ends a controller in the right order, once. */
 class Ending {
-  readonly stopped: Promise<Stopped>;
-  readonly #logger: Logger;
-  readonly #lock: DirectoryLock;
-  readonly #transport: GrpcTransport;
-  readonly #ports: ControllerPorts;
-  readonly #monitor: LoopMonitor;
-  #driver: Driver | null = null;
-  #logged: LoggedService | null = null;
-  #server: GrpcServer | null = null;
-  #kafka: KafkaListener | null = null;
-  #http: HttpListener | null = null;
   #settle: (result: Stopped) => void = () => {};
+  readonly stopped = new Promise<Stopped>((resolve) => {
+    this.#settle = resolve;
+  });
+  readonly #parts: Started;
+  #serving: Serving | null = null;
   #problem: QuorateError | null = null;
   #stopping = false;
   #ended = false;
 
-  constructor(
-    logger: Logger,
-    lock: DirectoryLock,
-    transport: GrpcTransport,
-    ports: ControllerPorts,
-    monitor: LoopMonitor,
-  ) {
-    this.#monitor = monitor;
-    this.#logger = logger;
-    this.#lock = lock;
-    this.#transport = transport;
-    this.#ports = ports;
-    this.stopped = new Promise((resolve) => {
-      this.#settle = resolve;
-    });
+  constructor(parts: Started) {
+    this.#parts = parts;
   }
 
   /** Called when the node begins to serve. */
-  watch({ driver, logged, server, kafka, http, readiness, metrics }: Serving): void {
-    this.#driver = driver;
-    this.#logged = logged;
-    this.#kafka = kafka;
-    this.#http = http;
-    this.#server = server;
+  watch(serving: Serving): void {
+    this.#serving = serving;
+    const { driver, grpc, readiness, metrics } = serving;
+    const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
       readiness.look(driver.status(), driver.inspect().msSinceLeader);
-      server.setServing('', readiness.problem === null);
+      grpc.setServing('', readiness.problem === null);
     };
     look();
-    const bounds = new BoundWatch(
-      () => server.bounds(),
-      (level, event, detail) => this.#logger.log(level, event, detail),
-    );
-    this.#monitor.start();
-    this.#monitor.every(STALL_CHECK_MS, () => this.#noteStalls());
-    this.#monitor.every(BOUND_CHECK_MS, () => bounds.look(performance.now()));
-    this.#monitor.every(READINESS_CHECK_MS, look);
-    this.#monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
+    const bounds = new BoundWatch(grpc.bounds, log);
+    monitor.start();
+    monitor.every(STALL_CHECK_MS, () => {
+      const maxStallMs = monitor.takeLongestMs();
+      if (maxStallMs >= STALL_WARN_MS) log('warn', 'loop-stalled', { maxStallMs });
+    });
+    monitor.every(BOUND_CHECK_MS, () => bounds.look(performance.now()));
+    monitor.every(READINESS_CHECK_MS, look);
+    monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
     // `kill -USR2` logs one line of figures.
     process.on('SIGUSR2', this.#diagnose);
   }
 
   async stop(reason: string): Promise<void> {
     this.#stopping = true;
-    this.#logger.log('info', 'process-stopping', { reason });
-    this.#server?.setServing('', false);
-    this.#driver?.shutdown();
+    this.#parts.log('info', 'process-stopping', { reason });
+    this.#serving?.grpc.setServing('', false);
+    this.#serving?.driver.shutdown();
     await this.stopped;
   }
 
   /** Handles a fatal error. Nothing more is flushed or handed over; the error is only logged. */
   failed(error: Error): void {
-    this.#logger.log('error', 'process-failed', { reason: messageOf(error), stack: error.stack });
+    this.#parts.log('error', 'process-failed', { reason: messageOf(error), stack: error.stack });
     if (error instanceof QuorateError) this.#problem = error;
-    this.#end(1);
+    this.end(1);
   }
 
-  driverStopped(): void {
-    this.#end(0);
-  }
-
-  readonly #diagnose = (): void => {
-    this.#logger.log('info', 'diagnostics', { ...this.#monitor.take(), bounds: this.#server?.bounds() ?? [] });
-  };
-
-  #noteStalls(): void {
-    const maxStallMs = this.#monitor.takeLongestMs();
-    if (maxStallMs >= STALL_WARN_MS) this.#logger.log('warn', 'loop-stalled', { maxStallMs });
-  }
-
-  #end(exitCode: number): void {
+  /** Closes everything after the driver has stopped. */
+  end(exitCode: number): void {
     if (this.#ended) return;
     this.#ended = true;
+    const { log, lock, transport, ports, monitor } = this.#parts;
     process.off('SIGUSR2', this.#diagnose);
-    this.#monitor.stop();
-    this.#transport.close();
-    this.#ports.close();
-    this.#kafka?.close();
-    this.#http?.close();
-    const closed = this.#server?.close() ?? Promise.resolve();
+    monitor.stop();
+    transport.close();
+    ports.close();
+    this.#serving?.kafka.close();
+    this.#serving?.http.close();
+    const closed = this.#serving?.grpc.close() ?? Promise.resolve();
     closed
-      .catch((error: unknown) =>
-        this.#logger.log('error', 'process-failed', { during: 'stop', reason: messageOf(error) }),
-      )
+      .catch((error: unknown) => log('error', 'process-failed', { during: 'stop', reason: messageOf(error) }))
       .finally(() => {
-        this.#lock.release();
-        this.#logged?.finishLog();
-        this.#logger.log('info', 'process-stopped', { exitCode, ...this.#monitor.take() });
+        lock.release();
+        this.#serving?.logged.finishLog();
+        log('info', 'process-stopped', { exitCode, ...monitor.take() });
         this.#settle({ exitCode, problem: this.#problem });
       });
   }
+
+  readonly #diagnose = (): void => {
+    this.#parts.log('info', 'diagnostics', {
+      ...this.#parts.monitor.take(),
+      bounds: this.#serving?.grpc.bounds() ?? [],
+    });
+  };
 }
 
 const systemClock: Clock = {

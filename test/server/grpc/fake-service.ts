@@ -4,7 +4,7 @@ import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
-import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
+import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
 import type { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
@@ -25,6 +25,7 @@ import type {
   NodeStatus,
   QuorumDescription,
 } from '../../../src/schema/descriptions.ts';
+import { Gate } from '../../../src/server/access/gate.ts';
 import type { AccessRules } from '../../../src/server/access/principals.ts';
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from '../../../src/server/grpc/server.ts';
 import { sent } from '../../schema/proto.ts';
@@ -193,7 +194,8 @@ export interface Listener extends GrpcServer {
   readonly port: number;
 }
 
-export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'access'> {
+export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'gate'> {
+  readonly log?: GrpcLog;
   readonly port?: number;
   /** Default: 127.0.0.1. */
   readonly host?: string;
@@ -206,9 +208,9 @@ export async function startListener({
   port = 0,
   host = '127.0.0.1',
   security,
+  log = quiet,
   ...options
 }: ListenerOptions): Promise<Listener> {
-  const log = options.log ?? quiet;
   const access = security?.access ?? null;
   const server = createGrpcServer({
     service: new FakeService(),
@@ -216,9 +218,8 @@ export async function startListener({
     bounds: () => [],
     flushP99Ms: () => null,
     raft: new RaftStreams(quiet),
-    log,
     ...options,
-    access,
+    gate: access && new Gate(access, log),
   });
   const bound = await Port.open({
     host,

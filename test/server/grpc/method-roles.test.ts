@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { METHOD_ROLES } from '../../../src/server/grpc/method-roles.ts';
+import { METHOD_ROLES } from '../../../src/net/channel/service-definitions.ts';
 
 /** Every method that the .proto files define, as a path. */
 function definedMethods(): string[] {

@@ -14,7 +14,7 @@ function change(number: number): RoleChange {
 /** A node's history, and what it has logged. */
 function opened(disk: MemoryDisk): { readonly history: ElectionHistory; readonly lines: unknown[] } {
   const lines: unknown[] = [];
-  const history = ElectionHistory.open(disk, (level, event, detail) => lines.push([level, event, detail.reason]));
+  const history = new ElectionHistory(disk, (level, event, detail) => lines.push([level, event, detail.reason]));
   return { history, lines };
 }
 
