@@ -9,7 +9,7 @@
  *   F4  one message of the stream is processed at a time; what does not fit into an answer waits for the next request
  */
 import { type Failure, failure } from '../../base/error.ts';
-import { epoch, type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { ControllerService, FollowHandle, FollowSink } from '../../engine/driver/ports.ts';
 import type { KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
 import { type ReleasedBatch, TransactionHold } from '../../net/kafka/log/transactions.ts';
@@ -70,9 +70,11 @@ export class BrokerFollower {
 
   /** A piece of a snapshot that the broker was offered; null: it no longer exists. */
   snapshot(id: OffsetAndEpoch, position: number, maxBytes: number, done: (piece: SnapshotPiece | null) => void): void {
-    const isOffered = this.#stream?.snapshot?.id.offset === id.offset && this.#stream.snapshot.id.epoch === id.epoch;
-    if (isOffered) {
-      this.#stream?.snapshot?.ask(position, maxBytes, (piece) => this.#give(piece, done));
+    const read = (feed: SnapshotFeed): void => feed.ask(position, maxBytes, (piece) => this.#give(piece, done));
+    const isWanted = (other: OffsetAndEpoch): boolean => other.offset === id.offset && other.epoch === id.epoch;
+    const offered = this.#stream?.snapshot ?? null;
+    if (offered !== null && isWanted(offered.id)) {
+      read(offered);
       return;
     }
     // It was offered on another connection, or by another controller.
@@ -81,9 +83,7 @@ export class BrokerFollower {
       maxBytes,
       done: (followed) => {
         const feed = this.#stream?.snapshot ?? null;
-        const isSame =
-          followed.kind === 'snapshot' && followed.id.offset === id.offset && followed.id.epoch === id.epoch;
-        if (isSame && feed !== null) feed.ask(position, maxBytes, (piece) => this.#give(piece, done));
+        if (feed !== null && followed.kind === 'snapshot' && isWanted(followed.id)) read(feed);
         else this.#give(null, done);
       },
     });
@@ -255,9 +255,4 @@ class FollowedStream implements FollowSink {
 
 function sizeOf(batches: readonly KafkaBatch[]): number {
   return batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
-}
-
-/** The position in a Fetch request. */
-export function positionOf(fetchOffset: number, lastFetchedEpoch: number): OffsetAndEpoch {
-  return { offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) };
 }

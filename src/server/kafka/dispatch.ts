@@ -4,33 +4,21 @@ import { API_NAMES, APIS, type ApiName, type ResponseFields } from '../../net/ka
 import { decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
 import { decodePrincipal } from '../../net/kafka/wire/principal.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
+import { ANONYMOUS } from '../../schema/commands/tokens.ts';
 import { GUARDS } from './refusals.ts';
-import { createAcls, deleteAcls, describeAcls } from './requests/acl.ts';
-import {
-  allocateProducerIds,
-  alterPartition,
-  assignReplicasToDirs,
-  brokerHeartbeat,
-  registerBroker,
-} from './requests/broker.ts';
-import { alterConfigs, describeConfigs, incrementalAlterConfigs } from './requests/config.ts';
+import * as acl from './requests/acl.ts';
+import * as broker from './requests/broker.ts';
+import * as config from './requests/config.ts';
 import { featuresTold, updateFeatures } from './requests/feature.ts';
 import { fetch } from './requests/fetch.ts';
 import { fetchSnapshot } from './requests/fetch-snapshot.ts';
 import { metadata } from './requests/metadata.ts';
-import {
-  addRaftVoter,
-  describeCluster,
-  describeQuorum,
-  removeRaftVoter,
-  unregisterBroker,
-  unregisterController,
-} from './requests/quorum.ts';
-import { alterPartitionReassignments, listPartitionReassignments } from './requests/reassignment.ts';
-import { createDelegationToken, expireDelegationToken, renewDelegationToken } from './requests/token.ts';
-import { createPartitions, createTopics, deleteTopics, electLeaders } from './requests/topic.ts';
+import * as quorum from './requests/quorum.ts';
+import * as reassignment from './requests/reassignment.ts';
+import * as token from './requests/token.ts';
+import * as topic from './requests/topic.ts';
 import { describeTopicPartitions } from './requests/topic-pages.ts';
-import { alterClientQuotas, alterUserScramCredentials, describeUserScramCredentials } from './requests/user.ts';
+import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import type { Context, Handler } from './serving.ts';
 
@@ -43,36 +31,11 @@ const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, answ
   answer({ ...versionsServed(ERROR_NUMBERS.NONE), ...featuresTold(context, apiVersion) });
 };
 
-/** The only requests that brokers forward for their clients. They are authorized by the client's principal. */
-const PASSED_ON: ReadonlySet<ApiName> = new Set([
-  'CreateTopics',
-  'DeleteTopics',
-  'CreatePartitions',
-  'ElectLeaders',
-  'AlterConfigs',
-  'IncrementalAlterConfigs',
-  'AlterPartitionReassignments',
-  'ListPartitionReassignments',
-  'CreateAcls',
-  'DeleteAcls',
-  'AlterClientQuotas',
-  'AlterUserScramCredentials',
-  'CreateDelegationToken',
-  'RenewDelegationToken',
-  'ExpireDelegationToken',
-  'DescribeQuorum',
-  'UpdateFeatures',
-  'UnregisterBroker',
-  'UnregisterController',
-  'AllocateProducerIds',
-  'AddRaftVoter',
-  'RemoveRaftVoter',
-]);
-
 /** A client's request that a broker forwards. */
 const envelope: Handler<'Envelope'> = ({ body }, context, answer) => {
   const principal = body.requestPrincipal === null ? null : decodePrincipal(body.requestPrincipal);
   const name = principal === null ? null : `${principal.type}:${principal.name}`;
+  const address = addressText(body.clientHostAddress);
   let isElsewhere = false;
   const client: Context = {
     ...context,
@@ -82,13 +45,13 @@ const envelope: Handler<'Envelope'> = ({ body }, context, answer) => {
       isElsewhere = true;
     },
     // Clients that the broker accepted without authentication have a name too.
-    caller: context.caller?.onBehalfOf(name ?? 'User:ANONYMOUS', addressText(body.clientHostAddress)) ?? null,
-    origin: { principal: name, address: addressText(body.clientHostAddress) },
+    caller: context.caller?.onBehalfOf(name ?? ANONYMOUS, address) ?? null,
+    origin: { principal: name, address },
     isTokenAuthenticated: principal?.tokenAuthenticated ?? false,
   };
   try {
     const api = API_NAMES.get(apiKeyOf(body.requestData));
-    if (api !== undefined && !PASSED_ON.has(api))
+    if (api !== undefined && FORWARDED[api] === undefined)
       throw new WireError('MALFORMED_MESSAGE', `${api} within an Envelope: brokers do not pass that on`);
     serveFrame(body.requestData, client, (frame) => {
       // The broker finds the leader and sends the request again. It does not read the content of the answer, and its client could do nothing with it.
@@ -120,42 +83,48 @@ function addressText(bytes: Uint8Array): string {
   return groups.map((group) => group.toString(16)).join(':');
 }
 
+/** The only requests that brokers may forward for their clients. They are authorized by the client's principal. */
+const FORWARDED: Handlers = {
+  AllocateProducerIds: broker.allocateProducerIds,
+  UnregisterBroker: quorum.unregisterBroker,
+  CreateTopics: topic.createTopics,
+  DeleteTopics: topic.deleteTopics,
+  CreatePartitions: topic.createPartitions,
+  ElectLeaders: topic.electLeaders,
+  AlterConfigs: config.alterConfigs,
+  IncrementalAlterConfigs: config.incrementalAlterConfigs,
+  UpdateFeatures: updateFeatures,
+  AlterPartitionReassignments: reassignment.alterPartitionReassignments,
+  ListPartitionReassignments: reassignment.listPartitionReassignments,
+  CreateAcls: acl.createAcls,
+  DeleteAcls: acl.deleteAcls,
+  AlterClientQuotas: user.alterClientQuotas,
+  AlterUserScramCredentials: user.alterUserScramCredentials,
+  CreateDelegationToken: token.createDelegationToken,
+  RenewDelegationToken: token.renewDelegationToken,
+  ExpireDelegationToken: token.expireDelegationToken,
+  AddRaftVoter: quorum.addRaftVoter,
+  RemoveRaftVoter: quorum.removeRaftVoter,
+  UnregisterController: quorum.unregisterController,
+  DescribeQuorum: quorum.describeQuorum,
+};
+
+/** All requests that are served. Those that are not commands have a guard in `refusals.ts`. */
 const HANDLERS: Handlers = {
+  ...FORWARDED,
   ApiVersions: apiVersions,
   Fetch: fetch,
   FetchSnapshot: fetchSnapshot,
-  BrokerRegistration: registerBroker,
-  BrokerHeartbeat: brokerHeartbeat,
-  AllocateProducerIds: allocateProducerIds,
-  AlterPartition: alterPartition,
-  AssignReplicasToDirs: assignReplicasToDirs,
-  UnregisterBroker: unregisterBroker,
-  CreateTopics: createTopics,
-  DeleteTopics: deleteTopics,
-  CreatePartitions: createPartitions,
-  ElectLeaders: electLeaders,
-  AlterConfigs: alterConfigs,
-  IncrementalAlterConfigs: incrementalAlterConfigs,
-  DescribeConfigs: describeConfigs,
-  UpdateFeatures: updateFeatures,
-  AlterPartitionReassignments: alterPartitionReassignments,
-  ListPartitionReassignments: listPartitionReassignments,
-  CreateAcls: createAcls,
-  DeleteAcls: deleteAcls,
-  DescribeAcls: describeAcls,
-  AlterClientQuotas: alterClientQuotas,
-  AlterUserScramCredentials: alterUserScramCredentials,
-  DescribeUserScramCredentials: describeUserScramCredentials,
-  CreateDelegationToken: createDelegationToken,
-  RenewDelegationToken: renewDelegationToken,
-  ExpireDelegationToken: expireDelegationToken,
-  AddRaftVoter: addRaftVoter,
-  RemoveRaftVoter: removeRaftVoter,
-  UnregisterController: unregisterController,
+  BrokerRegistration: broker.registerBroker,
+  BrokerHeartbeat: broker.brokerHeartbeat,
+  AlterPartition: broker.alterPartition,
+  AssignReplicasToDirs: broker.assignReplicasToDirs,
+  DescribeConfigs: config.describeConfigs,
+  DescribeAcls: acl.describeAcls,
+  DescribeUserScramCredentials: user.describeUserScramCredentials,
   Metadata: metadata,
   DescribeTopicPartitions: describeTopicPartitions,
-  DescribeCluster: describeCluster,
-  DescribeQuorum: describeQuorum,
+  DescribeCluster: quorum.describeCluster,
   Envelope: envelope,
   SaslHandshake: saslHandshake,
   SaslAuthenticate: saslAuthenticate,
@@ -177,14 +146,7 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
 
 function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done: Done): void {
   const handler: Handler<A> | undefined = HANDLERS[request.api];
-  if (handler === undefined) {
-    const { api, apiVersion, correlationId } = request;
-    throw new WireError('UNSUPPORTED_VERSION', `${api} is not served`, {
-      apiKey: APIS[api].key,
-      apiVersion,
-      correlationId,
-    });
-  }
+  if (handler === undefined) throw new WireError('UNSUPPORTED_VERSION', `${request.api} is not served`, request);
   if (context.sasl?.hasEndedFor(request.api) === true) {
     context.refused('a client has to log in again: its time is up, or its user was removed or has another password');
     done(null);
@@ -193,11 +155,8 @@ function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done:
   const answer = (fields: ResponseFields<A> | null): void =>
     done(fields === null ? null : encoded(request, context, fields));
   const guard = GUARDS[request.api];
-  const refusal =
-    guard === undefined
-      ? null
-      : (context.caller?.refusalOf(request.api, guard.role, guard.need?.(request.body)) ?? null);
-  if (guard === undefined || refusal === null) handler(request, context, answer);
+  const refusal = guard && context.caller?.refusalOf(request.api, guard.role, guard.need?.(request.body));
+  if (!guard || !refusal) handler(request, context, answer);
   else context.turns.after(guard.afterMs ?? 0, () => answer(guard.refused(request.body, refusal)));
 }
 

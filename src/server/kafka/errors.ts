@@ -4,36 +4,26 @@ import { ERROR_NUMBERS, type ErrorCode, type Failure } from '../../base/error.ts
 /** The first number that Kafka does not know. */
 const OWN_CODES = 1000;
 
+const STAND_INS: Readonly<Partial<Record<ErrorCode, ErrorCode>>> = {
+  // As in KRaft: the client looks for the leader and sends the request again.
+  OUTCOME_UNKNOWN: 'NOT_CONTROLLER',
+  SHUTTING_DOWN: 'NOT_CONTROLLER',
+  OVERLOADED: 'REQUEST_TIMED_OUT',
+  UNCOMMITTED_TAIL_FULL: 'REQUEST_TIMED_OUT',
+  RECORD_TOO_LARGE: 'POLICY_VIOLATION',
+  MESSAGE_TOO_LARGE: 'POLICY_VIOLATION',
+  NO_SPACE: 'KAFKA_STORAGE_ERROR',
+  WRONG_BROKER_KIND: 'INVALID_REGISTRATION',
+  UNSAFE_VOTER_CHANGE: 'INVALID_REQUEST',
+  INVALID_ARGUMENT: 'INVALID_REQUEST',
+  MALFORMED_MESSAGE: 'INVALID_REQUEST',
+};
+
 /** Kafka's number for a failure; 0 if there is none. */
 export function kafkaError(failure: Failure | null): number {
   if (failure === null) return ERROR_NUMBERS.NONE;
   const number = ERROR_NUMBERS[failure.code];
-  return number < OWN_CODES ? number : ERROR_NUMBERS[standIn(failure.code)];
-}
-
-function standIn(code: ErrorCode): ErrorCode {
-  switch (code) {
-    // As in KRaft: the client looks for the leader and sends the request again.
-    case 'OUTCOME_UNKNOWN':
-    case 'SHUTTING_DOWN':
-      return 'NOT_CONTROLLER';
-    case 'OVERLOADED':
-    case 'UNCOMMITTED_TAIL_FULL':
-      return 'REQUEST_TIMED_OUT';
-    case 'RECORD_TOO_LARGE':
-    case 'MESSAGE_TOO_LARGE':
-      return 'POLICY_VIOLATION';
-    case 'NO_SPACE':
-      return 'KAFKA_STORAGE_ERROR';
-    case 'WRONG_BROKER_KIND':
-      return 'INVALID_REGISTRATION';
-    case 'UNSAFE_VOTER_CHANGE':
-    case 'INVALID_ARGUMENT':
-    case 'MALFORMED_MESSAGE':
-      return 'INVALID_REQUEST';
-    default:
-      return 'UNKNOWN_SERVER_ERROR';
-  }
+  return number < OWN_CODES ? number : ERROR_NUMBERS[STAND_INS[failure.code] ?? 'UNKNOWN_SERVER_ERROR'];
 }
 
 /** The error fields that most answers have for a topic, a partition or a resource. */

@@ -31,8 +31,6 @@ export interface KafkaListenerOptions {
   readonly log: DriverObserver['log'];
   /** Maximum number of connections (default 10,000); further ones are closed. */
   readonly maxConnections?: number;
-  /** Size of the newest part of the log in Kafka's format, cached for all brokers (default 32 MiB). */
-  readonly cacheBytes?: number;
   /** Timeout for the rest of a request, and for reading an answer (default 30,000). */
   readonly patienceMs?: number;
 }
@@ -50,6 +48,7 @@ const UNAUTHENTICATED_REQUEST_BYTES = 4096;
 /** A leader that reports new ISRs of 100,000 partitions needs less. Decoding a request takes many times its size. */
 const MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 const PATIENCE_MS = 30_000;
+/** Size of the newest part of the log in Kafka's format, cached for all brokers. */
 const CACHE_BYTES = 32 * 1024 * 1024;
 const READERS_CACHE_BYTES = 1024 * 1024;
 
@@ -70,7 +69,7 @@ export class KafkaListener {
     this.#bound = new Bound('kafka_connections', options.maxConnections ?? MAX_CONNECTIONS);
     this.#refusals = new RefusalLog((peer, message) => options.log('warn', 'kafka-request-refused', { peer, message }));
     const leftOut = (records: readonly string[]): void => options.log('warn', 'kafka-records-left-out', { records });
-    this.#encoded = new EncodedBatches(options.cacheBytes ?? CACHE_BYTES, PROCESS_TURNS, leftOut);
+    this.#encoded = new EncodedBatches(CACHE_BYTES, PROCESS_TURNS, leftOut);
     this.#encodedForReaders = new EncodedBatches(READERS_CACHE_BYTES, PROCESS_TURNS, leftOut);
     this.#failures = new RefusalLog((peer, message) => options.log('warn', 'authentication-failed', { peer, message }));
   }

@@ -10,8 +10,8 @@ import type { Role } from '../../base/roles.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { ApiName, RequestBody, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import { type Need, onCluster } from '../../schema/commands/needs.ts';
+import { problemOf } from './errors.ts';
 
-const TOPIC_AUTHORIZATION_FAILED = 29;
 /** The `endpointType` of a DescribeCluster about controllers. */
 export const CONTROLLERS = 2;
 
@@ -25,7 +25,7 @@ interface Guard<A extends ApiName> {
   readonly afterMs?: number;
 }
 
-const errorCode = ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED;
+const { TOPIC_AUTHORIZATION_FAILED } = ERROR_NUMBERS;
 
 export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   Fetch: {
@@ -34,21 +34,12 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
     afterMs: 500,
   },
   FetchSnapshot: { role: 'readOnly', refused: () => null },
-  DescribeQuorum: {
-    role: 'readOnly',
-    refused: (_, { message }) => ({ errorCode, errorMessage: message, topics: [] }),
-  },
+  DescribeQuorum: { role: 'readOnly', refused: (_, failure) => ({ ...problemOf(failure), topics: [] }) },
   DescribeCluster: {
     role: 'readOnly',
     // Kafka's brokers tell every client about themselves; its controllers tell only clients that may alter the cluster.
     need: ({ endpointType }) => (endpointType === CONTROLLERS ? onCluster('ALTER') : null),
-    refused: ({ endpointType }, { message }) => ({
-      errorCode,
-      errorMessage: message,
-      endpointType,
-      clusterId: '',
-      brokers: [],
-    }),
+    refused: ({ endpointType }, failure) => ({ ...problemOf(failure), endpointType, clusterId: '', brokers: [] }),
   },
   // Each topic is authorized by itself.
   Metadata: { role: 'readOnly', need: () => null, refused: () => null },
@@ -64,18 +55,16 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
       })),
     }),
   },
-  AddRaftVoter: { role: 'admin', refused: (_, { message }) => ({ errorCode, errorMessage: message }) },
-  RemoveRaftVoter: { role: 'admin', refused: (_, { message }) => ({ errorCode, errorMessage: message }) },
-  UnregisterController: { role: 'admin', refused: (_, { message }) => ({ errorCode, errorMessage: message }) },
+  AddRaftVoter: { role: 'admin', refused: (_, failure) => problemOf(failure) },
+  RemoveRaftVoter: { role: 'admin', refused: (_, failure) => problemOf(failure) },
+  UnregisterController: { role: 'admin', refused: (_, failure) => problemOf(failure) },
   // A broker that forwards requests is trusted to name the client.
-  Envelope: { role: 'broker', refused: () => ({ errorCode }) },
+  Envelope: { role: 'broker', refused: (_, failure) => problemOf(failure) },
 };
 
-function withheld({
-  topic,
-  topicId,
-  partitions,
-}: RequestBody<'Fetch'>['topics'][number]): ResponseFields<'Fetch'>['responses'][number] {
+type Fetched = ResponseFields<'Fetch'>['responses'][number];
+
+function withheld({ topic, topicId, partitions }: RequestBody<'Fetch'>['topics'][number]): Fetched {
   return {
     topic,
     topicId,

@@ -2,6 +2,7 @@
 
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
+import type { Address } from '../../config/address.ts';
 import type { AnswerParts, ControllerService } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
@@ -31,8 +32,8 @@ export interface Context {
   readonly node: OwnNode;
   /** The listener name under which Kafka's brokers look up controllers. */
   readonly listenerName: string;
-  /** What the client has said about itself. */
-  readonly client: Client;
+  /** The name and version in the client's first request, such as `apache-kafka-java` and `4.4.0`; empty: not given. */
+  readonly client: { software: { readonly name: string; readonly version: string } };
   /** The connection uses TLS. */
   readonly isSecure: boolean;
   /** The positions of all brokers that follow this controller. */
@@ -45,12 +46,6 @@ export interface Context {
   readonly notLeading?: () => void;
   /** The connection has ended, and no answer is needed any more. */
   readonly isOver: () => boolean;
-}
-
-/** The name and version in the client's first request. */
-export interface Client {
-  /** Such as `apache-kafka-java` and `4.4.0`; empty: not given. */
-  software: { readonly name: string; readonly version: string };
 }
 
 /** Takes the answer; null ends the connection instead. Called once. */
@@ -139,10 +134,7 @@ export function isNotLeading(problem: Failure | null): boolean {
 
 const NO_FAILURE: Failure = { code: 'NONE', message: '' };
 
-/** The leader's endpoint for Kafka's brokers and clients; null: there is none. */
-export function endpointOf(
-  { endpoints }: LeaderAddress,
-  listenerName: string,
-): { readonly host: string; readonly port: number } | null {
+/** A controller's endpoint for Kafka's brokers and clients; null: there is none. */
+export function endpointOf({ endpoints }: Pick<LeaderAddress, 'endpoints'>, listenerName: string): Address | null {
   return endpoints.find(({ name }) => name === listenerName) ?? endpoints[0] ?? null;
 }

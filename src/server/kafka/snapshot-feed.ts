@@ -5,7 +5,7 @@
 import { messageOf } from '../../base/error.ts';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
-import type { Turns } from './turns.ts';
+import type { EncodedBatches } from './encoded-batches.ts';
 
 /** Number of bytes of the stored file that are decoded at a time: about a millisecond. */
 const SLICE_BYTES = 10_000;
@@ -18,11 +18,7 @@ export interface SnapshotPiece {
   readonly metadataVersion: number;
 }
 
-interface Work {
-  readonly turns: Turns;
-  /** Reports records that Kafka's format cannot contain. */
-  readonly report: (what: readonly string[]) => void;
-}
+type Work = Pick<EncodedBatches, 'turns' | 'report'>;
 
 interface Question {
   readonly position: number;

@@ -20,6 +20,7 @@ import {
 } from '../../../metadata/security-records.ts';
 import type { SingleRecord } from '../../../metadata/unfold-record.ts';
 import type { KafkaRecord, RecordFields } from '../wire/records.ts';
+import { nameOfNumber } from '../wire/schema.ts';
 import { WireError } from '../wire/wire-error.ts';
 
 type ToWrite<Kind extends SingleKind> = RecordFields<`${Kind}Record`>;
@@ -267,6 +268,7 @@ function quotaEntity(
 }
 
 function nameOf<N extends string>(numbers: Readonly<Record<N, number>>, number: number, what: string): N {
-  for (const name in numbers) if (numbers[name] === number) return name;
+  const name = nameOfNumber(numbers, number);
+  if (name !== undefined) return name;
   throw new WireError('MALFORMED_MESSAGE', `no ${what} has the number ${number}`);
 }

@@ -114,3 +114,12 @@ export function attributesOf(text: string): Attributes {
     default: given,
   };
 }
+
+/** Kafka sends enumerations as numbers. Returns the name of one; undefined: the number is unknown. */
+export function nameOfNumber<Name extends string>(
+  numbers: Readonly<Record<Name, number>>,
+  number: number,
+): Name | undefined {
+  for (const name in numbers) if (numbers[name] === number) return name;
+  return undefined;
+}

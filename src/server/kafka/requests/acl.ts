@@ -9,6 +9,7 @@ import {
   type Acl,
 } from '../../../metadata/security-records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AclFilter } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
@@ -97,16 +98,11 @@ function resourcesOf(acls: readonly Acl[]): readonly Described[] {
   return resources;
 }
 
-function wireAcl(
-  acl: Acl,
-): Omit<Described, 'acls' | 'patternType'> & Described['acls'][number] & { readonly patternType: number } {
-  const { resourceName, principal, host } = acl;
+function wireAcl(acl: Acl): Required<Omit<Described, 'acls'>> & Described['acls'][number] {
   return {
+    ...acl,
     resourceType: ACL_RESOURCE_TYPES[acl.resourceType],
-    resourceName,
     patternType: ACL_PATTERN_TYPES[acl.patternType],
-    principal,
-    host,
     operation: ACL_OPERATIONS[acl.operation],
     permissionType: ACL_PERMISSION_TYPES[acl.permissionType],
   };
@@ -114,14 +110,14 @@ function wireAcl(
 
 function aclOf(acl: WireAcl): Acl | Failure {
   const { resourceName, principal, host } = acl;
-  const resourceType = nameOf(ACL_RESOURCE_TYPES, acl.resourceType);
-  const patternType = nameOf(ACL_PATTERN_TYPES, acl.resourcePatternType);
-  const operation = nameOf(ACL_OPERATIONS, acl.operation);
-  const permissionType = nameOf(ACL_PERMISSION_TYPES, acl.permissionType);
-  if (resourceType === null) return unknown('resource type', acl.resourceType);
-  if (patternType === null) return unknown('pattern type', acl.resourcePatternType);
-  if (operation === null) return unknown('operation', acl.operation);
-  if (permissionType === null) return unknown('permission type', acl.permissionType);
+  const resourceType = nameOfNumber(ACL_RESOURCE_TYPES, acl.resourceType);
+  const patternType = nameOfNumber(ACL_PATTERN_TYPES, acl.resourcePatternType);
+  const operation = nameOfNumber(ACL_OPERATIONS, acl.operation);
+  const permissionType = nameOfNumber(ACL_PERMISSION_TYPES, acl.permissionType);
+  if (resourceType === undefined) return unknown('resource type', acl.resourceType);
+  if (patternType === undefined) return unknown('pattern type', acl.resourcePatternType);
+  if (operation === undefined) return unknown('operation', acl.operation);
+  if (permissionType === undefined) return unknown('permission type', acl.permissionType);
   return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
 }
 
@@ -134,23 +130,12 @@ function filterOf(filter: WireFilter): AclFilter | Failure {
   if (patternType === undefined) return unknown('pattern type', filter.patternTypeFilter);
   if (operation === undefined) return unknown('operation', filter.operation);
   if (permissionType === undefined) return unknown('permission type', filter.permissionType);
-  return {
-    resourceType,
-    resourceName: filter.resourceNameFilter,
-    patternType,
-    principal: filter.principalFilter,
-    host: filter.hostFilter,
-    operation,
-    permissionType,
-  };
+  const { resourceNameFilter: resourceName, principalFilter: principal, hostFilter: host } = filter;
+  return { resourceType, resourceName, patternType, principal, host, operation, permissionType };
 }
 
 function unknown(what: string, number: number): Failure {
   return failure('INVALID_REQUEST', `an ACL cannot have the ${what} ${number}`);
-}
-
-function nameOf<Name extends string>(numbers: Readonly<Record<Name, number>>, number: number): Name | null {
-  return (Object.keys(numbers) as Name[]).find((name) => numbers[name] === number) ?? null;
 }
 
 /** null: any. Undefined: the number is unknown. */
@@ -158,5 +143,5 @@ function nameOrAny<Name extends string>(
   numbers: Readonly<Record<Name, number>>,
   number: number,
 ): Name | null | undefined {
-  return number === ANY ? null : (nameOf(numbers, number) ?? undefined);
+  return number === ANY ? null : nameOfNumber(numbers, number);
 }

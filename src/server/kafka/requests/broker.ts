@@ -1,7 +1,7 @@
 /** Requests that a broker makes for itself: registration, heartbeats, producer ids, ISR changes. */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
-import { type BrokerListener, SECURITY_PROTOCOLS, type SecurityProtocol } from '../../../metadata/records.ts';
-import type { RequestBody } from '../../../net/kafka/wire/apis.ts';
+import { SECURITY_PROTOCOLS } from '../../../metadata/records.ts';
+import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AlterPartitionCommand, AlterPartitionReply } from '../../../schema/commands/commands.ts';
 import { kafkaError } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
@@ -13,7 +13,12 @@ export const registerBroker: Handler<'BrokerRegistration'> = ({ body }, context,
     clusterId: body.clusterId,
     brokerId: body.brokerId,
     incarnationId: body.incarnationId,
-    listeners: body.listeners.map(listenerOf),
+    listeners: body.listeners.map(({ name, host, port, securityProtocol }) => ({
+      name,
+      host,
+      port,
+      securityProtocol: nameOfNumber(SECURITY_PROTOCOLS, securityProtocol) ?? 'PLAINTEXT',
+    })),
     features: body.features.map((feature) => ({
       name: feature.name,
       minVersion: feature.minSupportedVersion,
@@ -40,18 +45,14 @@ export const brokerHeartbeat: Handler<'BrokerHeartbeat'> = ({ body }, context, a
     offlineLogDirs: body.offlineLogDirs,
     cordonedLogDirs: body.cordonedLogDirs,
   } as const;
-  run(context, command, (reply, failure) => {
-    if (reply === null) answer({ errorCode: kafkaError(failure) });
-    else answer({ errorCode: ERROR_NUMBERS.NONE, ...reply });
-  });
+  run(context, command, (reply, failure) => answer({ errorCode: kafkaError(failure), ...reply }));
 };
 
 export const allocateProducerIds: Handler<'AllocateProducerIds'> = ({ body }, context, answer) => {
   const { brokerId, brokerEpoch } = body;
-  run(context, { kind: 'AllocateProducerIds', brokerId, brokerEpoch }, (reply, failure) => {
-    if (reply === null) answer({ errorCode: kafkaError(failure) });
-    else answer({ errorCode: ERROR_NUMBERS.NONE, ...reply });
-  });
+  run(context, { kind: 'AllocateProducerIds', brokerId, brokerEpoch }, (reply, failure) =>
+    answer({ errorCode: kafkaError(failure), ...reply }),
+  );
 };
 
 export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, context, answer) => {
@@ -82,35 +83,24 @@ export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, 
 };
 
 export const alterPartition: Handler<'AlterPartition'> = ({ body }, context, answer) => {
-  run(context, alterPartitionCommand(body), (reply, failure) => {
+  const topics: AlterPartitionCommand['topics'] = body.topics.map(({ topicId, partitions }) => ({
+    topicId,
+    partitions: partitions.map((partition) => ({
+      partition: partition.partitionIndex,
+      leaderEpoch: partition.leaderEpoch,
+      partitionEpoch: partition.partitionEpoch,
+      newIsr:
+        partition.newIsrWithEpochs.length > 0
+          ? partition.newIsrWithEpochs
+          : partition.newIsr.map((id) => ({ brokerId: id, brokerEpoch: -1 })),
+      leaderRecoveryState: partition.leaderRecoveryState === 1 ? 'RECOVERING' : 'RECOVERED',
+    })),
+  }));
+  const { brokerId, brokerEpoch } = body;
+  run(context, { kind: 'AlterPartition', brokerId, brokerEpoch, topics }, (reply, failure) => {
     answer({ errorCode: kafkaError(failure), topics: reply === null ? [] : alteredTopics(reply) });
   });
 };
-
-function alterPartitionCommand({
-  brokerId,
-  brokerEpoch,
-  topics,
-}: RequestBody<'AlterPartition'>): AlterPartitionCommand {
-  return {
-    kind: 'AlterPartition',
-    brokerId,
-    brokerEpoch,
-    topics: topics.map(({ topicId, partitions }) => ({
-      topicId,
-      partitions: partitions.map((partition) => ({
-        partition: partition.partitionIndex,
-        leaderEpoch: partition.leaderEpoch,
-        partitionEpoch: partition.partitionEpoch,
-        newIsr:
-          partition.newIsrWithEpochs.length > 0
-            ? partition.newIsrWithEpochs
-            : partition.newIsr.map((id) => ({ brokerId: id, brokerEpoch: -1 })),
-        leaderRecoveryState: partition.leaderRecoveryState === 1 ? 'RECOVERING' : 'RECOVERED',
-      })),
-    })),
-  };
-}
 
 function alteredTopics({ topics }: AlterPartitionReply) {
   return topics.map(({ topicId, partitions }) => ({
@@ -131,13 +121,4 @@ function alteredTopics({ topics }: AlterPartitionReply) {
       };
     }),
   }));
-}
-
-const PROTOCOL_NAMES = new Map(
-  (Object.entries(SECURITY_PROTOCOLS) as [SecurityProtocol, number][]).map(([name, number]) => [number, name]),
-);
-
-function listenerOf(listener: RequestBody<'BrokerRegistration'>['listeners'][number]): BrokerListener {
-  const { name, host, port } = listener;
-  return { name, host, port, securityProtocol: PROTOCOL_NAMES.get(listener.securityProtocol) ?? 'PLAINTEXT' };
 }

@@ -1,8 +1,9 @@
 /** Requests for settings of topics, brokers, groups and client metrics. */
 
 import { type Failure, failure } from '../../../base/error.ts';
-import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../../metadata/records.ts';
+import { CONFIG_RESOURCE_TYPES } from '../../../metadata/records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type {
   AlterConfigsReply,
   ConfigChange,
@@ -17,9 +18,6 @@ import { askForList, type Handler, run } from '../serving.ts';
 import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnSettings } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
-const TYPE_NAMES = new Map(
-  (Object.entries(CONFIG_RESOURCE_TYPES) as [ConfigResourceType, number][]).map(([name, number]) => [number, name]),
-);
 
 /** A resource as named in the request. */
 interface Named {
@@ -30,28 +28,27 @@ interface Named {
 export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, answer) => {
   const { known, unknown, loggers } = sorted(body.resources);
   run(context, { kind: 'AlterConfigs', resources: known, validateOnly: body.validateOnly }, (reply, problem) =>
-    answer({ responses: responses(reply?.resources ?? allFailed(known, problem), [...unknown, ...loggers]) }),
+    answer({ responses: [...responses(known, reply, problem), ...[...unknown, ...loggers].map(ofUnknownType)] }),
   );
 };
 
 export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ body }, context, answer) => {
   const { known, unknown, loggers } = sorted(body.resources);
-  const ofLoggers = loggers.map(({ resourceType, resourceName, configs }) => ({
-    resourceType,
-    resourceName,
-    ...problemOf(alterLoggers(context, resourceName, configs, body.validateOnly)),
-  }));
-  const odd: ConfigResource[] = [];
+  const ofLoggers = loggers.map((logger) =>
+    resultOf(logger, alterLoggers(context, logger.resourceName, logger.configs, body.validateOnly)),
+  );
+  const invalid: ConfigResource[] = [];
   const resources = known.flatMap(({ resourceType, resourceName, configs }) => {
     const changes = changesOf(configs);
-    if (changes === null) odd.push({ resourceType, resourceName });
+    if (changes === null) invalid.push({ resourceType, resourceName });
     return changes === null ? [] : [{ resourceType, resourceName, configs: changes }];
   });
-  run(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) => {
-    const oddOnes = allFailed(odd, failure('INVALID_REQUEST', 'there is no such operation on a setting'));
-    const others = responses([...(reply?.resources ?? allFailed(resources, problem)), ...oddOnes], unknown);
-    answer({ responses: [...others, ...ofLoggers] });
-  });
+  const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'there is no such operation on a setting'));
+  run(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
+    answer({
+      responses: [...responses(resources, reply, problem), ...ofInvalid, ...unknown.map(ofUnknownType), ...ofLoggers],
+    }),
+  );
 };
 
 type Change = RequestBody<'IncrementalAlterConfigs'>['resources'][number]['configs'][number];
@@ -70,10 +67,11 @@ function changesOf(configs: readonly Change[]): readonly ConfigChange[] | null {
 export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, answer) => {
   const { body } = request;
   const { known, unknown, loggers } = sorted(body.resources);
-  const ofLoggers = loggers.map(({ resourceType, resourceName }) => {
-    const result = describeLoggers(context, resourceName);
-    const isFailure = 'code' in result;
-    return { resourceType, resourceName, ...problemOf(isFailure ? result : null), configs: isFailure ? [] : result };
+  const ofLoggers = loggers.map((logger) => {
+    const result = describeLoggers(context, logger.resourceName);
+    return 'code' in result
+      ? { ...resultOf(logger, result), configs: [] }
+      : { ...resultOf(logger, null), configs: result };
   });
   const resources = known.map(({ resourceType, resourceName, configurationKeys }) => ({
     resourceType,
@@ -100,7 +98,7 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, an
   askForList(request, 'results', context, command, resultsOf, (list, result) => {
     if (result !== null) list.add(resultsOf({ resources: resources.map((resource) => ({ result, ...resource })) }, 0));
     list.add(ofLoggers);
-    list.add(unknown.map((resource) => ({ ...resource, ...problemOf(UNKNOWN_TYPE), configs: [] })));
+    list.add(unknown.map((resource) => ({ ...ofUnknownType(resource), configs: [] })));
     answer({ results: list.asField() });
   });
 };
@@ -130,43 +128,41 @@ function described(
   };
 }
 
-const UNKNOWN_TYPE = failure('INVALID_REQUEST', 'there are no settings of resources of this type');
+interface Sorted<R> {
+  /** Resources whose settings are stored here. */
+  readonly known: (Omit<R, 'resourceType'> & ConfigResource)[];
+  readonly loggers: R[];
+  readonly unknown: R[];
+}
 
-/** Sorts resources into those whose settings are stored here, loggers of nodes, and unknown types. */
-function sorted<R extends Named>(
-  resources: readonly R[],
-): {
-  readonly known: readonly (Omit<R, 'resourceType'> & ConfigResource)[];
-  readonly loggers: readonly R[];
-  readonly unknown: readonly Named[];
-} {
-  const known: (Omit<R, 'resourceType'> & ConfigResource)[] = [];
-  const loggers: R[] = [];
-  const unknown: Named[] = [];
+/** Sorts resources by their type. */
+function sorted<R extends Named>(resources: readonly R[]): Sorted<R> {
+  const sorted: Sorted<R> = { known: [], loggers: [], unknown: [] };
   for (const resource of resources) {
-    const resourceType = TYPE_NAMES.get(resource.resourceType);
-    const { resourceName } = resource;
-    if (resource.resourceType === BROKER_LOGGER) loggers.push(resource);
-    else if (resourceType === undefined) unknown.push({ resourceType: resource.resourceType, resourceName });
-    else known.push({ ...resource, resourceType });
+    const resourceType = nameOfNumber(CONFIG_RESOURCE_TYPES, resource.resourceType);
+    if (resource.resourceType === BROKER_LOGGER) sorted.loggers.push(resource);
+    else if (resourceType === undefined) sorted.unknown.push(resource);
+    else sorted.known.push({ ...resource, resourceType });
   }
-  return { known, loggers, unknown };
+  return sorted;
 }
 
-function allFailed(resources: readonly ConfigResource[], problem: Failure): AlterConfigsReply['resources'] {
-  return resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, failure: problem }));
+type Response = ResponseFields<'AlterConfigs'>['responses'][number];
+
+function resultOf({ resourceType, resourceName }: Named, problem: Failure | null): Response {
+  return { resourceType, resourceName, ...problemOf(problem) };
 }
 
+function ofUnknownType(resource: Named): Response {
+  return resultOf(resource, failure('INVALID_REQUEST', 'there are no settings of resources of this type'));
+}
+
+/** The results in the reply. Without a reply, all resources that were `asked` for have the `problem`. */
 function responses(
-  resources: AlterConfigsReply['resources'],
-  unknown: readonly Named[],
-): ResponseFields<'AlterConfigs'>['responses'] {
-  return [
-    ...resources.map(({ resourceType, resourceName, failure: problem }) => ({
-      resourceType: CONFIG_RESOURCE_TYPES[resourceType],
-      resourceName,
-      ...problemOf(problem),
-    })),
-    ...unknown.map((resource) => ({ ...resource, ...problemOf(UNKNOWN_TYPE) })),
-  ];
+  asked: readonly ConfigResource[],
+  reply: Pick<AlterConfigsReply, 'resources'> | null,
+  problem: Failure,
+): readonly Response[] {
+  const results = reply?.resources ?? asked.map((resource) => ({ ...resource, failure: problem }));
+  return results.map((one) => resultOf({ ...one, resourceType: CONFIG_RESOURCE_TYPES[one.resourceType] }, one.failure));
 }

@@ -1,44 +1,35 @@
 /** Features: the levels that the controllers support, the finalized levels, and changes of these. */
 
-import { failure } from '../../../base/error.ts';
+import { type Failure, failure } from '../../../base/error.ts';
 import { KRAFT_VERSION, METADATA_VERSION, SUPPORTED_FEATURES } from '../../../metadata/features.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { FeatureUpgradeType } from '../../../schema/commands/features.ts';
 import { problemOf } from '../errors.ts';
 import { type Context, type Handler, run } from '../serving.ts';
 
-/** Kafka's numbers begin at 1. */
-const UPGRADE_TYPES: readonly (FeatureUpgradeType | undefined)[] = [
-  undefined,
-  'UPGRADE',
-  'SAFE_DOWNGRADE',
-  'UNSAFE_DOWNGRADE',
-];
+const UPGRADE_TYPES: Readonly<Record<number, FeatureUpgradeType>> = {
+  1: 'UPGRADE',
+  2: 'SAFE_DOWNGRADE',
+  3: 'UNSAFE_DOWNGRADE',
+};
 
 export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, context, answer) => {
   const updates = body.featureUpdates.flatMap(({ feature, maxVersionLevel, upgradeType, allowDowngrade }) => {
     const type = apiVersion === 0 && allowDowngrade ? 'SAFE_DOWNGRADE' : UPGRADE_TYPES[upgradeType];
     return type === undefined ? [] : [{ feature, maxVersionLevel, upgradeType: type }];
   });
-  const respond = (problem: ReturnType<typeof problemOf>): void =>
+  const respond = (why: Failure): void => {
+    const problem = problemOf(why);
     // Up to version 1, the answer has a result for each feature.
     answer({ ...problem, results: body.featureUpdates.map(({ feature }) => ({ feature, ...problem })) });
-  if (updates.length < body.featureUpdates.length) {
-    respond(problemOf(failure('INVALID_UPDATE_VERSION', 'there is no such way to change a feature')));
-    return;
-  }
-  run(context, { kind: 'UpdateFeatures', updates, validateOnly: body.validateOnly }, (_reply, problem) =>
-    respond(problemOf(problem)),
-  );
+  };
+  const command = { kind: 'UpdateFeatures', updates, validateOnly: body.validateOnly } as const;
+  if (updates.length === body.featureUpdates.length) run(context, command, (_reply, problem) => respond(problem));
+  else respond(failure('INVALID_UPDATE_VERSION', 'there is no such way to change a feature'));
 };
 
-type Features = Pick<
-  ResponseFields<'ApiVersions'>,
-  'supportedFeatures' | 'finalizedFeaturesEpoch' | 'finalizedFeatures'
->;
-
 /** The features in the answer to ApiVersions, which every client requests first. */
-export function featuresTold({ service }: Context, apiVersion: number): Features {
+export function featuresTold({ service }: Context, apiVersion: number): Partial<ResponseFields<'ApiVersions'>> {
   const { levels, endOffset } = service.finalizedFeatures();
   const kraft = SUPPORTED_FEATURES.get(KRAFT_VERSION)?.max ?? 0;
   return {
@@ -87,4 +78,11 @@ export function tooOldFor(context: Context, written: number): string | null {
   const reads = `a broker of Kafka ${version} reads metadata.version ${highest} at most`;
   if (finalizedVersion(context) > highest) return `${reads}, and the log is written in ${written}: upgrade it`;
   return `${reads}, and the log still has records of ${written}: it can join when a snapshot has taken their place`;
+}
+
+/** Like {@link tooOldFor}, and logs the reason. */
+export function refusedAsTooOld(context: Context, written: number): boolean {
+  const why = tooOldFor(context, written);
+  if (why !== null) context.refused(why);
+  return why !== null;
 }

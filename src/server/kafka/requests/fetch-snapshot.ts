@@ -1,10 +1,10 @@
 /** FetchSnapshot: a broker reads the snapshot that it was offered, piece by piece. */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
-import { idForBroker } from '../../../net/kafka/log/control-records.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
-import { endpointOf, type Handler } from '../serving.ts';
-import { tooOldFor } from './feature.ts';
+import type { Handler } from '../serving.ts';
+import { refusedAsTooOld } from './feature.ts';
+import { leaderFor } from './fetch.ts';
 
 type AnswerPartition = ResponseFields<'FetchSnapshot'>['topics'][number]['partitions'][number];
 
@@ -23,30 +23,10 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, answe
     return;
   }
   const respond = (errorCode: number, piece: Partial<AnswerPartition> = {}): void => {
-    const { leader, epoch: leaderEpoch } = context.service.status();
-    const endpoint = leader && endpointOf(leader, context.listenerName);
-    const leaderId = leader === null || endpoint === null ? -1 : idForBroker(leader.id, body.replicaId);
-    answer({
-      errorCode: ERROR_NUMBERS.NONE,
-      topics: [
-        {
-          name: topic.name,
-          partitions: [
-            {
-              index: partition.partition,
-              errorCode,
-              snapshotId: id,
-              currentLeader: { leaderId, leaderEpoch },
-              size: 0,
-              position: partition.position,
-              unalignedRecords: new Uint8Array(),
-              ...piece,
-            },
-          ],
-        },
-      ],
-      nodeEndpoints: endpoint === null ? [] : [{ nodeId: leaderId, ...endpoint }],
-    });
+    const { currentLeader, nodeEndpoints } = leaderFor(context, body.replicaId);
+    const empty = { snapshotId: id, size: 0, position: partition.position, unalignedRecords: new Uint8Array() };
+    const partitions = [{ index: partition.partition, errorCode, currentLeader, ...empty, ...piece }];
+    answer({ errorCode: ERROR_NUMBERS.NONE, topics: [{ name: topic.name, partitions }], nodeEndpoints });
   };
   if (status.role !== 'leader' || partition.currentLeaderEpoch !== status.epoch) {
     const isOld = partition.currentLeaderEpoch < status.epoch;
@@ -56,11 +36,8 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, answe
   const wanted = { offset: offset(id.endOffset), epoch: epoch(id.epoch) };
   context.follower.brokerId = body.replicaId;
   context.follower.snapshot(wanted, Math.max(0, partition.position), Math.max(1, body.maxBytes), (piece) => {
-    const tooOld = piece === null ? null : tooOldFor(context, piece.metadataVersion);
-    if (tooOld !== null) {
-      context.refused(tooOld);
-      answer(null);
-    } else if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
+    if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
+    else if (refusedAsTooOld(context, piece.metadataVersion)) answer(null);
     else respond(ERROR_NUMBERS.NONE, { size: piece.sizeBytes, unalignedRecords: piece.bytes });
   });
 };

@@ -5,14 +5,18 @@
  * 2. An answer never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. An answer never names a leader without its endpoint.
  */
+
+import { concatenated } from '../../../base/bytes.ts';
 import { ERROR_NUMBERS } from '../../../base/error.ts';
+import { epoch, offset } from '../../../base/ids.ts';
+import type { Address } from '../../../config/address.ts';
 import { idForBroker } from '../../../net/kafka/log/control-records.ts';
 import type { KafkaBatch } from '../../../net/kafka/log/stored-batch.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
-import { type Followed, positionOf } from '../broker-follower.ts';
-import { type Answer, type Context, endpointOf, type Handler } from '../serving.ts';
-import { finalizedVersion, tooOldFor } from './feature.ts';
+import type { Followed } from '../broker-follower.ts';
+import { type Context, endpointOf, type Handler } from '../serving.ts';
+import { finalizedVersion, refusedAsTooOld, tooOldFor } from './feature.ts';
 
 /** The name and id of the metadata log as a topic. */
 export const LOG_TOPIC = '__cluster_metadata';
@@ -22,8 +26,8 @@ const MAX_WAIT_MS = 30_000;
 /** How soon to check again whether there is another leader. */
 const LEAVING_RETRY_MS = 20;
 
-type Topic = RequestBody<'Fetch'>['topics'][number];
-type Partition = Topic['partitions'][number];
+const NOTHING = new Uint8Array();
+
 type AnswerPartition = ResponseFields<'Fetch'>['responses'][number]['partitions'][number];
 
 export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, answer) => {
@@ -45,154 +49,108 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, answer) =
     answer(null);
     return;
   }
-  const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
-  const tooOld = tooOldFor(context, finalizedVersion(context));
-  if (tooOld !== null) {
-    context.refused(tooOld);
+  if (refusedAsTooOld(context, finalizedVersion(context))) {
     answer(null);
     return;
   }
-  const wait = Math.min(Math.max(0, body.maxWaitMs), MAX_WAIT_MS);
-  new Question(context, replicaId, topic, partition, answer).ask(
-    context.turns.nowMs() + wait,
-    Math.max(1, body.maxBytes),
-  );
+  const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
+  const respond: Question['respond'] = (errorCode, content = {}) => {
+    const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId);
+    const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };
+    const partitions = [{ partitionIndex: partition.partition, errorCode, currentLeader, ...empty, ...content }];
+    answer({ responses: [{ topic: topic.topic, topicId: topic.topicId, partitions }], nodeEndpoints });
+  };
+  const untilMs = context.turns.nowMs() + Math.min(Math.max(0, body.maxWaitMs), MAX_WAIT_MS);
+  const maxBytes = Math.max(1, body.maxBytes);
+  serve(context, { replicaId, partition, untilMs, maxBytes, respond, disconnect: () => answer(null) });
 };
 
-class Question {
-  readonly #context: Context;
-  readonly #replicaId: number;
-  readonly #topic: Topic;
-  readonly #partition: Partition;
-  readonly #answer: Answer<'Fetch'>;
+/** A valid Fetch of the metadata log. */
+interface Question {
+  readonly replicaId: number;
+  readonly partition: RequestBody<'Fetch'>['topics'][number]['partitions'][number];
+  /** When it must be answered, by the monotonic clock. */
+  readonly untilMs: number;
+  readonly maxBytes: number;
+  readonly respond: (errorCode: number, content?: Partial<AnswerPartition>) => void;
+  readonly disconnect: () => void;
+}
 
-  constructor(context: Context, replicaId: number, topic: Topic, partition: Partition, answer: Answer<'Fetch'>) {
-    this.#replicaId = replicaId;
-    this.#context = context;
-    this.#topic = topic;
-    this.#partition = partition;
-    this.#answer = answer;
+function serve(context: Context, question: Question): void {
+  if (context.isOver()) return;
+  const status = context.service.status();
+  if (!leadsFor(question, status)) {
+    sendToLeader(context, question, status);
+    return;
   }
-
-  ask(until: number, maxBytes: number): void {
-    if (this.#context.isOver()) return;
-    const status = this.#context.service.status();
-    if (!this.#isOurs(status)) {
-      this.#sendToLeader(status, until, maxBytes);
+  const { follower, positions, turns } = context;
+  const { replicaId, untilMs, maxBytes } = question;
+  const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = question.partition;
+  if (replicaId >= 0) positions.note(replicaId, replicaDirectoryId, fetchOffset, status.stableOffset);
+  const stopWaiting = turns.after(Math.max(0, untilMs - turns.nowMs()), () => {
+    follower.giveUp();
+    sendRecords(context, question, []);
+  });
+  const take = (followed: Followed): void => {
+    const unreadable = followed.kind === 'batches' ? lastUnreadable(context, followed.batches) : null;
+    if (unreadable !== null) {
+      follower.replace(unreadable.endOffset, maxBytes, take);
       return;
     }
-    const { follower, positions, turns } = this.#context;
-    const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = this.#partition;
-    if (this.#replicaId >= 0) positions.note(this.#replicaId, replicaDirectoryId, fetchOffset, status.stableOffset);
-    const stopWaiting = turns.after(Math.max(0, until - turns.nowMs()), () => {
-      follower.giveUp();
-      this.#records([]);
-    });
-    const take = (followed: Followed): void => {
-      const unreadable = followed.kind === 'batches' ? this.#unreadable(followed.batches) : null;
-      if (unreadable !== null) {
-        follower.replace(unreadable.endOffset, maxBytes, take);
-        return;
-      }
-      stopWaiting();
-      if (followed.kind === 'batches') this.#records(followed.batches);
-      else if (followed.kind === 'snapshot') this.#snapshot(followed.id);
-      // A position that is not in this log is solved by a snapshot, any other problem by a new connection.
-      else this.#answer(null);
-    };
-    follower.brokerId = this.#replicaId;
-    follower.next(positionOf(fetchOffset, lastFetchedEpoch), maxBytes, take);
-  }
+    stopWaiting();
+    if (followed.kind === 'batches') sendRecords(context, question, followed.batches);
+    else if (followed.kind === 'snapshot')
+      question.respond(ERROR_NUMBERS.NONE, { snapshotId: { endOffset: followed.id.offset, epoch: followed.id.epoch } });
+    // A position that is not in this log is solved by a snapshot, any other problem by a new connection.
+    else question.disconnect();
+  };
+  follower.brokerId = replicaId;
+  follower.next({ offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) }, maxBytes, take);
+}
 
-  /** The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null: none. */
-  #unreadable(batches: readonly KafkaBatch[]): KafkaBatch | null {
-    if (tooOldFor(this.#context, finalizedVersion(this.#context)) !== null) return null;
-    const last = batches.findLast(({ metadataVersion }) => tooOldFor(this.#context, metadataVersion) !== null);
-    if (last === undefined) return null;
-    this.#context.refused(tooOldFor(this.#context, last.metadataVersion) ?? '');
-    return last;
-  }
+/** The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null: none. */
+function lastUnreadable(context: Context, batches: readonly KafkaBatch[]): KafkaBatch | null {
+  if (tooOldFor(context, finalizedVersion(context)) !== null) return null;
+  return batches.findLast(({ metadataVersion }) => refusedAsTooOld(context, metadataVersion)) ?? null;
+}
 
-  /** Whether this node leads in the epoch that the broker knows. */
-  #isOurs({ role, epoch }: NodeStatus): boolean {
-    return role === 'leader' && this.#partition.currentLeaderEpoch === epoch;
-  }
+/** Whether this node leads in the epoch that the broker knows. */
+function leadsFor({ partition }: Question, status: NodeStatus): boolean {
+  return status.role === 'leader' && partition.currentLeaderEpoch === status.epoch;
+}
 
-  #records(batches: readonly KafkaBatch[]): void {
-    const status = this.#context.service.status();
-    // The broker would refuse records of a newer epoch than it knows.
-    if (!this.#isOurs(status)) {
-      this.#respond(status, ERROR_NUMBERS.FENCED_LEADER_EPOCH, {});
-      return;
-    }
-    const tooOld = tooOldFor(this.#context, Math.max(0, ...batches.map(({ metadataVersion }) => metadataVersion)));
-    if (tooOld !== null) {
-      this.#context.refused(tooOld);
-      this.#answer(null);
-      return;
-    }
-    const end = batches.at(-1)?.endOffset ?? this.#partition.fetchOffset;
-    this.#respond(status, ERROR_NUMBERS.NONE, { highWatermark: end, records: joined(batches) });
-  }
-
-  #snapshot({ offset, epoch }: { readonly offset: number; readonly epoch: number }): void {
-    const status = this.#context.service.status();
-    this.#respond(status, ERROR_NUMBERS.NONE, { snapshotId: { endOffset: offset, epoch } });
-  }
-
-  #sendToLeader(status: NodeStatus, until: number, maxBytes: number): void {
-    const { currentLeaderEpoch } = this.#partition;
-    const isLeaving = status.leader?.id === status.nodeId && status.role !== 'leader';
-    // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and again.
-    const { turns } = this.#context;
-    if (isLeaving && turns.nowMs() < until) {
-      turns.after(LEAVING_RETRY_MS, () => this.ask(until, maxBytes));
-      return;
-    }
-    const error =
-      currentLeaderEpoch < status.epoch
-        ? ERROR_NUMBERS.FENCED_LEADER_EPOCH
-        : currentLeaderEpoch > status.epoch
-          ? ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH
-          : ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER;
-    this.#respond(status, error, {});
-  }
-
-  #respond({ leader, epoch }: NodeStatus, errorCode: number, partition: Partial<AnswerPartition>): void {
-    const endpoint = leader && endpointOf(leader, this.#context.listenerName);
-    const leaderId = leader === null || endpoint === null ? -1 : idForBroker(leader.id, this.#replicaId);
-    this.#answer({
-      responses: [
-        {
-          topic: this.#topic.topic,
-          topicId: this.#topic.topicId,
-          partitions: [
-            {
-              partitionIndex: this.#partition.partition,
-              errorCode,
-              highWatermark: -1,
-              logStartOffset: 0,
-              currentLeader: { leaderId, leaderEpoch: epoch },
-              abortedTransactions: [],
-              records: NOTHING,
-              ...partition,
-            },
-          ],
-        },
-      ],
-      nodeEndpoints: endpoint === null ? [] : [{ nodeId: leaderId, host: endpoint.host, port: endpoint.port }],
-    });
+function sendRecords(context: Context, question: Question, batches: readonly KafkaBatch[]): void {
+  // The broker would refuse records of a newer epoch than it knows.
+  if (!leadsFor(question, context.service.status())) question.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
+  else if (refusedAsTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion))))
+    question.disconnect();
+  else {
+    const highWatermark = batches.at(-1)?.endOffset ?? question.partition.fetchOffset;
+    question.respond(ERROR_NUMBERS.NONE, { highWatermark, records: concatenated(batches.map(({ bytes }) => bytes)) });
   }
 }
 
-const NOTHING = new Uint8Array();
+function sendToLeader(context: Context, question: Question, status: NodeStatus): void {
+  const { turns } = context;
+  const { currentLeaderEpoch } = question.partition;
+  const isLeaving = status.leader?.id === status.nodeId && status.role !== 'leader';
+  // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and again.
+  if (isLeaving && turns.nowMs() < question.untilMs) turns.after(LEAVING_RETRY_MS, () => serve(context, question));
+  else if (currentLeaderEpoch < status.epoch) question.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
+  else if (currentLeaderEpoch > status.epoch) question.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);
+  else question.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
+}
 
-function joined(batches: readonly KafkaBatch[]): Uint8Array {
-  const bytes = new Uint8Array(batches.reduce((sum, batch) => sum + batch.bytes.length, 0));
-  let at = 0;
-  for (const batch of batches) {
-    bytes.set(batch.bytes, at);
-    at += batch.bytes.length;
-  }
-  return bytes;
+interface NamedLeader {
+  readonly currentLeader: { readonly leaderId: number; readonly leaderEpoch: number };
+  readonly nodeEndpoints: readonly (Address & { readonly nodeId: number })[];
+}
+
+/** The fields that tell a broker who leads, in the answers to Fetch and FetchSnapshot. */
+export function leaderFor({ service, listenerName }: Context, brokerId: number): NamedLeader {
+  const { leader, epoch: leaderEpoch } = service.status();
+  const endpoint = leader && endpointOf(leader, listenerName);
+  const leaderId = leader === null || endpoint === null ? -1 : idForBroker(leader.id, brokerId);
+  const nodeEndpoints = endpoint === null ? [] : [{ nodeId: leaderId, host: endpoint.host, port: endpoint.port }];
+  return { currentLeader: { leaderId, leaderEpoch }, nodeEndpoints };
 }

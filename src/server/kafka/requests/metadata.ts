@@ -38,7 +38,6 @@ export const metadata: Handler<'Metadata'> = (request, context, answer) => {
     ? null
     : (body.topics ?? []).map(({ name, topicId }): TopicSelector => (name === null ? { topicId } : { name }));
   withNodes(context, isAll, (nodes, controllerId) => {
-    const brokers = nodes.map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
     const { clusterId } = context.service.status();
     const up = new Set(nodes.map(({ nodeId }) => nodeId));
     const convert = (topic: Described): MetadataTopic => mayAppear(topicOf(topic, up), body.allowAutoTopicCreation);
@@ -51,7 +50,7 @@ export const metadata: Handler<'Metadata'> = (request, context, answer) => {
         // A client that may describe no topic gets an empty list, as from a broker.
         const seesNothing = isAll && failure?.code === 'CLUSTER_AUTHORIZATION_FAILED';
         const errorCode = kafkaError(seesNothing ? null : failure);
-        answer({ errorCode, brokers, clusterId, controllerId, topics: topics.end() });
+        answer({ errorCode, brokers: nodes, clusterId, controllerId, topics: topics.end() });
       },
     );
   });

@@ -45,17 +45,8 @@ export function describeLoggers(context: Context, nodeId: string): Described | F
   if (problem !== null) return problem;
   const value = context.node.logLevel()?.toUpperCase() ?? null;
   if (value === null) return [];
-  return [
-    {
-      name: ROOT,
-      value,
-      readOnly: false,
-      configSource: SOURCE,
-      isSensitive: false,
-      synonyms: [],
-      configType: CONFIG_TYPES.STRING,
-    },
-  ];
+  const about = { readOnly: false, configSource: SOURCE, isSensitive: false, configType: CONFIG_TYPES.STRING };
+  return [{ name: ROOT, value, synonyms: [], ...about }];
 }
 
 /** null: it succeeded, or (`validateOnly`) would succeed. */

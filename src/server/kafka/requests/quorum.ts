@@ -2,13 +2,14 @@
 
 import { ERROR_NUMBERS, type Failure, failure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
-import { METADATA_VERSION } from '../../../metadata/features.ts';
+import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { VoterChange } from '../../../raft/voter-changes.ts';
 import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
-import { kafkaError, problemOf } from '../errors.ts';
+import { problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';
-import { type Context, describeBrokers, type Handler, isNotLeading, run } from '../serving.ts';
+import { type Context, describeBrokers, endpointOf, type Handler, isNotLeading, run } from '../serving.ts';
+import { finalizedVersion } from './feature.ts';
 import { LOG_TOPIC } from './fetch.ts';
 import { brokerNodes } from './metadata.ts';
 
@@ -16,7 +17,7 @@ export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, p
   service.describeQuorum((result) => {
     if ('code' in result) {
       if (isNotLeading(result)) notLeading?.();
-      answer({ errorCode: kafkaError(result), errorMessage: result.message, topics: [] });
+      answer({ ...problemOf(result), topics: [] });
       return;
     }
     const { leaderId, leaderEpoch, highWatermark, voters, observers } = result;
@@ -56,37 +57,29 @@ function replicaOf(replica: ReplicaDescription) {
 export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, answer) => {
   const { clusterId } = context.service.status();
   const { endpointType } = body;
-  const fail = (failure: Failure): void =>
-    answer({ errorCode: kafkaError(failure), errorMessage: failure.message, endpointType, clusterId, brokers: [] });
+  const respond = (problem: Failure | null, controllerId = -1, brokers: readonly Member[] = []): void =>
+    answer({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
   if (endpointType === CONTROLLERS) {
     context.service.describeQuorum((result) => {
-      if ('code' in result) fail(result);
-      else
-        answer({
-          ...problemOf(null),
-          endpointType,
-          clusterId,
-          controllerId: result.leaderId,
-          brokers: controllers(result, context),
-        });
+      if ('code' in result) respond(result);
+      else respond(null, result.leaderId, controllers(result, context));
     }, 'local');
     return;
   }
   describeBrokers(context, (reply, failure) => {
-    if (reply === null) {
-      fail(failure);
-      return;
-    }
-    const nodes = brokerNodes(reply, context).filter(({ isFenced }) => body.includeFencedBrokers || !isFenced);
-    const brokers = nodes.map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node }));
-    answer({ ...problemOf(null), endpointType, clusterId, controllerId: nodes[0]?.nodeId ?? -1, brokers });
+    const nodes = reply === null ? [] : brokerNodes(reply, context);
+    const listed = nodes.filter(({ isFenced }) => body.includeFencedBrokers || !isFenced);
+    const brokers = listed.map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node }));
+    respond(failure, brokers[0]?.brokerId, brokers);
   });
 };
 
-function controllers({ voters }: QuorumDescription, { listenerName }: Context) {
-  return voters.flatMap(({ id, endpoints }) => {
-    const endpoint = endpoints.find(({ name }) => name === listenerName) ?? endpoints[0];
-    return endpoint === undefined ? [] : [{ brokerId: id, host: endpoint.host, port: endpoint.port }];
+type Member = ResponseFields<'DescribeCluster'>['brokers'][number];
+
+function controllers({ voters }: QuorumDescription, { listenerName }: Context): readonly Member[] {
+  return voters.flatMap((voter) => {
+    const endpoint = endpointOf(voter, listenerName);
+    return endpoint === null ? [] : [{ brokerId: voter.id, ...endpoint }];
   });
 }
 
@@ -122,19 +115,12 @@ export const removeRaftVoter: Handler<'RemoveRaftVoter'> = ({ body }, context, a
 const CONTROLLER_UNREGISTRATION = 33;
 
 /** Controllers are not registered here. Kafka's tool gets the same answer as for an unknown one there. */
-export const unregisterController: Handler<'UnregisterController'> = ({ body }, { service }, answer) => {
-  const [, level = 0] = service.finalizedFeatures().levels.find(([name]) => name === METADATA_VERSION) ?? [];
-  const problem =
-    level < CONTROLLER_UNREGISTRATION
-      ? failure(
-          'UNSUPPORTED_VERSION',
-          `that needs metadata.version ${CONTROLLER_UNREGISTRATION}; the cluster has ${level}`,
-        )
-      : failure(
-          'CONTROLLER_ID_NOT_REGISTERED',
-          `controller ${body.controllerId} has no registration: Quorate's controllers need none`,
-        );
-  answer(problemOf(problem));
+export const unregisterController: Handler<'UnregisterController'> = ({ body }, context, answer) => {
+  const level = finalizedVersion(context);
+  const tooLow = `that needs metadata.version ${CONTROLLER_UNREGISTRATION}; the cluster has ${level}`;
+  const unknown = `controller ${body.controllerId} has no registration: Quorate's controllers need none`;
+  if (level < CONTROLLER_UNREGISTRATION) answer(problemOf(failure('UNSUPPORTED_VERSION', tooLow)));
+  else answer(problemOf(failure('CONTROLLER_ID_NOT_REGISTERED', unknown)));
 };
 
 function change(

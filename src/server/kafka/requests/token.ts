@@ -37,16 +37,9 @@ export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }
     tokenRequesterPrincipalType: typeAndName(requester).type,
     tokenRequesterPrincipalName: typeAndName(requester).name,
   };
+  const times = { issueTimestampMs: NO_TIME, expiryTimestampMs: NO_TIME, maxTimestampMs: NO_TIME };
   const refuse = (errorCode: number): void =>
-    answer({
-      errorCode,
-      ...principals,
-      issueTimestampMs: NO_TIME,
-      expiryTimestampMs: NO_TIME,
-      maxTimestampMs: NO_TIME,
-      tokenId: '',
-      hmac: new Uint8Array(0),
-    });
+    answer({ errorCode, ...principals, ...times, tokenId: '', hmac: new Uint8Array(0) });
   if (asker === null) {
     refuse(ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED);
     return;
@@ -60,13 +53,8 @@ export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }
     requester: asker,
   } as const;
   run(context, command, (reply, failure) => {
-    if (reply === null) {
-      refuse(tokenError(failure));
-      return;
-    }
-    const { tokenId, issueTimestampMs, expiryTimestampMs, maxTimestampMs } = reply.token;
-    const times = { issueTimestampMs, expiryTimestampMs, maxTimestampMs };
-    answer({ errorCode: ERROR_NUMBERS.NONE, ...principals, ...times, tokenId, hmac: reply.hmac });
+    if (reply === null) refuse(tokenError(failure));
+    else answer({ errorCode: ERROR_NUMBERS.NONE, ...principals, ...reply.token, hmac: reply.hmac });
   });
 };
 

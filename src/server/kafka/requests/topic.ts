@@ -27,10 +27,7 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
     assignments:
       topic.assignments.length === 0
         ? null
-        : topic.assignments.map(({ partitionIndex, brokerIds }) => ({
-            partition: partitionIndex,
-            replicas: brokerIds,
-          })),
+        : topic.assignments.map((one) => ({ partition: one.partitionIndex, replicas: one.brokerIds })),
     configs: topic.configs,
   }));
   const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
@@ -42,37 +39,27 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
   const asked = apiVersion < CONFIGS_SINCE ? {} : ({ includeDefaultConfigs: true } as const);
   const command = { kind: 'CreateTopics', topics, validateOnly, client, ...asked } as const;
   const done = (reply: CreateTopicsReply | null, failure: Failure): void => {
+    const resultOf = ({ name, result }: CreateTopicsReply['topics'][number]): Created => {
+      if ('code' in result) return { name, topicId: ZERO_UUID, ...problemOf(result) };
+      const { topicId, partitions: numPartitions, replicationFactor } = result;
+      const created = { name, topicId, ...problemOf(null) };
+      if (!maySeeConfigs(name)) return { ...created, topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED };
+      const configs = configsOf(configsByTopic.get(name) ?? [], reply?.defaultConfigs ?? []);
+      return { ...created, numPartitions, replicationFactor, configs };
+    };
     const results = reply?.topics ?? topics.map(({ name }) => ({ name, result: failure }));
-    answer({
-      throttleTimeMs: reply?.throttleMs ?? 0,
-      topics: results.map(({ name, result }) =>
-        'code' in result
-          ? { name, topicId: ZERO_UUID, ...problemOf(result) }
-          : {
-              name,
-              topicId: result.topicId,
-              ...problemOf(null),
-              ...(maySeeConfigs(name)
-                ? {
-                    numPartitions: result.partitions,
-                    replicationFactor: result.replicationFactor,
-                    configs: configsOf(configsByTopic.get(name) ?? [], reply?.defaultConfigs ?? []),
-                  }
-                : { topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED }),
-            },
-      ),
-    });
+    answer({ throttleTimeMs: reply?.throttleMs ?? 0, topics: results.map(resultOf) });
   };
   run(context, command, done, areInternal ? 'broker' : undefined);
 };
 
-type ToldConfig = NonNullable<ResponseFields<'CreateTopics'>['topics'][number]['configs']>[number];
+type Created = ResponseFields<'CreateTopics'>['topics'][number];
 
 /** All settings of a new topic: its own, and the effective defaults for the others. */
 function configsOf(
   own: RequestBody<'CreateTopics'>['topics'][number]['configs'],
   defaults: readonly ConfigDescription[],
-): readonly ToldConfig[] {
+): NonNullable<Created['configs']> {
   const values = new Map(own.map(({ name, value }) => [name, value]));
   return defaults.map(({ name, value, source, isSensitive }) => ({
     name,
@@ -94,9 +81,7 @@ export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersi
       ? failureOf('INVALID_REQUEST', problem.message)
       : problem;
   run(context, { kind: 'DeleteTopics', topics, client }, (reply, failure) => {
-    const results =
-      reply?.topics ??
-      topics.map((topic) => ({ name: 'name' in topic ? topic.name : null, topicId: idOf(topic), failure }));
+    const results = reply?.topics ?? topics.map((topic) => ({ name: null, topicId: null, ...topic, failure }));
     answer({
       throttleTimeMs: reply?.throttleMs ?? 0,
       responses: results.map(({ name, topicId, failure: problem }) => ({
@@ -125,6 +110,8 @@ export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, 
   });
 };
 
+type Elected = ResponseFields<'ElectLeaders'>['replicaElectionResults'][number]['partitionResult'][number];
+
 export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, answer) => {
   const partitions =
     body.topicPartitions?.flatMap(({ topic, partitions: numbers }) =>
@@ -132,35 +119,14 @@ export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, answer)
     ) ?? null;
   const electionType = body.electionType === 1 ? 'UNCLEAN' : 'PREFERRED';
   run(context, { kind: 'ElectLeaders', electionType, partitions }, (reply, failure) => {
-    if (reply === null) {
-      answer({ errorCode: kafkaError(failure), replicaElectionResults: [] });
-      return;
+    // Kafka lists partitions under their topics.
+    const byTopic = new Map<string, Elected[]>();
+    for (const { topic, partition, failure: problem } of reply?.partitions ?? []) {
+      const results = byTopic.get(topic) ?? [];
+      results.push({ partitionId: partition, ...problemOf(problem) });
+      byTopic.set(topic, results);
     }
-    const results = grouped(reply.partitions, ({ topic }) => topic);
-    answer({
-      replicaElectionResults: results.map(([topic, ofTopic]) => ({
-        topic,
-        partitionResult: ofTopic.map(({ partition, failure: problem }) => ({
-          partitionId: partition,
-          ...problemOf(problem),
-        })),
-      })),
-    });
+    const replicaElectionResults = [...byTopic].map(([topic, partitionResult]) => ({ topic, partitionResult }));
+    answer({ errorCode: kafkaError(failure), replicaElectionResults });
   });
 };
-
-function idOf(topic: TopicSelector) {
-  return 'topicId' in topic ? topic.topicId : null;
-}
-
-/** Groups items by key. Keys and items keep their order. Kafka's answers list partitions under their topics. */
-function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): readonly (readonly [K, readonly T[]])[] {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return [...groups];
-}

@@ -4,20 +4,15 @@ import { type Failure, failure } from '../../../base/error.ts';
 import {
   QUOTA_ENTITY_TYPES,
   type QuotaEntity,
-  type QuotaEntityType,
   SCRAM_MECHANISMS,
-  type ScramCredential,
   type ScramMechanism,
 } from '../../../metadata/security-records.ts';
 import type { RequestBody } from '../../../net/kafka/wire/apis.ts';
+import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import { keysOf } from '../../../net/tls/scram-keys.ts';
-import type { AlterClientQuotasCommand } from '../../../schema/commands/commands.ts';
+import type { AlterClientQuotasCommand, Replies } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
-
-const MECHANISMS = new Map(
-  (Object.entries(SCRAM_MECHANISMS) as [ScramMechanism, number][]).map(([name, number]) => [number, name]),
-);
 
 const UNSUPPORTED_SASL_MECHANISM = 33;
 
@@ -46,9 +41,9 @@ export const alterClientQuotas: Handler<'AlterClientQuotas'> = ({ body }, contex
 function entityOf(parts: WireEntity): QuotaEntity | Failure {
   const entity: QuotaEntity[number][] = [];
   for (const { entityType, entityName } of parts) {
-    const isKnown = (QUOTA_ENTITY_TYPES as readonly string[]).includes(entityType);
-    if (!isKnown) return failure('INVALID_REQUEST', `there are no quotas for each '${entityType}'`);
-    entity.push({ type: entityType as QuotaEntityType, name: entityName });
+    const type = QUOTA_ENTITY_TYPES.find((known) => known === entityType);
+    if (type === undefined) return failure('INVALID_REQUEST', `there are no quotas for each '${entityType}'`);
+    entity.push({ type, name: entityName });
   }
   return entity;
 }
@@ -57,7 +52,7 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
   /** Users with an unknown mechanism, and its number. */
   const unknown = new Map<string, number>();
   const mechanismOf = (name: string, number: number): ScramMechanism | null => {
-    const mechanism = MECHANISMS.get(number) ?? null;
+    const mechanism = nameOfNumber(SCRAM_MECHANISMS, number) ?? null;
     if (mechanism === null) unknown.set(name, number);
     return mechanism;
   };
@@ -68,15 +63,8 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
   const upsertions = body.upsertions.flatMap(({ name, mechanism: number, saltedPassword, salt, iterations }) => {
     const mechanism = mechanismOf(name, number);
     if (mechanism === null) return [];
-    const credential: ScramCredential = {
-      name,
-      mechanism,
-      // Copied, because the message is released with the request.
-      salt: salt.slice(),
-      iterations,
-      ...keysOf(mechanism, saltedPassword),
-    };
-    return credential;
+    // The salt is copied, because the message is released with the request.
+    return { name, mechanism, salt: salt.slice(), iterations, ...keysOf(mechanism, saltedPassword) };
   });
   // One invalid entry refuses all changes of its user.
   const isWhole = ({ name }: { readonly name: string }): boolean => !unknown.has(name);
@@ -109,18 +97,13 @@ export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials
     'results',
     context,
     { kind: 'DescribeUserScramCredentials', users },
-    (part) =>
-      part.users.map(({ user, result }) => ({
-        user,
-        ...problemOf('code' in result ? result : null),
-        credentialInfos:
-          'code' in result
-            ? []
-            : result.credentials.map(({ mechanism, iterations }) => ({
-                mechanism: SCRAM_MECHANISMS[mechanism],
-                iterations,
-              })),
-      })),
+    (part) => part.users.map(describedUser),
     (list, problem) => answer({ ...problemOf(problem), results: list.asField() }),
   );
 };
+
+function describedUser({ user, result }: Replies['DescribeUserScramCredentials']['users'][number]) {
+  if ('code' in result) return { user, ...problemOf(result), credentialInfos: [] };
+  const credentialInfos = result.credentials.map((one) => ({ ...one, mechanism: SCRAM_MECHANISMS[one.mechanism] }));
+  return { user, ...problemOf(null), credentialInfos };
+}
