@@ -10,6 +10,7 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { BoundedMap } from '../bounded-map.ts';
 
 /** All addresses of a name, in the system's order. Rejects with the system's error. */
 export type AskSystem = (name: string) => Promise<readonly string[]>;
@@ -26,13 +27,14 @@ export class NameLookups {
   readonly #patienceMs: number;
   readonly #maxNames: number;
   readonly #underWay = new Map<string, Promise<readonly string[]>>();
-  /** The last answers, the newest last. */
-  readonly #known = new Map<string, readonly string[]>();
+  /** The last answers. */
+  readonly #known: BoundedMap<string, readonly string[]>;
 
   constructor(ask: AskSystem = askSystem, { patienceMs = 20, maxNames = 256 }: NameLookupOptions = {}) {
     this.#ask = ask;
     this.#patienceMs = patienceMs;
     this.#maxNames = maxNames;
+    this.#known = new BoundedMap(maxNames);
   }
 
   /** Resolves with at least one address. Rejects with UNREACHABLE and the reason if there is none, with OVERLOADED if too many names wait. */
@@ -58,7 +60,7 @@ export class NameLookups {
   async #answerOf(host: string): Promise<readonly string[]> {
     try {
       const addresses = await this.#ask(host);
-      this.#remember(host, addresses);
+      this.#known.set(host, addresses);
       return addresses;
     } catch (thrown) {
       const code = thrown instanceof Error && 'code' in thrown ? thrown.code : null;
@@ -68,13 +70,6 @@ export class NameLookups {
     } finally {
       this.#underWay.delete(host);
     }
-  }
-
-  #remember(host: string, addresses: readonly string[]): void {
-    this.#known.delete(host);
-    this.#known.set(host, addresses);
-    const [oldest] = this.#known.keys();
-    if (this.#known.size > this.#maxNames && oldest !== undefined) this.#known.delete(oldest);
   }
 }
 

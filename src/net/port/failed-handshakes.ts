@@ -2,13 +2,14 @@
 import type { Socket } from 'node:net';
 import { messageOf } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { BoundedMap } from '../bounded-map.ts';
 
 /** Number of logged failures that are remembered. */
 const MAX_LOGGED = 1000;
 
 export class FailedHandshakes {
   readonly #log: DriverObserver['log'];
-  readonly #logged = new Set<string>();
+  readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
   #closed = false;
 
   constructor(log: DriverObserver['log']) {
@@ -36,8 +37,7 @@ export class FailedHandshakes {
     if (this.#closed) return;
     const key = `${remoteAddress} ${code}`;
     if (this.#logged.has(key)) return;
-    if (this.#logged.size >= MAX_LOGGED) this.#logged.delete(this.#logged.values().next().value ?? '');
-    this.#logged.add(key);
+    this.#logged.set(key, true);
     this.#log('warn', 'tls-handshake-failed', { peer: remoteAddress, code, message });
   }
 }

@@ -3,6 +3,7 @@
  * takes milliseconds, so those of recently used tokens are cached.
  */
 import type { DelegationToken, ScramMechanism } from '../../metadata/security-records.ts';
+import { BoundedMap } from '../bounded-map.ts';
 import { type ScramSecret, type ScramUser, secretOf } from './scram-exchange.ts';
 
 /** The present delegation tokens in this controller's metadata. */
@@ -17,7 +18,7 @@ export class KnownTokens {
   readonly #sign: (tokenId: string) => Uint8Array;
   readonly #source: () => TokenSource;
   readonly #wallMs: () => number;
-  readonly #secrets = new Map<string, ScramSecret>();
+  readonly #secrets = new BoundedMap<string, ScramSecret>(MOST_REMEMBERED);
 
   constructor(sign: (tokenId: string) => Uint8Array, source: () => TokenSource, wallMs: () => number = Date.now) {
     this.#sign = sign;
@@ -42,10 +43,7 @@ export class KnownTokens {
   #secretOf(tokenId: string, mechanism: ScramMechanism): ScramSecret {
     const key = `${mechanism} ${tokenId}`;
     const secret = this.#secrets.get(key) ?? secretOf(mechanism, Buffer.from(this.#sign(tokenId)).toString('base64'));
-    // Inserted again at the end, so that the first entry is the least recently used one.
-    this.#secrets.delete(key);
     this.#secrets.set(key, secret);
-    if (this.#secrets.size > MOST_REMEMBERED) this.#secrets.delete(this.#secrets.keys().next().value ?? '');
     return secret;
   }
 }

@@ -1,5 +1,6 @@
 /** The position of each Kafka broker in the log. As in Kafka, brokers appear as observers of the quorum. */
 import type { Uuid } from '../../base/uuid.ts';
+import { BoundedMap } from '../../net/bounded-map.ts';
 
 export interface BrokerPosition {
   readonly replicaId: number;
@@ -17,8 +18,7 @@ const MAX_BROKERS = 10_000;
 
 export class BrokerPositions {
   readonly #wallMs: () => number;
-  /** The broker with the latest request is the last one. */
-  readonly #positions = new Map<number, BrokerPosition>();
+  readonly #positions = new BoundedMap<number, BrokerPosition>(MAX_BROKERS);
 
   constructor(wallMs: () => number) {
     this.#wallMs = wallMs;
@@ -28,9 +28,6 @@ export class BrokerPositions {
   note(replicaId: number, directoryId: Uuid, logEndOffset: number, stableOffset: number): void {
     const now = this.#wallMs();
     const before = this.#positions.get(replicaId);
-    this.#positions.delete(replicaId);
-    const [oldest] = this.#positions.keys();
-    if (this.#positions.size >= MAX_BROKERS && oldest !== undefined) this.#positions.delete(oldest);
     this.#positions.set(replicaId, {
       replicaId,
       replicaDirectoryId: directoryId,

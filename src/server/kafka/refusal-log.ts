@@ -1,5 +1,6 @@
 /** Logs refused requests: each address and kind once, however often it occurs, and only a few each second. */
 import { LogRate } from '../../base/log-rate.ts';
+import { BoundedMap } from '../../net/bounded-map.ts';
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
@@ -9,7 +10,7 @@ const MAX_LETTERS = 500;
 export class RefusalLog {
   readonly #log: (peer: string, message: string) => void;
   readonly #nowMs: () => number;
-  readonly #logged = new Set<string>();
+  readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
   readonly #rate = new LogRate();
 
   constructor(log: (peer: string, message: string) => void, nowMs: () => number = () => performance.now()) {
@@ -23,8 +24,7 @@ export class RefusalLog {
     if (this.#logged.has(key)) return;
     const untold = this.#rate.admit(this.#nowMs());
     if (untold === null) return;
-    if (this.#logged.size >= MAX_LOGGED) this.#logged.delete(this.#logged.values().next().value ?? '');
-    this.#logged.add(key);
+    this.#logged.set(key, true);
     const shown = message.length > MAX_LETTERS ? `${message.slice(0, MAX_LETTERS)}…` : message;
     this.#log(peer, untold === 0 ? shown : `${shown} (and ${untold} refusals before it that are not in the log)`);
   }
