@@ -38,11 +38,8 @@ export class AclJudge {
     if (orRole !== undefined && principal.roles.has(orRole)) return null;
     const { acls, topics } = this.#source();
     const needs = declarationOf(command.kind).needs(command, topics);
-    return refusalOf(
-      principal,
-      host,
-      needs.find((need) => !this.#mayDo(acls.index, principal, host, need)),
-    );
+    const missing = needs.find((need) => !this.#mayDo(acls.index, principal, host, need));
+    return missing === undefined ? null : refusalOf(principal, host, missing);
   }
 
   /** Whether a principal may perform an operation. */
@@ -101,8 +98,7 @@ export class AclJudge {
   }
 }
 
-function refusalOf({ name, subject }: Principal, host: string, need: Need | undefined): string | null {
-  if (need === undefined) return null;
+function refusalOf({ name, subject }: Principal, host: string, need: Need): string {
   const { operation, resourceType, resourceName } = need;
   const what = resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
   const who = name ?? `the certificate of ${subject}, which no principal rule names,`;

@@ -55,14 +55,8 @@ export function divided(command: Command): { readonly rest: Divisible; items(): 
 /** The error for an item that no ACL allows. */
 export function codeOf(item: Divisible): Failure['code'] {
   if (!('resources' in item)) return 'TOPIC_AUTHORIZATION_FAILED';
-  switch (item.resources[0]?.resourceType) {
-    case 'TOPIC':
-      return 'TOPIC_AUTHORIZATION_FAILED';
-    case 'GROUP':
-      return 'GROUP_AUTHORIZATION_FAILED';
-    default:
-      return 'CLUSTER_AUTHORIZATION_FAILED';
-  }
+  const type = item.resources[0]?.resourceType;
+  return type === 'TOPIC' || type === 'GROUP' ? `${type}_AUTHORIZATION_FAILED` : 'CLUSTER_AUTHORIZATION_FAILED';
 }
 
 /** Removes the topics that the client may not see from an answer. */

@@ -10,6 +10,7 @@ import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { BoundedMap } from '../../net/bounded-map.ts';
 import { COMMANDS, type Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
 import type { AclJudge } from './acl-judge.ts';
@@ -51,15 +52,15 @@ export interface Caller {
    * Why a request that is not a command is refused; `what` names it in the message. `need`: what ACLs must allow; null:
    * nothing; left out: the need that corresponds to the role.
    */
-  refusalOf(what: string, role: Role | undefined, need?: Need | null): Failure | null;
+  refusalOf(what: string, role: Role, need?: Need | null): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
   isAllowed(need: Need): boolean;
   /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
   onBehalfOf(name: string, host: string): Caller;
 }
 
-/** Facts about a connection that hold for all its principals. */
-type Client = Required<Pick<Connected, 'peer' | 'isCurrent'>> & { readonly certificateProblem: string };
+/** The connection of a caller, which is the same for all principals that a broker names on it. */
+type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
 
 const TOLD_SECRETS: readonly Role[] = ['controller', 'broker', 'admin'];
 
@@ -76,13 +77,14 @@ export interface GateOptions {
   readonly wanted?: string;
 }
 
+const OUTDATED = 'the user of this connection was removed, or has another password now; log in again';
 const CERTIFICATE = 'Show one of an authority of this listener (caFile in security.listeners of the controllers)';
 
 export class Gate {
   readonly #principals: Principals;
   readonly #log: DriverObserver['log'];
   readonly #options: GateOptions;
-  readonly #logged = new Set<string>();
+  readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
 
   constructor(rules: AccessRules, log: DriverObserver['log'], options: GateOptions = { judge: null, anonymous: null }) {
     this.#principals = new Principals(rules);
@@ -91,97 +93,93 @@ export class Gate {
   }
 
   callerOf({ peer, certificate, certificateProblem, user = null, isCurrent = () => true }: Connected): Caller {
-    const name = user === null ? this.#options.anonymous : `User:${user}`;
-    const unnamed = name === null ? null : this.#principals.named(name);
-    const principal = certificate === null || user !== null ? unnamed : this.#principals.of(certificate);
-    const isAnonymous = certificate === null && user === null;
-    const client = { peer, certificateProblem: certificateProblem ?? 'it showed no certificate', isCurrent };
-    return this.#caller(client, hostOf(peer), principal, isAnonymous);
+    const connection = { peer, isCurrent };
+    const host = hostOf(peer);
+    const { anonymous } = this.#options;
+    if (user !== null) return this.#known(connection, host, this.#principals.named(`User:${user}`));
+    if (certificate !== null) return this.#known(connection, host, this.#principals.of(certificate));
+    if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
+    return this.#unauthenticated(connection, certificateProblem ?? 'it showed no certificate');
   }
 
-  #caller(client: Client, host: string, principal: Principal | null, isAnonymous = false): Caller {
-    const { peer, certificateProblem, isCurrent } = client;
-    const { judge, anonymous } = this.#options;
-    const refused = (what: string, why: string | null): Failure | null => {
-      if (why === null) return null;
-      this.#note(peer, principal, principal === null ? certificateProblem : what, why);
-      return failure('CLUSTER_AUTHORIZATION_FAILED', why);
-    };
-    const outdated = (): string | null =>
-      isCurrent() ? null : 'the user of this connection was removed, or has another password now; log in again';
-    const missing = (what: string, ...roles: readonly (Role | undefined)[]): string | null =>
-      principal === null
-        ? notLetIn(certificateProblem, this.#options.wanted ?? CERTIFICATE)
-        : missingRole(principal, roles, what);
-    const whyNot = (command: Command, others: readonly (Role | undefined)[], by = judge): string | null => {
-      const why =
-        by !== null && principal !== null
-          ? by.refusal(principal, host, command, ...others)
-          : principal !== null && isOwnAffair(command)
-            ? null
-            : missing(command.kind, COMMANDS[command.kind].role, ...others);
-      return why ?? wrongBroker(principal, command);
-    };
+  /** A client without a principal: all its requests are refused. */
+  #unauthenticated(connection: Connection, problem: string): Caller {
+    const why = `this client is not let in: ${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
+    const refused = (): Failure => this.#refuse(connection.peer, null, problem, why);
     return {
-      name: principal?.name ?? null,
-      isKnown: principal !== null,
+      name: null,
+      isKnown: false,
+      isAnonymous: true,
+      isToldSecrets: false,
+      isSuper: false,
+      refusal: refused,
+      allowed: refused,
+      refusalOf: refused,
+      isAllowed: () => this.#options.judge === null,
+      onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
+    };
+  }
+
+  #known(connection: Connection, host: string, principal: Principal, isAnonymous = false): Caller {
+    const { peer, isCurrent } = connection;
+    const { judge, anonymous } = this.#options;
+    const refused = (what: string, why: string | null): Failure | null =>
+      why === null ? null : this.#refuse(peer, principal, what, why);
+    const whyNot = (command: Command, orRole: Role | undefined, by = judge): string | null =>
+      (by === null ? missingRoleFor(principal, command, orRole) : by.refusal(principal, host, command, orRole)) ??
+      wrongBroker(principal, command);
+    const refusal: Caller['refusal'] = (command, orRole) =>
+      refused(command.kind, isCurrent() ? whyNot(command, orRole) : OUTDATED);
+    return {
+      name: principal.name,
+      isKnown: true,
       isAnonymous,
       get isToldSecrets() {
-        if (principal === null) return false;
-        return judge === null
-          ? TOLD_SECRETS.some((role) => principal.roles.has(role))
-          : judge.takesPart(principal, host);
+        return judge?.takesPart(principal, host) ?? TOLD_SECRETS.some((role) => principal.roles.has(role));
       },
-      isSuper: principal?.isSuper ?? false,
-      refusal: (command, ...others) => refused(command.kind, outdated() ?? whyNot(command, others)),
-      allowed: (command, ...others) => {
-        const ended = refused(command.kind, outdated());
-        if (ended !== null) return ended;
-        const why = whyNot(command, others);
-        if (judge === null || principal === null) return refused(command.kind, why) ?? wholeOf(command);
+      isSuper: principal.isSuper,
+      refusal,
+      allowed: (command, orRole) => {
+        if (!isCurrent()) return this.#refuse(peer, principal, command.kind, OUTDATED);
+        const whole = refused(command.kind, whyNot(command, orRole));
+        if (judge === null) return whole ?? wholeOf(command);
         const judgeNow = judge.now();
         const parts = divided(command);
-        if (why === null) {
+        if (whole === null) {
           const maySee = parts === null ? judgeNow.visibleTopics(principal, host) : null;
-          return maySee === null
-            ? wholeOf(command)
-            : { command, completion: () => (reply) => withoutHidden(reply, maySee) };
+          if (maySee === null) return wholeOf(command);
+          return { command, completion: () => (reply) => withoutHidden(reply, maySee) };
         }
-        if (parts === null || whyNot(parts.rest, others, judgeNow) !== null)
-          return refused(command.kind, why) ?? wholeOf(command);
-        this.#note(peer, principal, command.kind, why);
+        if (parts === null || whyNot(parts.rest, orRole, judgeNow) !== null) return whole;
         const items = parts.items();
         const verdicts = items.map((item) => {
-          const message = whyNot(item, others, judgeNow);
+          const message = whyNot(item, orRole, judgeNow);
           return message === null ? null : failure(codeOf(item), message);
         });
         return allowedPart(command, items, verdicts);
       },
       refusalOf: (what, role, need) => {
-        const ended = refused(what, outdated());
-        if (ended !== null) return ended;
-        if (judge === null || principal === null || role === undefined) return refused(what, missing(what, role));
+        if (!isCurrent()) return refused(what, OUTDATED);
+        if (judge === null) return refused(what, missingRole(principal, what, role));
+        if (role !== 'controller') return refused(what, judge.refusalOf(principal, host, what, role, need));
         // ACLs need a quorum, so they cannot decide who joins it. If clients need not authenticate, every controller may.
-        if (role === 'controller') return anonymous === null ? refused(what, missing(what, role)) : null;
-        return refused(what, judge.refusalOf(principal, host, what, role, need));
+        return anonymous === null ? refused(what, missingRole(principal, what, role)) : null;
       },
-      isAllowed: (need) => judge === null || (principal !== null && judge.allows(principal, host, need)),
-      onBehalfOf: (name, from) => this.#caller(client, from, this.#principals.named(name)),
+      isAllowed: (need) => judge === null || judge.allows(principal, host, need),
+      onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     };
   }
 
-  #note(peer: string, principal: Principal | null, what: string, message: string): void {
+  /** Logs a refusal, once for each client and `what`, and returns it. */
+  #refuse(peer: string, principal: Principal | null, what: string, message: string): Failure {
     const who = principal === null ? hostOf(peer) : `${principal.subject} ${principal.name}`;
     const key = `${who} ${what}`;
-    if (this.#logged.has(key)) return;
-    if (this.#logged.size >= MAX_LOGGED) this.#logged.delete(this.#logged.values().next().value ?? '');
-    this.#logged.add(key);
-    this.#log('warn', 'access-refused', {
-      peer,
-      principal: principal?.name ?? null,
-      subject: principal?.subject ?? null,
-      message,
-    });
+    if (!this.#logged.has(key)) {
+      this.#logged.set(key, true);
+      const { name = null, subject = null } = principal ?? {};
+      this.#log('warn', 'access-refused', { peer, principal: name, subject, message });
+    }
+    return failure('CLUSTER_AUTHORIZATION_FAILED', message);
   }
 }
 
@@ -190,29 +188,23 @@ function hostOf(peer: string): string {
   return peer.slice(0, peer.lastIndexOf(':'));
 }
 
-function notLetIn(why: string, wanted: string): string {
-  return `this client is not let in: ${why}. ${wanted}`;
+/** Why the roles of a principal do not allow a command; null: they do. */
+function missingRoleFor(principal: Principal, command: Command, orRole: Role | undefined): string | null {
+  return isOwnAffair(command) ? null : missingRole(principal, command.kind, COMMANDS[command.kind].role, orRole);
 }
 
-/** Why a principal may not do what requires one of these roles; null: it may. */
-function missingRole(
-  { name, subject, roles }: Principal,
-  needed: readonly (Role | undefined)[],
-  what: string,
-): string | null {
-  const fits = (role: Role | undefined): boolean =>
-    role !== undefined && (roles.has(role) || (role === 'readOnly' && roles.size > 0));
-  if (needed.some(fits)) return null;
+/** Why a principal may not do `what`, which requires `role` or else `orRole`; null: it may. */
+function missingRole({ name, subject, roles }: Principal, what: string, role: Role, orRole?: Role): string | null {
+  const fits = (one: Role): boolean => roles.has(one) || (one === 'readOnly' && roles.size > 0);
+  if (fits(role) || (orRole !== undefined && fits(orRole))) return null;
   const whose = subject === '' ? 'a certificate without a subject' : `the certificate of ${subject}`;
   const who = name === null ? `${whose}, which no principal rule names,` : name;
   const has = roles.size === 0 ? 'has no role' : `has the role ${[...roles].join(', ')}`;
-  const [role = 'one that does not exist'] = needed;
   return `${who} ${has}, and ${what} needs ${role} (security.roles of the controllers)`;
 }
 
 /** Why a broker's certificate does not match the broker in a command. */
-function wrongBroker(principal: Principal | null, command: Command): string | null {
-  const bound = principal?.brokerId ?? null;
+function wrongBroker({ name, brokerId: bound }: Principal, command: Command): string | null {
   switch (command.kind) {
     case 'RegisterBroker':
     case 'BrokerHeartbeat':
@@ -220,7 +212,7 @@ function wrongBroker(principal: Principal | null, command: Command): string | nu
     case 'AllocateProducerIds':
     case 'AssignReplicasToDirs':
       if (bound === null || bound === command.brokerId) return null;
-      return `${principal?.name} speaks for broker ${bound}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
+      return `${name} speaks for broker ${bound}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
     default:
       return null;
   }
