@@ -41,18 +41,13 @@ const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 export async function moves(asker: Asker, query: Query): Promise<Page<Move>> {
   const { topics } = await asker.execute({ kind: 'ListPartitionReassignments', topics: null });
   const { state } = asker.node.driver.inspect();
+  const { defaults } = asker.node.config;
   const moves = topics.flatMap(({ name, partitions }) => {
     const topic = state.topics.byName(name);
-    // This controller may not know a new topic yet.
-    const known = partitions.filter(({ partition }) => partition < (topic?.partitionCount ?? 0));
-    return topic === undefined
-      ? []
-      : known.map(
-          ({ partition }): Move => ({
-            topic: name,
-            ...partitionRow(state, asker.node.config.defaults, topic, partition),
-          }),
-        );
+    // This controller may not know a new topic or partition yet.
+    if (topic === undefined) return [];
+    const known = partitions.filter(({ partition }) => partition < topic.partitionCount);
+    return known.map(({ partition }) => ({ topic: name, ...partitionRow(state, defaults, topic, partition) }));
   });
   return page(asker, moves, query, 'partitions', 'reassign', 'list');
 }
@@ -73,20 +68,15 @@ export async function features(asker: Asker): Promise<FeatureList> {
 export function snapshot(asker: Asker): SnapshotState {
   const { driver, metrics } = asker.node;
   const { snapshot, log } = driver.inspect();
-  const found =
-    snapshot === null
-      ? null
-      : {
-          endOffset: snapshot.id.offset,
-          epoch: snapshot.id.epoch,
-          bytes: snapshot.sizeBytes,
-          wallMs: metrics.snapshotMs,
-        };
-  const { startOffset: logStartOffset, endOffset: logEndOffset } = log;
   return {
-    snapshot: found,
-    logStartOffset,
-    logEndOffset,
+    snapshot: snapshot && {
+      endOffset: snapshot.id.offset,
+      epoch: snapshot.id.epoch,
+      bytes: snapshot.sizeBytes,
+      wallMs: metrics.snapshotMs,
+    },
+    logStartOffset: log.startOffset,
+    logEndOffset: log.endOffset,
     ...told(asker.node, 'snapshot', 'save', 'metadata.checkpoint'),
   };
 }
@@ -98,13 +88,8 @@ export async function users(asker: Asker, query: Query): Promise<Page<UserRow>> 
     return { name: user, mechanisms: 'code' in result ? [] : result.credentials.map(({ mechanism }) => mechanism) };
   });
   rows.sort((a, b) => naturalOrder(a.name, b.name));
-  return page(
-    asker,
-    rows.filter(({ name }) => fits(query, name)),
-    query,
-    'users',
-    'list',
-  );
+  const found = rows.filter(({ name }) => fits(query, name));
+  return page(asker, found, query, 'users', 'list');
 }
 
 /** Parameters `text`, `offset`, `limit`. */

@@ -4,7 +4,13 @@
  * list.
  */
 
-import type { Acl } from '../../metadata/security-records.ts';
+import type {
+  BrokerExplanation,
+  ExplainedBrokerState,
+  Explanation,
+  PartitionExplanation,
+} from '../../schema/commands/explanations.ts';
+import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
 // --- every answer ----------------------------------------------------------------------------------------------------
 
@@ -82,13 +88,8 @@ export interface Overview extends Told {
   readonly samples: Samples;
 }
 
-export interface PartitionCounts {
+export interface PartitionCounts extends Readonly<RowCounts> {
   readonly total: number;
-  readonly offline: number;
-  readonly underReplicated: number;
-  readonly underMinIsr: number;
-  /** The leader is not the preferred replica. */
-  readonly notPreferred: number;
   /** When they were counted; null: not yet. `total` and `offline` are always current. */
   readonly countedMs: number | null;
 }
@@ -173,7 +174,7 @@ export interface BrokerList extends Page<BrokerRow> {
 
 export interface BrokerRow {
   readonly id: number;
-  readonly state: 'unfenced' | 'fenced' | 'stopping';
+  readonly state: ExplainedBrokerState;
   /** Why it does not serve and how to fix that, as text; null: unfenced. */
   readonly reason: string | null;
   readonly msSinceLastContact: number | null;
@@ -199,55 +200,18 @@ export interface BrokerDetail extends Told {
 // --- GET /api/explain/brokers/:id; GET /api/explain/partitions/:topic/:partition -------------------------------------------
 
 /** Full sentences, the same as in `quorate brokers explain`. */
-export interface Explained extends Told {
-  readonly summary: string;
-  /** What is wrong; null: nothing. */
-  readonly reason: string | null;
-  /** How to fix it; null: nothing to fix. */
-  readonly remedy: string | null;
-}
-
-export interface ExplainedBroker extends Explained {
-  readonly brokerId: number;
-  readonly state: BrokerRow['state'];
-}
-
-export interface ExplainedPartition extends Explained {
-  readonly topic: string;
-  readonly partition: number;
-  readonly state: 'healthy' | 'under-replicated' | 'under-min-isr' | 'offline';
-  /** Ordered by preference. */
-  readonly replicas: readonly {
-    readonly brokerId: number;
-    readonly standing: 'leader' | 'in-sync' | 'eligible' | 'last-known-leader' | 'out-of-sync';
-    /** Its broker is active, and its directory is online. */
-    readonly isAvailable: boolean;
-    readonly words: string;
-  }[];
-  /** The result that an election of this type would have now. */
-  readonly preferredElection: Forecast;
-  readonly uncleanElection: Forecast;
-}
-
-export interface Forecast {
-  /** The new leader; null: nothing would change. */
-  readonly leader: number | null;
-  readonly mayLoseRecords: boolean;
-  readonly words: string;
-}
+export type Explained = Told & Explanation<string>;
+export type ExplainedBroker = Told & BrokerExplanation;
+export type ExplainedPartition = Told & PartitionExplanation;
 
 // --- GET /api/topics?text=…&only=offline|under-replicated|under-min-isr|not-preferred|with-overrides&order=name|trouble&offset=0&limit=100
 
-export interface TopicRow {
+export interface TopicRow extends Readonly<RowCounts> {
   readonly name: string;
   readonly id: string;
   readonly partitions: number;
   /** Replication factor of its first partition. */
   readonly replicationFactor: number;
-  readonly offline: number;
-  readonly underReplicated: number;
-  readonly underMinIsr: number;
-  readonly notPreferred: number;
   /** Settings of this topic that override defaults; secrets are hidden. */
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 }
@@ -271,7 +235,7 @@ export interface PartitionRow {
   readonly adding: readonly number[];
   readonly removing: readonly number[];
   /** The worst problem. `recovering`: an unclean election may have lost records. */
-  readonly trouble: 'offline' | 'underMinIsr' | 'recovering' | 'underReplicated' | 'notPreferred' | null;
+  readonly trouble: PartitionProblem | 'recovering' | null;
 }
 
 /** GET /api/partitions/map: a heat map of any number of partitions. */
@@ -380,39 +344,7 @@ export interface LogRecord {
 
 // --- POST /api/changes --------------------------------------------------------------------------------------------------
 
-/** A change that the console can make. It needs the role admin. */
-export type ChangeRequest = (
-  | {
-      readonly kind: 'create-topic';
-      readonly name: string;
-      readonly partitions: number;
-      readonly replicationFactor: number;
-    }
-  | { readonly kind: 'elect-leaders'; readonly topic: string | null; readonly partition: number | null }
-  | { readonly kind: 'transfer-leadership'; readonly to: number | null }
-  | {
-      readonly kind: 'move-partition';
-      readonly topic: string;
-      readonly partition: number;
-      /** Starts with the preferred leader; null: cancel the current move. */
-      readonly replicas: readonly number[] | null;
-    }
-  | { readonly kind: 'set-feature'; readonly feature: string; readonly level: number }
-  /** `value` null: restore the default. */
-  | {
-      readonly kind: 'set-setting';
-      readonly resourceType: 'TOPIC' | 'BROKER';
-      readonly resourceName: string;
-      readonly name: string;
-      readonly value: string | null;
-    }
-  | { readonly kind: 'set-password'; readonly user: string; readonly password: string }
-  | { readonly kind: 'remove-user'; readonly user: string }
-  | { readonly kind: 'add-acl' | 'remove-acl'; readonly acl: Acl }
-) & {
-  /** Only report what would happen. */
-  readonly dryRun: boolean;
-};
+export type { ChangeRequest } from './change-request.ts';
 
 export interface ChangeAnswer {
   /** The command line that does the same. */

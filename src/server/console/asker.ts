@@ -3,11 +3,12 @@
  * questions for the leader fail at once.
  */
 
-import { errorOf, type Failure, QuorateError } from '../../base/error.ts';
+import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type {
+  CommandResult,
   ControllerDescription,
   ElectionHistory,
   LeadershipTransfer,
@@ -42,16 +43,9 @@ export class Asker implements HealthAdmin {
       this.#mustKnowLeader();
       return this.client.get().execute(command, { timeoutMs: COMMAND_PATIENCE_MS });
     }
-    return new Promise((resolve, reject) => {
-      this.node.service.submit(
-        command,
-        (result) => {
-          if (result.kind === 'reply') resolve(result.reply as Replies[C['kind']]);
-          else reject(errorOf(result.failure));
-        },
-        origin,
-      );
-    });
+    const result = await new Promise<CommandResult>((done) => this.node.service.submit(command, done, origin));
+    if (result.kind === 'failed') throw errorOf(result.failure);
+    return result.reply as Replies[C['kind']];
   }
 
   /** Returns the new leader. */
@@ -60,17 +54,7 @@ export class Asker implements HealthAdmin {
       this.#mustKnowLeader();
       return this.client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_PATIENCE_MS });
     }
-    return new Promise((resolve, reject) => {
-      this.node.service.transferLeadership(
-        to,
-        dryRun,
-        (result) => {
-          if ('code' in result) reject(errorOf(result));
-          else resolve(result);
-        },
-        origin,
-      );
-    });
+    return resultOf<LeadershipTransfer>((done) => this.node.service.transferLeadership(to, dryRun, done, origin));
   }
 
   async describeQuorum(): Promise<QuorumDescription> {
@@ -83,12 +67,7 @@ export class Asker implements HealthAdmin {
 
   /** What this controller knows. Only the leader knows the progress of the others. */
   describeQuorumHere(): Promise<QuorumDescription> {
-    return new Promise((resolve, reject) => {
-      this.node.service.describeQuorum((result) => {
-        if ('code' in result) reject(errorOf(result));
-        else resolve(result);
-      }, 'local');
-    });
+    return resultOf<QuorumDescription>((done) => this.node.service.describeQuorum(done, 'local'));
   }
 
   async describeCluster({ address }: { readonly address: string }): Promise<ControllerDescription> {
@@ -111,9 +90,13 @@ export class Asker implements HealthAdmin {
   }
 }
 
+/** Waits for a call of the service, and throws its failure. */
+async function resultOf<T extends object>(call: (done: (result: T | Failure) => void) => void): Promise<T> {
+  return succeeded(await new Promise<T | Failure>(call));
+}
+
 /** Throws the failure in a reply about one thing. */
 export function unlessFailed<T extends object>(result: T | undefined): Exclude<T, Failure> {
-  if (result !== undefined && !('code' in result)) return result as Exclude<T, Failure>;
-  const { code, message } = (result ?? { code: 'UNKNOWN_SERVER_ERROR', message: 'the answer is empty' }) as Failure;
-  throw new QuorateError(code, message);
+  if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer is empty');
+  return succeeded(result);
 }

@@ -13,7 +13,7 @@ import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
 import type { Query } from './query.ts';
-import { SharedAnswer } from './shared-answer.ts';
+import { shared } from './shared-answer.ts';
 
 const FRESH_MS = 1_000;
 
@@ -25,11 +25,11 @@ interface Sessions {
 
 export class BrokersView {
   readonly #asker: Asker;
-  readonly #sessions = new SharedAnswer(FRESH_MS, () => this.#ask());
+  readonly #sessions: () => Promise<Sessions>;
 
   constructor(asker: Asker) {
     this.#asker = asker;
-    asker.node.history.watch(() => this.#sessions.forget());
+    this.#sessions = shared(FRESH_MS, () => this.#ask(), asker.node.history);
   }
 
   /** Parameters `state`, `text`, `offset`, `limit`. */
@@ -37,7 +37,7 @@ export class BrokersView {
     const wanted = query.choice('state', ['unfenced', 'fenced', 'stopping']);
     const text = query.text('text').toLowerCase();
     const { offset, limit } = query.page();
-    const { brokers, problem } = await this.#sessions.get();
+    const { brokers, problem } = await this.#sessions();
     const fitting = this.#asker.node.driver
       .inspect()
       .state.brokers.all()
@@ -52,7 +52,7 @@ export class BrokersView {
 
   /** Throws BROKER_ID_NOT_REGISTERED. */
   async describe(id: number): Promise<BrokerDetail> {
-    const { brokers, problem } = await this.#sessions.get();
+    const { brokers, problem } = await this.#sessions();
     const broker = this.#asker.node.driver.inspect().state.brokers.get(id);
     if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${id} is not registered`);
     return {

@@ -8,54 +8,54 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
 } from '../../metadata/security-records.ts';
-import type { ChangeRequest } from './api.ts';
 
 const MAX_INT32 = 2_147_483_647;
-const dryRun = z.boolean();
+const filled = z.string().min(1);
 const id = z.number().int().min(0).max(MAX_INT32);
 /** −1: use the cluster's default. */
 const count = z.number().int().min(-1).max(MAX_INT32);
 
 const acl = z.strictObject({
   resourceType: nameIn(ACL_RESOURCE_TYPES),
-  resourceName: z.string().min(1),
+  resourceName: filled,
   patternType: nameIn(ACL_PATTERN_TYPES),
-  principal: z.string().min(1),
-  host: z.string().min(1),
+  principal: filled,
+  host: filled,
   operation: nameIn(ACL_OPERATIONS),
   permissionType: nameIn(ACL_PERMISSION_TYPES),
 });
 
+/** A change of one kind. With `dryRun`, the answer only says what would happen. */
+function change<Kind extends string, Fields extends z.ZodRawShape>(kind: Kind, fields: Fields) {
+  return z.strictObject({ kind: z.literal(kind), ...fields, dryRun: z.boolean() });
+}
+
 const REQUEST = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('create-topic'),
-    name: z.string(),
-    partitions: count,
-    replicationFactor: count,
-    dryRun,
-  }),
-  z.strictObject({ kind: z.literal('elect-leaders'), topic: z.string().nullable(), partition: id.nullable(), dryRun }),
-  z.strictObject({ kind: z.literal('transfer-leadership'), to: id.nullable(), dryRun }),
-  z.strictObject({
-    kind: z.literal('move-partition'),
+  change('create-topic', { name: z.string(), partitions: count, replicationFactor: count }),
+  change('elect-leaders', { topic: z.string().nullable(), partition: id.nullable() }),
+  change('transfer-leadership', { to: id.nullable() }),
+  change('move-partition', {
     topic: z.string(),
     partition: id,
-    replicas: z.array(id).min(1).max(MAX_REPLICAS).nullable(),
-    dryRun,
+    /** Starts with the preferred leader; null: cancel the current move. */
+    replicas: z.array(id).min(1).max(MAX_REPLICAS).readonly().nullable(),
   }),
-  z.strictObject({ kind: z.literal('set-feature'), feature: z.string(), level: id, dryRun }),
-  z.strictObject({
-    kind: z.literal('set-setting'),
+  change('set-feature', { feature: z.string(), level: id }),
+  change('set-setting', {
     resourceType: z.enum(['TOPIC', 'BROKER']),
-    resourceName: z.string().min(1),
-    name: z.string().min(1),
+    resourceName: filled,
+    name: filled,
+    /** null: restore the default. */
     value: z.string().nullable(),
-    dryRun,
   }),
-  z.strictObject({ kind: z.literal('set-password'), user: z.string().min(1), password: z.string().min(1), dryRun }),
-  z.strictObject({ kind: z.literal('remove-user'), user: z.string().min(1), dryRun }),
-  z.strictObject({ kind: z.enum(['add-acl', 'remove-acl']), acl, dryRun }),
+  change('set-password', { user: filled, password: filled }),
+  change('remove-user', { user: filled }),
+  change('add-acl', { acl }),
+  change('remove-acl', { acl }),
 ]);
+
+/** A change that the console can make. It needs the role admin. */
+export type ChangeRequest = Readonly<z.infer<typeof REQUEST>>;
 
 /** Accepts the keys of `names`. */
 function nameIn<K extends string>(names: Readonly<Record<K, unknown>>): z.ZodType<K> {

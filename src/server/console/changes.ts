@@ -9,11 +9,18 @@ import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
+import { counted } from '../../controller/explain-broker.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import { replicasProblem } from '../../metadata/replica-checks.ts';
 import type { Acl, AclResourceType } from '../../metadata/security-records.ts';
 import { newCredential } from '../../net/tls/scram-keys.ts';
-import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
+import type {
+  AlterUserScramCredentialsCommand,
+  Command,
+  CreatedTopic,
+  NewTopic,
+  Replies,
+} from '../../schema/commands/commands.ts';
 import type { Origin } from '../../schema/descriptions.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeAnswer, ChangeRequest, PartitionRow } from './api.ts';
@@ -27,16 +34,28 @@ import { partitionRow } from './topic-rows.ts';
 /** Maximum number of names in a sentence. The rest are counted. */
 const MAX_NAMES = 10;
 
-export async function makeChange(
-  asker: Asker,
-  slices: Slices,
-  { body, principal, address }: HttpRequest,
-): Promise<ChangeAnswer> {
-  const change = readChange(body);
-  const origin = { principal, address };
+type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
+
+/** What is needed to make one change. */
+interface Maker {
+  readonly asker: Asker;
+  readonly slices: Slices;
+  /** Who has requested the change. */
+  readonly origin: Origin;
+  /** Runs a command in the name of `origin`. */
+  readonly execute: <C extends Command>(command: C) => Promise<Replies[C['kind']]>;
+  /** The command line with these words. */
+  readonly line: (...words: readonly string[]) => string;
+}
+
+export async function makeChange(asker: Asker, slices: Slices, request: HttpRequest): Promise<ChangeAnswer> {
+  const change = readChange(request.body);
+  const origin = { principal: request.principal, address: request.address };
+  const execute: Maker['execute'] = (command) => asker.execute(command, origin);
+  const line: Maker['line'] = (...words) => commandLine(asker.node.config, ...words);
   const isPassedOn = !asker.leads;
   try {
-    const answer = await carryOut(asker, slices, change, origin);
+    const answer = await carryOut(change, { asker, slices, origin, execute, line });
     // The active controller logs the change, but sees only this controller as the client.
     if (isPassedOn && !change.dryRun)
       asker.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
@@ -47,57 +66,54 @@ export async function makeChange(
   }
 }
 
-function carryOut(asker: Asker, slices: Slices, change: ChangeRequest, origin: Origin): Promise<ChangeAnswer> {
+function carryOut(change: ChangeRequest, maker: Maker): Promise<ChangeAnswer> {
   switch (change.kind) {
     case 'create-topic':
-      return createTopic(asker, change, origin);
+      return createTopic(change, maker);
     case 'elect-leaders':
-      return electLeaders(asker, slices, change, origin);
+      return electLeaders(change, maker);
     case 'transfer-leadership':
-      return transferLeadership(asker, change, origin);
+      return transferLeadership(change, maker);
     case 'move-partition':
-      return movePartition(asker, change, origin);
+      return movePartition(change, maker);
     case 'set-feature':
-      return setFeature(asker, change, origin);
+      return setFeature(change, maker);
     case 'set-setting':
-      return setSetting(asker, change, origin);
+      return setSetting(change, maker);
     case 'set-password':
-      return setPassword(asker, change, origin);
+      return setPassword(change, maker);
     case 'remove-user':
-      return removeUser(asker, change, origin);
+      return removeUser(change, maker);
     case 'add-acl':
     case 'remove-acl':
-      return changeAcl(asker, change, origin);
+      return changeAcl(change, maker);
     default:
       return assertNever(change);
   }
 }
 
-async function createTopic(asker: Asker, change: Change<'create-topic'>, origin: Origin): Promise<ChangeAnswer> {
+async function createTopic(change: Change<'create-topic'>, { execute, line }: Maker): Promise<ChangeAnswer> {
   const { name, partitions, replicationFactor, dryRun } = change;
   const topic: NewTopic = { name, partitions, replicationFactor, assignments: null, configs: [] };
   const command = { kind: 'CreateTopics', topics: [topic], validateOnly: dryRun } as const;
-  const created = unlessFailed((await asker.execute(command, origin)).topics[0]?.result);
+  const created = unlessFailed((await execute(command)).topics[0]?.result);
   const flags = [
     ...(partitions === -1 ? [] : ['--partitions', String(partitions)]),
     ...(replicationFactor === -1 ? [] : ['--replication-factor', String(replicationFactor)]),
   ];
   return {
-    command: commandLine(asker.node.config, 'topics', 'create', '--topic', name, ...flags),
+    command: line('topics', 'create', '--topic', name, ...flags),
     message: `Topic ${name} ${dryRun ? 'gets' : 'was created with'} ${sizeOf(created)}.`,
   };
 }
 
-async function electLeaders(
-  asker: Asker,
-  slices: Slices,
-  { topic, partition, dryRun }: Change<'elect-leaders'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function electLeaders(change: Change<'elect-leaders'>, maker: Maker): Promise<ChangeAnswer> {
+  const { execute, line } = maker;
+  const { topic, partition, dryRun } = change;
   const which =
     topic === null ? ['--all'] : ['--topic', topic, ...(partition === null ? [] : ['--partition', String(partition)])];
-  const command = commandLine(asker.node.config, 'partitions', 'elect', '--type', 'preferred', ...which);
-  const { electable, others } = await notPreferred(asker, slices, topic, partition);
+  const command = line('partitions', 'elect', '--type', 'preferred', ...which);
+  const { electable, others } = await notPreferred(maker, change);
   if (dryRun || electable.length === 0) {
     const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
     return {
@@ -106,7 +122,7 @@ async function electLeaders(
     };
   }
   const partitions = topic === null ? null : electable;
-  const reply = await asker.execute({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }, origin);
+  const reply = await execute({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions });
   const elected = reply.partitions.filter(({ failure }) => failure === null);
   const refused = reply.partitions.filter(({ failure }) => failure !== null && failure.code !== 'ELECTION_NOT_NEEDED');
   const what = `${counted(elected.length, 'partition')} went back to the preferred leader`;
@@ -115,10 +131,8 @@ async function electLeaders(
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
 function notPreferred(
-  asker: Asker,
-  slices: Slices,
-  name: string | null,
-  partition: number | null,
+  { asker, slices }: Maker,
+  { topic: name, partition }: Change<'elect-leaders'>,
 ): Promise<LedByOthers> {
   const { state } = asker.node.driver.inspect();
   if (name === null) return slices.run(ledByOthers(state, [{ firstRow: 0, count: state.partitions.rowEnd }]));
@@ -131,16 +145,14 @@ function notPreferred(
   return slices.run(ledByOthers(state, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
 }
 
-async function transferLeadership(
-  asker: Asker,
-  { to, dryRun }: Change<'transfer-leadership'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function transferLeadership(change: Change<'transfer-leadership'>, maker: Maker): Promise<ChangeAnswer> {
+  const { asker, origin, line } = maker;
+  const { to, dryRun } = change;
   const leader = asker.node.driver.inspect().raft.leader?.id;
   const transfer = await asker.transferLeadership(to, dryRun, origin);
   const flags = to === null ? [] : ['--to', String(to)];
   return {
-    command: commandLine(asker.node.config, 'quorum', 'transfer-leader', ...flags),
+    command: line('quorum', 'transfer-leader', ...flags),
     message: `Controller ${transfer.to} ${dryRun ? 'takes over' : 'is taking over'} from controller ${leader}. Commands wait until then, and brokers keep running.`,
   };
 }
@@ -174,12 +186,6 @@ function left(partitions: readonly TopicPartition[]): string {
   return `; ${partitions.length} cannot, since that replica is not in sync or its broker does not serve: ${names.join(', ')}${more}`;
 }
 
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`;
-}
-
-type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
-
 const MECHANISM = 'SCRAM-SHA-512';
 const PLAN = 'move.json';
 const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
@@ -191,7 +197,7 @@ const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
   USER: '--user-principal',
 };
 
-async function movePartition(asker: Asker, change: Change<'move-partition'>, origin: Origin): Promise<ChangeAnswer> {
+async function movePartition(change: Change<'move-partition'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
   const { topic, partition, replicas, dryRun } = change;
   const name = `${topic}-${partition}`;
   const { replicas: now, adding, removing } = partitionNamed(asker, topic, partition);
@@ -206,22 +212,22 @@ async function movePartition(asker: Asker, change: Change<'move-partition'>, ori
   if (!dryRun) {
     const topics = [{ name: topic, partitions: [{ partition, replicas }] }];
     const command = { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true } as const;
-    const reply = await asker.execute(command, origin);
+    const reply = await execute(command);
     throwFailure(reply.topics[0]?.partitions[0]?.failure);
   }
   if (replicas === null) {
     const which = ['--topic', topic, '--partition', String(partition)];
     return {
-      command: commandLine(asker.node.config, 'partitions', 'reassign', 'cancel', ...which),
+      command: line('partitions', 'reassign', 'cancel', ...which),
       message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.`,
     };
   }
   const added = replicas.filter((id) => !now.includes(id));
   const copies = added.length === 0 ? 'No data is copied' : `The data is copied to ${listOf(added)} first`;
   const plan = JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
-  const execute = ['partitions', 'reassign', 'execute', '--reassignment-json-file', PLAN];
+  const words = ['partitions', 'reassign', 'execute', '--reassignment-json-file', PLAN];
   return {
-    command: `echo ${shellWord(plan)} > ${PLAN} && ${commandLine(asker.node.config, ...execute)}`,
+    command: `echo ${shellWord(plan)} > ${PLAN} && ${line(...words)}`,
     message: `Partition ${name} ${dryRun ? 'moves' : 'is moving'} from ${listOf(now)} to ${listOf(replicas)}. ${copies}.`,
   };
 }
@@ -235,67 +241,58 @@ function partitionNamed(asker: Asker, name: string, partition: number): Partitio
   return partitionRow(state, asker.node.config.defaults, topic, partition);
 }
 
-async function setFeature(
-  asker: Asker,
-  { feature, level, dryRun }: Change<'set-feature'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function setFeature(change: Change<'set-feature'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+  const { feature, level, dryRun } = change;
   const { features } = await asker.execute({ kind: 'DescribeFeatures' });
   const isUp = level >= (features.find(({ name }) => name === feature)?.level ?? 0);
   const upgradeType = isUp ? 'UPGRADE' : 'SAFE_DOWNGRADE';
   const updates = [{ feature, maxVersionLevel: level, upgradeType }] as const;
-  await asker.execute({ kind: 'UpdateFeatures', updates, validateOnly: dryRun }, origin);
+  await execute({ kind: 'UpdateFeatures', updates, validateOnly: dryRun });
   const verb = isUp ? 'upgrade' : 'downgrade';
   const more =
     feature === ELR_FEATURE && isUp && level > 0
       ? ` With it, all brokers have the same min.insync.replicas, whatever their own files say.`
       : '';
   return {
-    command: commandLine(asker.node.config, 'features', verb, '--feature', `${feature}=${level}`),
+    command: line('features', verb, '--feature', `${feature}=${level}`),
     message: `${feature} ${dryRun ? 'can be' : 'was'} ${verb}d to ${level}.${more}`,
   };
 }
 
-async function setSetting(asker: Asker, change: Change<'set-setting'>, origin: Origin): Promise<ChangeAnswer> {
+async function setSetting(change: Change<'set-setting'>, { execute, line }: Maker): Promise<ChangeAnswer> {
   const { resourceType, resourceName, name, value, dryRun } = change;
   const configs = [{ name, operation: value === null ? 'DELETE' : 'SET', value }] as const;
   const resources = [{ resourceType, resourceName, configs }];
-  const reply = await asker.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun }, origin);
+  const reply = await execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
   throwFailure(reply.resources[0]?.failure);
   const whose = resourceType === 'TOPIC' ? 'topic' : 'broker';
   const flags = value === null ? ['--delete-config', name] : ['--add-config', `${name}=[${value}]`];
   const done = value === null ? 'its default value' : `the value ${value}`;
   return {
-    command: commandLine(asker.node.config, 'configs', 'alter', `--${whose}`, resourceName, ...flags),
+    command: line('configs', 'alter', `--${whose}`, resourceName, ...flags),
     message: `${name} of ${whose} ${resourceName} ${dryRun ? 'gets' : 'has'} ${done}.`,
   };
 }
 
-async function setPassword(
-  asker: Asker,
-  { user, password, dryRun }: Change<'set-password'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function setPassword(change: Change<'set-password'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+  const { user, password, dryRun } = change;
   const isKnown = await hasPassword(asker, user);
   const credential = await newCredential({ name: user, mechanism: MECHANISM } as const, password);
-  if (!dryRun) await alterUsers(asker, { deletions: [], upsertions: [credential] }, origin);
+  if (!dryRun) await alterUsers(execute, { deletions: [], upsertions: [credential] });
   const replaced = isKnown ? ', in place of the old one' : '';
   return {
-    command: commandLine(asker.node.config, 'users', 'add', user, '--password-file', '-'),
+    command: line('users', 'add', user, '--password-file', '-'),
     message: `User ${user} ${dryRun ? 'gets' : 'has'} a password for ${MECHANISM}${replaced}.`,
   };
 }
 
-async function removeUser(
-  asker: Asker,
-  { user, dryRun }: Change<'remove-user'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function removeUser(change: Change<'remove-user'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+  const { user, dryRun } = change;
   if (!(await hasPassword(asker, user)))
     throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${MECHANISM}`);
-  if (!dryRun) await alterUsers(asker, { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] }, origin);
+  if (!dryRun) await alterUsers(execute, { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] });
   return {
-    command: commandLine(asker.node.config, 'users', 'remove', user),
+    command: line('users', 'remove', user),
     message: `User ${user} ${dryRun ? 'will not be able to' : 'cannot'} log in with ${MECHANISM} any more.`,
   };
 }
@@ -308,30 +305,25 @@ async function hasPassword(asker: Asker, user: string): Promise<boolean> {
 }
 
 async function alterUsers(
-  asker: Asker,
-  alteration: Omit<AlterUserScramCredentialsCommand, 'kind'>,
-  origin: Origin,
+  execute: Maker['execute'],
+  users: Omit<AlterUserScramCredentialsCommand, 'kind'>,
 ): Promise<void> {
-  const reply = await asker.execute({ kind: 'AlterUserScramCredentials', ...alteration }, origin);
-  throwFailure(reply.results[0]?.failure);
+  throwFailure((await execute({ kind: 'AlterUserScramCredentials', ...users })).results[0]?.failure);
 }
 
-async function changeAcl(
-  asker: Asker,
-  { kind, acl, dryRun }: Change<'add-acl' | 'remove-acl'>,
-  origin: Origin,
-): Promise<ChangeAnswer> {
+async function changeAcl(change: Change<'add-acl' | 'remove-acl'>, { execute, line }: Maker): Promise<ChangeAnswer> {
+  const { kind, acl, dryRun } = change;
   const isNew = kind === 'add-acl';
   if (isNew) {
-    const reply = await asker.execute({ kind: 'CreateAcls', acls: [acl], validateOnly: dryRun }, origin);
+    const reply = await execute({ kind: 'CreateAcls', acls: [acl], validateOnly: dryRun });
     throwFailure(reply.results[0]?.failure);
   } else {
-    const reply = await asker.execute({ kind: 'DeleteAcls', filters: [acl], validateOnly: dryRun }, origin);
+    const reply = await execute({ kind: 'DeleteAcls', filters: [acl], validateOnly: dryRun });
     if (reply.results[0]?.acls.length === 0) throw new QuorateError('RESOURCE_NOT_FOUND', 'there is no such ACL');
   }
   const verb = isNew ? (dryRun ? 'will be added' : 'was added') : dryRun ? 'will be removed' : 'was removed';
   return {
-    command: commandLine(asker.node.config, 'acls', isNew ? 'add' : 'remove', ...aclFlags(acl)),
+    command: line('acls', isNew ? 'add' : 'remove', ...aclFlags(acl)),
     message: `This ACL ${verb}: ${aclText(acl)}.`,
   };
 }

@@ -6,38 +6,20 @@ import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { RaftStatus } from '../../raft/status.ts';
-import type { RoleChange } from '../../schema/descriptions.ts';
-import type { PartitionSurvey } from '../metrics/partition-survey.ts';
-import type { AsOf, Samples } from './api.ts';
+import type { ElectionHistory } from '../node/election-history.ts';
+import type { NodeMetrics } from '../node/node-metrics.ts';
+import type { AsOf } from './api.ts';
 
 export interface ConsoleNode {
   readonly config: NodeConfig;
   readonly driver: { inspect(): DriverInspection };
   readonly service: ControllerService;
-  readonly history: SeenElections;
-  readonly metrics: {
-    readonly survey: PartitionSurvey;
-    /** Samples of the last ten minutes. */
-    samples(): Samples;
-    /** 99th percentile of the last flushes. */
-    readonly flushP99Ms: number | null;
-    /** When the newest snapshot was written; null: not known. */
-    readonly snapshotMs: number | null;
-  };
+  readonly history: Pick<ElectionHistory, 'changes' | 'count' | 'watch'>;
+  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'flushP99Ms' | 'snapshotMs'>;
   readonly log: DriverObserver['log'];
   bounds(): readonly BoundUse[];
   /** Settles when the controller has stopped. The console asks nothing after that. */
   readonly stopped: Promise<unknown>;
-}
-
-/** The role changes that the controller has recorded. */
-export interface SeenElections {
-  /** Oldest first. */
-  readonly changes: readonly RoleChange[];
-  /** Number of role changes since the process started. */
-  readonly count: number;
-  /** Calls back after each change, until the returned function is called. */
-  watch(changed: () => void): () => void;
 }
 
 /**

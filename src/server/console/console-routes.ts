@@ -8,14 +8,14 @@ import { Asker } from './asker.ts';
 import { BrokersView } from './brokers-view.ts';
 import { makeChange } from './changes.ts';
 import type { ConsoleNode } from './console-node.ts';
-import { ElectionsView } from './elections-view.ts';
+import { electionsView } from './elections-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
 import { partitionMap } from './partition-map.ts';
 import { Query } from './query.ts';
-import { QuorumView } from './quorum-view.ts';
+import { quorumView } from './quorum-view.ts';
 import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
 import { TopicOrder } from './topic-order.ts';
@@ -31,22 +31,14 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
   const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
   const verdicts = new Verdicts(asker, () => ticks.tellSoon());
-  const quorum = new QuorumView(asker);
-  const elections = new ElectionsView(asker);
   const brokers = new BrokersView(asker);
   const topics = new TopicsView(node, slices, order);
-  const map = partitionMap(node, slices, order);
   const kafka = new KafkaViews(node);
   return [
-    {
-      method: 'GET',
-      path: '/api/events',
-      role: 'readOnly',
-      handle: () => ({ events: (send) => ticks.listen(send) }),
-    },
+    { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
     reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
-    reading('/api/quorum', [], () => quorum.get()),
-    reading('/api/elections', ['from', 'to'], (query) => elections.get(query)),
+    reading('/api/quorum', [], quorumView(asker)),
+    reading('/api/elections', ['from', 'to'], electionsView(asker)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
     reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
     reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
@@ -57,7 +49,7 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     ),
     reading('/api/topics', TOPICS, (query) => topics.list(query)),
     reading('/api/topics/:name', ['only', ...PAGE], (query, { name = '' }) => topics.describe(name, query)),
-    reading('/api/partitions/map', [], () => map.get()),
+    reading('/api/partitions/map', [], partitionMap(node, slices, order)),
     reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
     reading('/api/moves', PAGE, (query) => admin.moves(asker, query)),
     reading('/api/features', [], () => admin.features(asker)),

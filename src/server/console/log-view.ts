@@ -3,7 +3,6 @@
  * far it got.
  */
 
-import type { Log } from '../../engine/storage/log.ts';
 import { RECORDS } from '../../metadata/records.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { LogPage } from './api.ts';
@@ -24,32 +23,18 @@ export async function logPage(node: ConsoleNode, slices: Slices, query: Query): 
   const { log, stableOffset } = node.driver.inspect();
   const { startOffset: logStartOffset } = log;
   const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));
-  const type = query.choice('type', TYPES);
   const wanted: WantedRecords = {
+    type: query.choice('type', TYPES),
     limit: query.number('limit', 1, MAX_PAGE) ?? DEFAULT_LIMIT,
-    type,
     text: query.text('text').toLowerCase(),
     noOps: query.choice('noOps', ['true', 'false']) === 'true',
     from: Math.min(to, Math.max(query.number('after') ?? 0, logStartOffset)),
     to,
   };
-  const { records, startOffset } = await search(node, slices, log, wanted);
-  const command = offlineCommandLine(node.config, 'log', 'dump', '--from', String(startOffset));
-  return { asOf: asOf(node), records, startOffset, endOffset: to, logStartOffset, command };
-}
-
-async function search(
-  node: ConsoleNode,
-  slices: Slices,
-  log: Log,
-  wanted: WantedRecords,
-): Promise<Pick<LogPage, 'records' | 'startOffset'>> {
-  const found = new FoundRecords(wanted, (topicId) => {
-    return node.driver.inspect().state.topics.byId(topicId)?.name ?? null;
-  });
+  const found = new FoundRecords(wanted, (topicId) => node.driver.inspect().state.topics.byId(topicId)?.name ?? null);
   const reader = new BackwardReader(log);
   const giveUpMs = performance.now() + PATIENCE_MS;
-  let end = wanted.to > wanted.from ? await reader.endOfBatch(wanted.to - 1) : wanted.from;
+  let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;
   while (end > wanted.from && !found.isFull && performance.now() < giveUpMs) {
     const batches = await reader.before(end);
     await slices.run(found.take(batches));
@@ -57,6 +42,7 @@ async function search(
     if (first !== undefined) end = readBatchHeader(first).baseOffset;
   }
   const { records } = found;
-  const lookedThrough = found.isFull ? (records.at(-1)?.offset ?? end) : end;
-  return { records, startOffset: Math.max(wanted.from, lookedThrough) };
+  const startOffset = Math.max(wanted.from, found.isFull ? (records.at(-1)?.offset ?? end) : end);
+  const command = offlineCommandLine(node.config, 'log', 'dump', '--from', String(startOffset));
+  return { asOf: asOf(node), records, startOffset, endOffset: to, logStartOffset, command };
 }

@@ -8,7 +8,7 @@ import { countRows, noCounts, PROBLEMS, type TopicDefaults } from '../metrics/ro
 import type { PartitionMap } from './api.ts';
 import { told } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
-import { SharedAnswer } from './shared-answer.ts';
+import { shared } from './shared-answer.ts';
 import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
 
@@ -28,8 +28,8 @@ interface Layout {
   readonly places: Int32Array;
 }
 
-export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrder): SharedAnswer<PartitionMap> {
-  return new SharedAnswer(FRESH_MS, async () => {
+export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrder): () => Promise<PartitionMap> {
+  return shared(FRESH_MS, async () => {
     const topics = await order.get();
     const { state } = node.driver.inspect();
     const layout = await slices.run(layOut(state, topics));
@@ -53,8 +53,7 @@ function* layOut(state: MetadataState, topics: readonly Topic[]): Generator<void
     if (cell !== undefined && cell.partitions < cellSize && topic.partitionCount > 0) cell.topics++;
     for (let at = 0; at < topic.partitionCount; ) {
       if (cell === undefined || cell.partitions === cellSize) {
-        const { offline, underMinIsr, underReplicated } = noCounts();
-        const problems = { offline, underMinIsr, underReplicated };
+        const problems = { offline: 0, underMinIsr: 0, underReplicated: 0 };
         cell = { topic: topic.name, firstPartition: at, topics: 0, partitions: 0, ...problems };
         cells.push(cell);
       }

@@ -12,7 +12,7 @@ import type { Quorum, QuorumReplica } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
 import { leaderOf } from './console-node.ts';
-import { SharedAnswer } from './shared-answer.ts';
+import { shared } from './shared-answer.ts';
 
 const FRESH_MS = 1_000;
 
@@ -26,18 +26,10 @@ interface Asked {
   readonly controllers: ReadonlyMap<number, ControllerDescription>;
 }
 
-export class QuorumView {
-  readonly #asker: Asker;
-  readonly #asked = new SharedAnswer(FRESH_MS, () => this.#ask());
-
-  constructor(asker: Asker) {
-    this.#asker = asker;
-    // Answers of the old leader are outdated.
-    asker.node.history.watch(() => this.#asked.forget());
-  }
-
-  async get(): Promise<Quorum> {
-    const asked = await this.#asked.get();
+export function quorumView(asker: Asker): () => Promise<Quorum> {
+  const answers = shared(FRESH_MS, () => ask(asker), asker.node.history);
+  return async () => {
+    const asked = await answers();
     const { quorum, problem } = asked;
     const leaderEnd = quorum.voters.find(({ id }) => id === quorum.leaderId)?.logEndOffset ?? null;
     const describe = (isVoter: boolean) => (replica: ReplicaDescription) =>
@@ -45,43 +37,43 @@ export class QuorumView {
     return {
       leaderId: quorum.leaderId === -1 ? null : quorum.leaderId,
       epoch: quorum.leaderEpoch,
-      logEndOffset: leaderEnd ?? this.#asker.node.driver.inspect().raft.logEndOffset,
+      logEndOffset: leaderEnd ?? asker.node.driver.inspect().raft.logEndOffset,
       highWatermark: quorum.highWatermark,
       problem,
       replicas: [...quorum.voters.map(describe(true)), ...quorum.observers.map(describe(false))],
-      ...told(this.#asker.node, 'quorum', 'describe', '--replication', '--human-readable'),
+      ...told(asker.node, 'quorum', 'describe', '--replication', '--human-readable'),
     };
-  }
+  };
+}
 
-  async #ask(): Promise<Asked> {
-    const described = await this.#describe();
-    const wallMs = Date.now();
-    const members = [...described.quorum.voters, ...described.quorum.observers];
-    const found = await Promise.all(members.map((member) => this.#statusOf(member)));
-    const answering = found.flatMap((status) => (status === null ? [] : [[status.nodeId, status] as const]));
-    return { ...described, wallMs, controllers: new Map(answering) };
-  }
+async function ask(asker: Asker): Promise<Asked> {
+  const described = await quorumOf(asker);
+  const wallMs = Date.now();
+  const members = [...described.quorum.voters, ...described.quorum.observers];
+  const found = await Promise.all(members.map((member) => statusOf(asker, member)));
+  const answering = found.flatMap((status) => (status === null ? [] : [[status.nodeId, status] as const]));
+  return { ...described, wallMs, controllers: new Map(answering) };
+}
 
-  async #describe(): Promise<Pick<Asked, 'quorum' | 'problem'>> {
-    const quorum = await orWhy(() => this.#asker.describeQuorum());
-    if (typeof quorum !== 'string' && quorum.leaderId !== -1) return { quorum, problem: null };
-    const here = await this.#asker.describeQuorumHere();
-    // The leader may have failed during the request. Then report that, and not how the request failed.
-    const failure = typeof quorum === 'string' ? quorum : 'leadership has just changed';
-    const leader = leaderOf(this.#asker.node);
-    const why = leader === null ? 'no leader is known here' : failure;
-    const problem = `The leader does not answer (${why}): this page shows what this controller knows.`;
-    return { quorum: { ...here, leaderId: leader?.id ?? -1 }, problem };
-  }
+async function quorumOf(asker: Asker): Promise<Pick<Asked, 'quorum' | 'problem'>> {
+  const quorum = await orWhy(() => asker.describeQuorum());
+  if (typeof quorum !== 'string' && quorum.leaderId !== -1) return { quorum, problem: null };
+  const here = await asker.describeQuorumHere();
+  // The leader may have failed during the request. Then report that, and not how the request failed.
+  const failure = typeof quorum === 'string' ? quorum : 'leadership has just changed';
+  const leader = leaderOf(asker.node);
+  const why = leader === null ? 'no leader is known here' : failure;
+  const problem = `The leader does not answer (${why}): this page shows what this controller knows.`;
+  return { quorum: { ...here, leaderId: leader?.id ?? -1 }, problem };
+}
 
-  /** null: it does not answer. */
-  async #statusOf({ id, endpoints }: ReplicaDescription): Promise<ControllerDescription | null> {
-    const [address] = quorateAddresses(endpoints);
-    if (address === undefined) return null;
-    const status = await orWhy(() => this.#asker.describeCluster({ address }));
-    // Another controller may answer at this address.
-    return typeof status === 'string' || status.nodeId !== id ? null : status;
-  }
+/** null: it does not answer. */
+async function statusOf(asker: Asker, { id, endpoints }: ReplicaDescription): Promise<ControllerDescription | null> {
+  const [address] = quorateAddresses(endpoints);
+  if (address === undefined) return null;
+  const status = await orWhy(() => asker.describeCluster({ address }));
+  // Another controller may answer at this address.
+  return typeof status === 'string' || status.nodeId !== id ? null : status;
 }
 
 function describeReplica(

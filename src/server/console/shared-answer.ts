@@ -1,37 +1,23 @@
-/** Shares one answer between all requests within a certain time. */
-export class SharedAnswer<T> {
-  readonly #ask: () => Promise<T>;
-  readonly #freshMs: number;
-  #last: Asked<T> | null = null;
+/** Shares one answer between the requests of all open pages. */
+import type { ConsoleNode } from './console-node.ts';
 
-  constructor(freshMs: number, ask: () => Promise<T>) {
-    this.#ask = ask;
-    this.#freshMs = freshMs;
-  }
-
-  get(): Promise<T> {
-    if (this.#last === null || performance.now() - this.#last.answeredMs >= this.#freshMs)
-      this.#last = asked(this.#ask());
-    return this.#last.answer;
-  }
-
-  /** The next request gets a new answer. */
-  forget(): void {
-    this.#last = null;
-  }
-}
-
-interface Asked<T> {
-  readonly answer: Promise<T>;
-  /** Infinity: not answered yet. */
-  answeredMs: number;
-}
-
-function asked<T>(answer: Promise<T>): Asked<T> {
-  const last: Asked<T> = { answer, answeredMs: Number.POSITIVE_INFINITY };
-  const note = (): void => {
-    last.answeredMs = performance.now();
+/**
+ * Returns a function that calls `ask` at most once until `freshMs` after its answer. If `history` is given, a role change
+ * discards the answer too, because it may come from the old leader.
+ */
+export function shared<T>(freshMs: number, ask: () => Promise<T>, history?: ConsoleNode['history']): () => Promise<T> {
+  let last: { readonly answer: Promise<T>; staleAtMs: number } | null = null;
+  history?.watch(() => {
+    last = null;
+  });
+  return () => {
+    if (last !== null && performance.now() < last.staleAtMs) return last.answer;
+    const next = { answer: ask(), staleAtMs: Number.POSITIVE_INFINITY };
+    const answered = (): void => {
+      next.staleAtMs = performance.now() + freshMs;
+    };
+    next.answer.then(answered, answered);
+    last = next;
+    return next.answer;
   };
-  answer.then(note, note);
-  return last;
 }

@@ -4,7 +4,7 @@
  */
 import type { SaslUser } from '../../../base/sasl.ts';
 import type { Address } from '../../../config/address.ts';
-import type { GroupDetail, GroupList, MessagePage, TopicSize } from './kafka-api.ts';
+import type { BrokerReader } from './broker-reader.ts';
 
 export interface BrokerAddress extends Address {
   readonly id: number;
@@ -20,35 +20,15 @@ export interface BrokerLogin {
   readonly users: readonly SaslUser[];
 }
 
-export interface BrokerQuestions {
-  /** Groups whose id contains `text`, sorted by id; `total` counts all of them. */
-  groups(asked: {
-    readonly text: string;
-    readonly offset: number;
-    readonly limit: number;
-  }): Promise<Pick<GroupList, 'total' | 'items' | 'silent'>>;
-  /** null: there is no such group. */
-  group(asked: { readonly id: string }): Promise<Pick<GroupDetail, 'group' | 'members' | 'partitions'> | null>;
-  sizes(asked: {
-    readonly topics: readonly { readonly name: string; readonly partitions: number }[];
-  }): Promise<readonly TopicSize[]>;
-  /** The last messages below the offset `before`, the newest first; null: the partition has no leader. */
-  messages(asked: {
-    readonly topic: string;
-    readonly partition: number;
-    readonly before: number | null;
-    readonly limit: number;
-  }): Promise<Pick<MessagePage, 'start' | 'end' | 'items'> | null>;
-}
-
-export type BrokerQuestion = keyof BrokerQuestions;
+/** The questions are the public methods of the reader. */
+export type BrokerQuestion = keyof BrokerReader;
 
 /** From the controller to the thread. */
 export interface Asked<K extends BrokerQuestion = BrokerQuestion> {
   readonly id: number;
   readonly login: BrokerLogin;
   readonly question: K;
-  readonly asked: Parameters<BrokerQuestions[K]>[0];
+  readonly asked: Parameters<BrokerReader[K]>[0];
 }
 
 /** From the thread to the controller. */

@@ -12,10 +12,20 @@ import {
   type RecordsBatch,
 } from '@platformatic/kafka';
 import { naturalOrder } from '../../../base/natural-order.ts';
+import type { Told } from '../api.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import type { BrokerAddress, BrokerQuestions } from './broker-questions.ts';
-import { classicMember, consumerGroupDescribe } from './group-members.ts';
-import type { GroupMember, GroupPartition, GroupRow, Message, TopicSize } from './kafka-api.ts';
+import type { BrokerAddress } from './broker-questions.ts';
+import { classicMembers, consumerGroupDescribe } from './group-members.ts';
+import type {
+  GroupDetail,
+  GroupList,
+  GroupMember,
+  GroupPartition,
+  GroupRow,
+  Message,
+  MessagePage,
+  TopicSize,
+} from './kafka-api.ts';
 import { contentOf } from './message-bytes.ts';
 
 /** Maximum size of a fetch. Only a single batch may be larger. */
@@ -29,8 +39,8 @@ const IS_CONTROL = 0x20;
 const NONE = -1;
 const { READ_COMMITTED } = FetchIsolationLevels;
 
-type Answer<K extends keyof BrokerQuestions> = Awaited<ReturnType<BrokerQuestions[K]>>;
-type Asked<K extends keyof BrokerQuestions> = Parameters<BrokerQuestions[K]>[0];
+/** An answer of the console without the fields that the controller adds. */
+type Found<Answer> = Omit<Answer, keyof Told>;
 
 /** A group, and the broker that knows its members and offsets. */
 interface ListedGroup {
@@ -40,12 +50,6 @@ interface ListedGroup {
   readonly coordinator: BrokerAddress;
 }
 
-interface KnownGroup {
-  readonly row: GroupRow;
-  readonly members: readonly GroupMember[];
-  readonly partitions: readonly GroupPartition[];
-}
-
 type TopicMetadata = metadataV12.MetadataResponseTopic;
 
 interface Place {
@@ -53,54 +57,63 @@ interface Place {
   readonly partition: number;
 }
 
-export class BrokerReader implements BrokerQuestions {
+export class BrokerReader {
   readonly #brokers: BrokerConnections;
 
   constructor(brokers: BrokerConnections) {
     this.#brokers = brokers;
   }
 
-  async groups({ text, offset, limit }: Asked<'groups'>): Promise<Answer<'groups'>> {
+  /** Groups whose id contains `text`, sorted by id; `total` counts all of them. */
+  async groups({ text, offset, limit }: { text: string; offset: number; limit: number }): Promise<Found<GroupList>> {
     const wanted = text.toLowerCase();
     const { groups, silent } = await this.#listed();
     const fitting = groups.filter(({ id }) => id.toLowerCase().includes(wanted));
     const shown = await this.#known(fitting.slice(offset, offset + limit));
-    return { total: fitting.length, items: shown.map(({ row }) => row), silent };
+    return { total: fitting.length, items: shown.map(({ group }) => group), silent };
   }
 
-  async group({ id }: Asked<'group'>): Promise<Answer<'group'>> {
+  /** null: there is no such group. */
+  async group({ id }: { id: string }): Promise<Found<GroupDetail> | null> {
     const { groups } = await this.#listed();
     const [found] = await this.#known(groups.filter((group) => group.id === id));
-    return found === undefined ? null : { group: found.row, members: found.members, partitions: found.partitions };
+    return found ?? null;
   }
 
   async #listed(): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
     const { answers, silent } = await this.#brokers.all(async (coordinator) => {
       const { groups } = await this.#brokers.ask(coordinator, listGroupsV5, [], []);
-      return groups.map(
-        ({ groupId, groupState, groupType }): ListedGroup => ({
-          id: groupId,
-          state: groupState,
-          type: groupType,
-          coordinator,
-        }),
-      );
+      return groups.map(({ groupId: id, groupState: state, groupType }) => ({
+        id,
+        state,
+        type: groupType.toLowerCase(),
+        coordinator,
+      }));
     });
     return { groups: answers.flat().sort((a, b) => naturalOrder(a.id, b.id)), silent };
   }
 
-  async #known(groups: readonly ListedGroup[]): Promise<readonly KnownGroup[]> {
-    const coordinators = [...new Set(groups.map(({ coordinator }) => coordinator))];
-    const told = await Promise.all(
-      coordinators.map((broker) =>
-        this.#toldBy(
-          broker,
-          groups.filter(({ coordinator }) => coordinator === broker),
-        ),
-      ),
-    );
-    const members = new Map(told.flatMap((one) => one.members));
-    const committed = new Map(told.flatMap((one) => one.committed));
+  async #known(groups: readonly ListedGroup[]): Promise<readonly Found<GroupDetail>[]> {
+    const members = new Map<string, readonly GroupMember[]>();
+    const committed = new Map<string, readonly (Place & { readonly committed: number })[]>();
+    const askCoordinator = async (broker: BrokerAddress): Promise<void> => {
+      const idsOf = (wanted: string): string[] =>
+        groups.filter(({ coordinator, type }) => coordinator === broker && type === wanted).map(({ id }) => id);
+      const [classic, modern] = [idsOf('classic'), idsOf('consumer')];
+      const offsets = [...classic, ...modern].map((groupId) => ({ groupId, memberEpoch: NONE, topics: null }));
+      const [old, recent, fetched] = await Promise.all([
+        classic.length === 0 ? null : this.#brokers.ask(broker, describeGroupsV5, classic, false),
+        modern.length === 0 ? [] : this.#brokers.ask(broker, consumerGroupDescribe, modern),
+        offsets.length === 0 ? null : this.#brokers.ask(broker, offsetFetchV9, offsets, false),
+      ]);
+      for (const group of old?.groups ?? []) members.set(group.groupId, classicMembers(group));
+      for (const group of recent) members.set(group.groupId, group.members);
+      for (const { groupId, topics } of fetched?.groups ?? []) {
+        const all = partitionsIn(topics).map(([place, one]) => ({ ...place, committed: Number(one.committedOffset) }));
+        committed.set(groupId, all);
+      }
+    };
+    await Promise.all([...new Set(groups.map(({ coordinator }) => coordinator))].map(askCoordinator));
     const ends = await this.#offsets([...committed.values()].flat(), ListOffsetTimestamps.LATEST);
     return groups.map(({ id, type, state }) => {
       const partitions = (committed.get(id) ?? []).map((place): GroupPartition => {
@@ -110,56 +123,19 @@ export class BrokerReader implements BrokerQuestions {
       partitions.sort((a, b) => naturalOrder(a.topic, b.topic) || a.partition - b.partition);
       const lags = partitions.flatMap(({ lag }) => (lag === null ? [] : [lag]));
       const own = members.get(id) ?? [];
-      const row: GroupRow = {
+      const group: GroupRow = {
         id,
-        type: type.toLowerCase(),
+        type,
         state,
         members: own.length,
         topics: new Set(partitions.map(({ topic }) => topic)).size,
         lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0),
       };
-      return { row, members: own, partitions };
+      return { group, members: own, partitions };
     });
   }
 
-  async #toldBy(
-    broker: BrokerAddress,
-    groups: readonly ListedGroup[],
-  ): Promise<{
-    readonly members: readonly (readonly [string, readonly GroupMember[]])[];
-    readonly committed: readonly (readonly [string, readonly (Place & { readonly committed: number })[]])[];
-  }> {
-    const idsOf = (type: string): string[] =>
-      groups.filter((group) => group.type.toLowerCase() === type).map(({ id }) => id);
-    const [classic, modern] = [idsOf('classic'), idsOf('consumer')];
-    const offsets = [...classic, ...modern].map((groupId) => ({ groupId, memberEpoch: NONE, topics: null }));
-    const [old, recent, fetched] = await Promise.all([
-      classic.length === 0
-        ? []
-        : this.#brokers.ask(broker, describeGroupsV5, classic, false).then((told) => told.groups),
-      modern.length === 0 ? [] : this.#brokers.ask(broker, consumerGroupDescribe, modern),
-      offsets.length === 0 ? [] : this.#brokers.ask(broker, offsetFetchV9, offsets, false).then((told) => told.groups),
-    ]);
-    return {
-      members: [
-        ...old.map(
-          ({ groupId, members, protocolType }) =>
-            [groupId, members.map((one) => classicMember(one, protocolType))] as const,
-        ),
-        ...recent.map(({ groupId, members }) => [groupId, members] as const),
-      ],
-      committed: fetched.map(({ groupId, topics }) => [
-        groupId,
-        topics.flatMap(({ name, partitions }) =>
-          partitions.map(({ partitionIndex, committedOffset }) => {
-            return { topic: name, partition: partitionIndex, committed: Number(committedOffset) };
-          }),
-        ),
-      ]),
-    };
-  }
-
-  async sizes({ topics }: Asked<'sizes'>): Promise<Answer<'sizes'>> {
+  async sizes({ topics }: { topics: readonly { name: string; partitions: number }[] }): Promise<readonly TopicSize[]> {
     const places = topics.flatMap(({ name, partitions }) =>
       Array.from({ length: partitions }, (_, partition): Place => ({ topic: name, partition })),
     );
@@ -177,8 +153,9 @@ export class BrokerReader implements BrokerQuestions {
     return [...sizes].map(([name, partitions]) => ({ name, partitions }));
   }
 
-  async messages({ topic, partition, before, limit }: Asked<'messages'>): Promise<Answer<'messages'>> {
-    const place = { topic, partition };
+  /** The last messages below the offset `before`, the newest first; null: the partition has no leader. */
+  async messages(asked: Place & { before: number | null; limit: number }): Promise<Found<MessagePage> | null> {
+    const { before, limit, ...place } = asked;
     const [starts, ends] = await Promise.all([
       this.#offsets([place], ListOffsetTimestamps.EARLIEST),
       this.#offsets([place], ListOffsetTimestamps.LATEST),
@@ -229,18 +206,8 @@ export class BrokerReader implements BrokerQuestions {
         return (await this.#brokers.ask(leader, listOffsetsV8, NONE, READ_COMMITTED, asked)).topics;
       }),
     );
-    return new Map(
-      told
-        .flat()
-        .flatMap(({ name, partitions }) =>
-          partitions
-            .filter(({ errorCode }) => errorCode === 0)
-            .map(
-              ({ partitionIndex, offset }) =>
-                [keyOf({ topic: name, partition: partitionIndex }), Number(offset)] as const,
-            ),
-        ),
-    );
+    const found = partitionsIn(told.flat()).filter(([, { errorCode }]) => errorCode === 0);
+    return new Map(found.map(([place, { offset }]) => [keyOf(place), Number(offset)]));
   }
 
   /** The size of the largest replica of each partition, by {@link keyOf}. */
@@ -248,12 +215,9 @@ export class BrokerReader implements BrokerQuestions {
     const asked = byTopic(places);
     const { answers } = await this.#brokers.all((broker) => this.#brokers.ask(broker, describeLogDirsV4, asked));
     const sizes = new Map<string, number>();
-    for (const { name, partitions } of answers.flatMap(({ results }) => results.flatMap(({ topics }) => topics))) {
-      for (const { partitionIndex, partitionSize } of partitions) {
-        const key = keyOf({ topic: name, partition: partitionIndex });
-        sizes.set(key, Math.max(sizes.get(key) ?? 0, Number(partitionSize)));
-      }
-    }
+    const all = answers.flatMap(({ results }) => results.flatMap(({ topics }) => topics));
+    for (const [place, { partitionSize }] of partitionsIn(all))
+      sizes.set(keyOf(place), Math.max(sizes.get(keyOf(place)) ?? 0, Number(partitionSize)));
     return sizes;
   }
 
@@ -298,6 +262,15 @@ function withoutAborted(
     );
     return begun.length === 0 || hasEnded;
   });
+}
+
+/** The partitions in an answer that lists them under their topics. */
+function partitionsIn<P extends { partitionIndex: number }>(
+  topics: readonly { name: string; partitions: readonly P[] }[],
+): [Place, P][] {
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map((one): [Place, P] => [{ topic: name, partition: one.partitionIndex }, one]),
+  );
 }
 
 /** Groups partitions by topic, without duplicates. */

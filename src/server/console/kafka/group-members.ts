@@ -4,14 +4,12 @@ import type { GroupMember } from './kafka-api.ts';
 
 type Assigned = GroupMember['assigned'][number];
 
-/** A member of a `classic` group. Only consumers have partitions in their assignment. */
-export function classicMember(
-  member: describeGroupsV5.DescribeGroupsResponseMember,
-  protocolType: string,
-): GroupMember {
-  const { memberId, clientId, clientHost, memberAssignment } = member;
-  const isConsumer = protocolType === 'consumer' && memberAssignment.length > 0;
-  return { id: memberId, clientId, host: hostOf(clientHost), assigned: isConsumer ? assignedIn(memberAssignment) : [] };
+/** The members of a `classic` group. Only consumers have partitions in their assignment. */
+export function classicMembers({ members, protocolType }: describeGroupsV5.DescribeGroupsResponseGroup): GroupMember[] {
+  return members.map(({ memberId: id, clientId, clientHost, memberAssignment }) => {
+    const isConsumer = protocolType === 'consumer' && memberAssignment.length > 0;
+    return { id, clientId, host: hostOf(clientHost), assigned: isConsumer ? assignedIn(memberAssignment) : [] };
+  });
 }
 
 function assignedIn(bytes: Buffer): readonly Assigned[] {
