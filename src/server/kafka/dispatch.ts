@@ -1,6 +1,6 @@
 /** Turns the bytes of a request into those of its answer, with the handler of each API. */
 import { ERROR_NUMBERS } from '../../base/error.ts';
-import { API_NAMES, APIS, type ApiName, type ResponseFields } from '../../net/kafka/wire/apis.ts';
+import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
 import { decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
 import { decodePrincipal } from '../../net/kafka/wire/principal.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
@@ -22,7 +22,7 @@ import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import type { Context, Handler } from './serving.ts';
 
-type Handlers = { readonly [A in ApiName]?: Handler<A> };
+type Handlers = { readonly [A in ApiName]: Handler<A> };
 /** Called once with the frame of the answer, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
 
@@ -50,8 +50,9 @@ const envelope: Handler<'Envelope'> = ({ body }, context, answer) => {
     isTokenAuthenticated: principal?.tokenAuthenticated ?? false,
   };
   try {
-    const api = API_NAMES.get(apiKeyOf(body.requestData));
-    if (api !== undefined && FORWARDED[api] === undefined)
+    const key = apiKeyOf(body.requestData);
+    const api = API_NAMES.get(key) ?? NOT_SERVED.get(key);
+    if (api !== undefined && !(api in FORWARDED))
       throw new WireError('MALFORMED_MESSAGE', `${api} within an Envelope: brokers do not pass that on`);
     serveFrame(body.requestData, client, (frame) => {
       // The broker finds the leader and sends the request again. It does not read the content of the answer, and its client could do nothing with it.
@@ -84,7 +85,7 @@ function addressText(bytes: Uint8Array): string {
 }
 
 /** The only requests that brokers may forward for their clients. They are authorized by the client's principal. */
-const FORWARDED: Handlers = {
+const FORWARDED = {
   AllocateProducerIds: broker.allocateProducerIds,
   UnregisterBroker: quorum.unregisterBroker,
   CreateTopics: topic.createTopics,
@@ -107,7 +108,7 @@ const FORWARDED: Handlers = {
   RemoveRaftVoter: quorum.removeRaftVoter,
   UnregisterController: quorum.unregisterController,
   DescribeQuorum: quorum.describeQuorum,
-};
+} satisfies Partial<Handlers>;
 
 /** All requests that are served. Those that are not commands have a guard in `refusals.ts`. */
 const HANDLERS: Handlers = {
@@ -145,8 +146,7 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
 }
 
 function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done: Done): void {
-  const handler: Handler<A> | undefined = HANDLERS[request.api];
-  if (handler === undefined) throw new WireError('UNSUPPORTED_VERSION', `${request.api} is not served`, request);
+  const handler: Handler<A> = HANDLERS[request.api];
   if (context.sasl?.hasEndedFor(request.api) === true) {
     context.refused('a client has to log in again: its time is up, or its user was removed or has another password');
     done(null);
@@ -184,9 +184,10 @@ function versionRefusal(thrown: unknown): Uint8Array | null {
 }
 
 function versionsServed(errorCode: number): ResponseFields<'ApiVersions'> {
-  const served = (Object.keys(HANDLERS) as ApiName[]).map((api) => {
-    const { key, versions } = APIS[api];
-    return { apiKey: key, minVersion: versions[0], maxVersion: versions[1] };
-  });
+  const served = Object.values(APIS).map(({ key, versions }) => ({
+    apiKey: key,
+    minVersion: versions[0],
+    maxVersion: versions[1],
+  }));
   return { errorCode, apiKeys: served.sort((a, b) => a.apiKey - b.apiKey) };
 }

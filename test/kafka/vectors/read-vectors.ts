@@ -1,5 +1,6 @@
 /** Reads vectors.txt. */
 import { readFileSync } from 'node:fs';
+import { NOT_SERVED } from '../../../src/net/kafka/wire/apis.ts';
 
 /** Bytes as Kafka's own classes write them. */
 export interface Vector {
@@ -11,7 +12,7 @@ export interface Vector {
   readonly bytes: Uint8Array;
 }
 
-export const VECTORS: readonly Vector[] = readFileSync(new URL('vectors.txt', import.meta.url), 'utf8')
+const ALL: readonly Vector[] = readFileSync(new URL('vectors.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n')
   .flatMap((line) => {
@@ -24,3 +25,11 @@ export const VECTORS: readonly Vector[] = readFileSync(new URL('vectors.txt', im
       return { kind, name, version: first + i, isFilled: which === 'filled', bytes };
     });
   });
+
+const isServed = ({ name }: Vector): boolean => ![...NOT_SERVED.values()].includes(name);
+
+export const VECTORS: readonly Vector[] = ALL.filter(isServed);
+/** Requests that Kafka's controllers serve, and Quorate's do not. */
+export const REQUESTS_NOT_SERVED: readonly Vector[] = ALL.filter(
+  (vector) => vector.kind === 'request' && !isServed(vector),
+);

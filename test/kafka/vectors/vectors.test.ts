@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
-import { APIS, type ApiName, type RequestFields, type ResponseFields } from '../../../src/net/kafka/wire/apis.ts';
+import {
+  APIS,
+  type ApiName,
+  NOT_SERVED,
+  type RequestFields,
+  type ResponseFields,
+} from '../../../src/net/kafka/wire/apis.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../../src/net/kafka/wire/frames.ts';
 import { decodePrincipal, encodePrincipal } from '../../../src/net/kafka/wire/principal.ts';
 import { WireReader } from '../../../src/net/kafka/wire/reader.ts';
@@ -17,7 +23,7 @@ import {
 } from '../../../src/net/kafka/wire/records.ts';
 import type { Schema } from '../../../src/net/kafka/wire/schema.ts';
 import { WireWriter } from '../../../src/net/kafka/wire/writer.ts';
-import { VECTORS, type Vector } from './read-vectors.ts';
+import { REQUESTS_NOT_SERVED, VECTORS, type Vector } from './read-vectors.ts';
 import { filled } from './vector-values.ts';
 
 /** The vectors of one kind, by name, so that a failure names the message. */
@@ -63,6 +69,14 @@ describe("the bytes of Kafka's own classes", () => {
       const fields = isFilled ? filled(schema, version) : request.body;
       expect(encodeRequest(api, version, 1_234_567, clientId, fields as RequestFields<ApiName>)).toEqual(bytes);
     }
+  });
+
+  it('requests that are not served: are refused by their name in every version', () => {
+    expect(new Set(REQUESTS_NOT_SERVED.map(({ name }) => name))).toEqual(new Set(NOT_SERVED.values()));
+    for (const { name, bytes } of REQUESTS_NOT_SERVED)
+      expect(() => decodeRequest(bytes)).toThrow(
+        expect.objectContaining({ code: 'UNSUPPORTED_VERSION', message: `${name} is not served` }),
+      );
   });
 
   it.each(byName('response'))('%s responses: read and written alike in every version', (name, vectors) => {

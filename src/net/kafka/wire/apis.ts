@@ -1,8 +1,7 @@
-/** Every API that a controller may be asked for: its key, its versions, and the fields of its messages. */
+/** Every API that a controller serves: its key, its versions, and the fields of its messages. */
 import * as brokerApis from './messages/broker.ts';
 import * as clusterApis from './messages/cluster.ts';
 import * as configApis from './messages/config.ts';
-import * as controllerApis from './messages/controller.ts';
 import * as logApis from './messages/log.ts';
 import * as securityApis from './messages/security.ts';
 import * as topicApis from './messages/topic.ts';
@@ -21,7 +20,6 @@ export interface Api {
 type Apis = typeof brokerApis &
   typeof clusterApis &
   typeof configApis &
-  typeof controllerApis &
   typeof logApis &
   typeof securityApis &
   typeof topicApis;
@@ -33,7 +31,6 @@ export const APIS: { readonly [A in ApiName]: Api } = {
   ...brokerApis,
   ...clusterApis,
   ...configApis,
-  ...controllerApis,
   ...logApis,
   ...securityApis,
   ...topicApis,
@@ -43,6 +40,19 @@ export const APIS: { readonly [A in ApiName]: Api } = {
 export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
   (Object.keys(APIS) as ApiName[]).map((name) => [APIS[name].key, name]),
 );
+
+/**
+ * APIs of Kafka's controllers that are not served, by key, so that their refusal can name them. Kafka's controllers cannot be
+ * voters here (decision D14), and brokers answer DescribeDelegationToken themselves.
+ */
+export const NOT_SERVED: ReadonlyMap<number, string> = new Map([
+  [41, 'DescribeDelegationToken'],
+  [52, 'Vote'],
+  [53, 'BeginQuorumEpoch'],
+  [54, 'EndQuorumEpoch'],
+  [70, 'ControllerRegistration'],
+  [82, 'UpdateRaftVoter'],
+]);
 
 /** The content of a decoded request. */
 export type RequestBody<A extends ApiName> = Decoded<Apis[A]['request']>;

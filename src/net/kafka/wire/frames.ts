@@ -4,7 +4,7 @@
  */
 
 import type { RequestBody, RequestFields, ResponseBody, ResponseFields } from './apis.ts';
-import { API_NAMES, APIS, type ApiName, isFlexible } from './apis.ts';
+import { API_NAMES, APIS, type ApiName, isFlexible, NOT_SERVED } from './apis.ts';
 import { type Coder, EncodedList } from './coder.ts';
 import { WireReader } from './reader.ts';
 import { coderOf, elementCoder } from './struct-coder.ts';
@@ -41,6 +41,8 @@ export function decodeRequest(bytes: Uint8Array): Request {
   const reader = new WireReader(bytes, 0, bytes.length, MAX_ELEMENTS);
   const header = naming('a request', null, () => readHeader(reader));
   const { apiKey, apiVersion } = header;
+  if (NOT_SERVED.has(apiKey))
+    throw new WireError('UNSUPPORTED_VERSION', `${NOT_SERVED.get(apiKey)} is not served`, header);
   const api = API_NAMES.get(apiKey);
   if (api === undefined) throw new WireError('UNSUPPORTED_VERSION', `no API has the key ${apiKey}`, header);
   const coder = servedCoder(api, 'request', apiVersion, header);

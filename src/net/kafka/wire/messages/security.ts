@@ -189,29 +189,3 @@ export const ExpireDelegationToken = {
   request: { hmac: 'bytes', expiryTimePeriodMs: 'int64' },
   response: { errorCode: 'int16', expiryTimestampMs: 'int64', throttleTimeMs: 'int32 = 0' },
 } as const;
-
-export const DescribeDelegationToken = {
-  key: 41,
-  versions: [0, 3],
-  flexible: 2,
-  /** null: all tokens. */
-  request: { owners: ['?', [{ principalType: 'string', principalName: 'string' }]] },
-  response: {
-    errorCode: 'int16',
-    tokens: [
-      {
-        principalType: 'string',
-        principalName: 'string',
-        tokenRequesterPrincipalType: 'string 3+',
-        tokenRequesterPrincipalName: 'string 3+',
-        issueTimestamp: 'int64',
-        expiryTimestamp: 'int64',
-        maxTimestamp: 'int64',
-        tokenId: 'string',
-        hmac: 'bytes',
-        renewers: [{ principalType: 'string', principalName: 'string' }],
-      },
-    ],
-    throttleTimeMs: 'int32 = 0',
-  },
-} as const;
