@@ -61,7 +61,7 @@ export class KafkaConnection {
 
   readonly #end = (): void => {
     this.#closed = true;
-    this.#isPatientNoMore();
+    this.#stopWaiting();
     this.#options.closed();
   };
 
@@ -91,7 +91,7 @@ export class KafkaConnection {
     }, this.#options.patienceMs);
   }
 
-  #isPatientNoMore(): void {
+  #stopWaiting(): void {
     if (this.#patience !== null) clearTimeout(this.#patience);
     this.#patience = null;
   }
@@ -119,7 +119,7 @@ export class KafkaConnection {
       this.#waitFor('sent a whole request');
       return null;
     }
-    this.#isPatientNoMore();
+    this.#stopWaiting();
     this.#size = null;
     return frame;
   }
@@ -147,7 +147,7 @@ export class KafkaConnection {
     }
     this.#waitFor('taken its answer');
     this.#socket.once('drain', () => {
-      this.#isPatientNoMore();
+      this.#stopWaiting();
       this.#goOn();
     });
   }

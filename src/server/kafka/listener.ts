@@ -42,6 +42,8 @@ export interface SaslArrival {
   readonly inGrpc: (socket: Socket, user: UserInGrpc) => void;
 }
 
+type OfConnection = Pick<Context, 'sasl' | 'listenerName' | 'refused' | 'isSecure'>;
+
 const MAX_CONNECTIONS = 10_000;
 /** The largest request of a client that has not authenticated: enough to get an error message. */
 const UNAUTHENTICATED_REQUEST_BYTES = 4096;
@@ -88,53 +90,26 @@ export class KafkaListener {
       socket.destroy();
       return;
     }
-    const { service, node, listenerName } = this.#options;
-    const mostBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
-    let isOver = false;
-    const isSecure = 'encrypted' in socket;
     // Messages that differ only in numbers are of the same kind.
     const refused = (message: string): void => refuse(message.replaceAll(/\d+/g, '#'), message);
-    const turns = PROCESS_TURNS;
-    const client = { software: { name: '', version: '' } };
     const failed = (message: string): void => this.#failures.note(address, peer, message, message);
-    const session = sasl === undefined || caller === null ? null : new SaslSession(sasl.login, caller, turns, failed);
+    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, failed) : null;
     if (session !== null) this.#sessions.add(socket, () => session.isCurrent);
-    const callerNow = (): Caller | null => session?.caller ?? caller;
-    // Created on demand, because the client is not known before. Clients that may only read get batches of their own,
-    // which have other bytes at the same offsets.
-    let follower: BrokerFollower | null = null;
-    const followerFor = (reader: Caller | null): BrokerFollower =>
-      reader?.isToldSecrets === false
-        ? new BrokerFollower(followedWithoutSecrets(service), this.#encodedForReaders, `kafka ${peer}`)
-        : new BrokerFollower(service, this.#encoded, `kafka ${peer}`);
-    const context: Context = {
-      service,
-      node,
-      get isTokenAuthenticated() {
-        return session?.isByToken ?? false;
-      },
-      get caller() {
-        return callerNow();
-      },
-      get origin() {
-        return { principal: callerNow()?.name ?? null, address: peer };
-      },
+    const listenerName = via ?? this.#options.listenerName;
+    const context = this.#contextOf(peer, caller, {
       sasl: session,
-      client,
-      turns,
-      listenerName: via ?? listenerName,
-      positions: this.#positions,
-      isSecure,
-      get follower() {
-        follower ??= followerFor(callerNow());
-        return follower;
-      },
+      listenerName,
       refused,
-      isOver: () => isOver,
-    };
+      isSecure: 'encrypted' in socket,
+    });
+    const mostBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
     let requestBytes = 0;
+    const leaveRoom = (): void => {
+      this.#room.leave(requestBytes);
+      requestBytes = 0;
+    };
     const patienceMs = this.#options.patienceMs ?? PATIENCE_MS;
-    const stopWaiting = turns.after(patienceMs, () => {
+    const stopWaiting = PROCESS_TURNS.after(patienceMs, () => {
       if (session === null || session.caller.isKnown) return;
       failed('a client took too long to log in');
       connection.close();
@@ -143,8 +118,7 @@ export class KafkaListener {
       patienceMs,
       serve: (frame, answer) => {
         const answered = (bytes: Uint8Array | null): void => {
-          this.#room.leave(requestBytes);
-          requestBytes = 0;
+          leaveRoom();
           answer(bytes, session?.isOver === true);
         };
         try {
@@ -156,7 +130,7 @@ export class KafkaListener {
         }
       },
       admits: (bytes) => {
-        const maxRequestBytes = callerNow()?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : mostBytes;
+        const maxRequestBytes = context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : mostBytes;
         if (bytes <= 0 || bytes > maxRequestBytes) {
           refuse('size', `a request of ${bytes} bytes; from 1 to ${maxRequestBytes} are allowed`);
           return false;
@@ -177,16 +151,54 @@ export class KafkaListener {
         return user !== null;
       },
       closed: () => {
-        isOver = true;
         stopWaiting();
         session?.close();
-        this.#room.leave(requestBytes);
-        requestBytes = 0;
-        follower?.close();
+        leaveRoom();
+        context.close();
         this.#connections.delete(connection);
       },
     });
     this.#connections.add(connection);
+  }
+
+  /** The context for all requests of a connection. `caller`: the client's rights before it logs in. */
+  #contextOf(peer: string, caller: Caller | null, own: OfConnection): Context & { close(): void } {
+    const { service, node } = this.#options;
+    const callerNow = (): Caller | null => own.sasl?.caller ?? caller;
+    let isOver = false;
+    // Created on demand, because the client is not known before. Clients that may only read get batches of their own,
+    // which have other bytes at the same offsets.
+    let follower: BrokerFollower | null = null;
+    const newFollower = (): BrokerFollower =>
+      callerNow()?.isToldSecrets === false
+        ? new BrokerFollower(followedWithoutSecrets(service), this.#encodedForReaders, `kafka ${peer}`)
+        : new BrokerFollower(service, this.#encoded, `kafka ${peer}`);
+    return {
+      ...own,
+      service,
+      node,
+      turns: PROCESS_TURNS,
+      positions: this.#positions,
+      client: { software: { name: '', version: '' } },
+      get isTokenAuthenticated() {
+        return own.sasl?.isByToken ?? false;
+      },
+      get caller() {
+        return callerNow();
+      },
+      get origin() {
+        return { principal: callerNow()?.name ?? null, address: peer };
+      },
+      get follower() {
+        follower ??= newFollower();
+        return follower;
+      },
+      isOver: () => isOver,
+      close: () => {
+        isOver = true;
+        follower?.close();
+      },
+    };
   }
 
   bounds(): readonly BoundUse[] {
