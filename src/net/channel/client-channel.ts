@@ -19,7 +19,7 @@ import {
 import { channelSecurity } from './channel-credentials.ts';
 import type { ChannelTls } from './channel-tls.ts';
 import { type NameLookups, nameLookups } from './name-lookups.ts';
-import { targetOf, type Way, wayOption } from './name-resolver.ts';
+import { SCHEME, WAY, type Way } from './name-resolver.ts';
 import type { BytesMethod } from './service-definitions.ts';
 
 const OPTIONS: ChannelOptions = {
@@ -47,11 +47,11 @@ export class ClientChannel {
   constructor(address: string, tls: ChannelTls, options: ChannelOptions, names: NameLookups = nameLookups) {
     const security = channelSecurity(tls, address);
     this.#way = { names, signal: this.#connecting.signal, trouble: null };
-    this.#client = new Client(targetOf(address), security.credentials, {
+    this.#client = new Client(`${SCHEME}:${address}`, security.credentials, {
       ...OPTIONS,
       ...options,
       ...security.options,
-      ...wayOption(this.#way),
+      [WAY]: this.#way,
     });
   }
 

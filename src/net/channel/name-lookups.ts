@@ -86,12 +86,6 @@ async function askSystem(name: string): Promise<readonly string[]> {
 }
 
 function whyNone(host: string, code: unknown, thrown: unknown): string {
-  switch (code) {
-    case 'ENOTFOUND':
-      return `the name ${host} is not known here; correct it, or the name service`;
-    case 'EAI_AGAIN':
-      return isLookedUp(host);
-    default:
-      return `the name ${host} has no address (${messageOf(thrown)})`;
-  }
+  if (code === 'ENOTFOUND') return `the name ${host} is not known here; correct it, or the name service`;
+  return code === 'EAI_AGAIN' ? isLookedUp(host) : `the name ${host} has no address (${messageOf(thrown)})`;
 }

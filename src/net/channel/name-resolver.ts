@@ -6,9 +6,10 @@ import { type ChannelOptions, experimental, status as Status } from '@grpc/grpc-
 import { messageOf } from '../../base/error.ts';
 import { isLookedUp, type NameLookups } from './name-lookups.ts';
 
-const SCHEME = 'quorate';
+/** The target of a channel is `quorate:host:port`. */
+export const SCHEME = 'quorate';
 /** The channel option with the {@link Way}. */
-const WAY = 'quorate.way';
+export const WAY = 'quorate.way';
 
 /** How one channel finds its address and opens its connection. */
 export interface Way {
@@ -17,15 +18,6 @@ export interface Way {
   readonly signal: AbortSignal;
   /** Why there is no address, or none yet; null: there is no such problem. */
   trouble: string | null;
-}
-
-/** The target for grpc-js, from `host:port`. */
-export function targetOf(address: string): string {
-  return `${SCHEME}:${address}`;
-}
-
-export function wayOption(way: Way): ChannelOptions {
-  return { [WAY]: way };
 }
 
 class NameResolver implements experimental.Resolver {

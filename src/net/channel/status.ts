@@ -12,6 +12,7 @@ export const ERROR_TRAILER = 'quorate-error-bin';
 /** Longer texts are cut: clients limit the size of headers and trailers. */
 const MAX_DETAIL_LENGTH = 1000;
 
+/** All other errors depend on the state of the cluster, like NOT_CONTROLLER: their status is FAILED_PRECONDITION. */
 const STATUSES: Readonly<Partial<Record<ErrorCode, Status>>> = {
   UNKNOWN_SERVER_ERROR: Status.INTERNAL,
   UNKNOWN_TOPIC_OR_PARTITION: Status.NOT_FOUND,
@@ -51,10 +52,13 @@ const STATUSES: Readonly<Partial<Record<ErrorCode, Status>>> = {
   BROKER_NOT_AVAILABLE: Status.UNAVAILABLE,
 };
 
-/** The gRPC status of an error: FAILED_PRECONDITION if it depends on the state of the cluster, like NOT_CONTROLLER. */
-export function statusOf(code: ErrorCode): Status {
-  return STATUSES[code] ?? Status.FAILED_PRECONDITION;
-}
+/** The errors for statuses that come from gRPC itself. */
+const CODES: Readonly<Partial<Record<Status, ErrorCode>>> = {
+  [Status.UNAVAILABLE]: 'UNREACHABLE',
+  [Status.DEADLINE_EXCEEDED]: 'REQUEST_TIMED_OUT',
+  [Status.RESOURCE_EXHAUSTED]: 'MESSAGE_TOO_LARGE',
+  [Status.UNIMPLEMENTED]: 'UNSUPPORTED_VERSION',
+};
 
 /** The end of a call that failed as a whole. */
 export interface FailedCall {
@@ -69,7 +73,11 @@ export function failedCall(problem: Failure, leader: LeaderAddress | null = null
   const metadata = new Metadata();
   metadata.set(ERROR_NAME_TRAILER, problem.code);
   metadata.set(ERROR_TRAILER, Buffer.from(encodeError(failure(problem.code, message), leader)));
-  return { code: statusOf(problem.code), details: `${problem.code}: ${message}`, metadata };
+  return {
+    code: STATUSES[problem.code] ?? Status.FAILED_PRECONDITION,
+    details: `${problem.code}: ${message}`,
+    metadata,
+  };
 }
 
 /** Makes a text valid for a header: replaces half surrogate pairs, which hostile text may contain, and limits the length. */
@@ -99,7 +107,7 @@ export function callFailureOf(error: ServiceError): CallFailure {
       return { failure: failure(thrown.code, thrown.message), leader: null, fromController: true };
     }
   }
-  const said = failure(codeOfStatus(error.code), wordsOf(error) || error.message);
+  const said = failure(CODES[error.code] ?? 'UNKNOWN_SERVER_ERROR', wordsOf(error) || error.message);
   return { failure: said, leader: null, fromController: false };
 }
 
@@ -109,19 +117,4 @@ export function wordsOf({ details }: ServiceError): string {
     .replace(/^No connection established\. Last error: (\w*Error: )?/, '')
     .replace(/\.? Resolution note:\s*$/, '')
     .replace(/ \(\d{4}-\d\d-\d\dT[\d:.]+Z\)\.?$/, '');
-}
-
-function codeOfStatus(code: Status): ErrorCode {
-  switch (code) {
-    case Status.UNAVAILABLE:
-      return 'UNREACHABLE';
-    case Status.DEADLINE_EXCEEDED:
-      return 'REQUEST_TIMED_OUT';
-    case Status.RESOURCE_EXHAUSTED:
-      return 'MESSAGE_TOO_LARGE';
-    case Status.UNIMPLEMENTED:
-      return 'UNSUPPORTED_VERSION';
-    default:
-      return 'UNKNOWN_SERVER_ERROR';
-  }
 }

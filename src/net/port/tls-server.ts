@@ -25,10 +25,10 @@ export function createTlsServer(source: TlsSource, options: TlsServerOptions): T
     requestCert: options.mutual,
     rejectUnauthorized: false,
   });
-  believeAsItStands(server);
+  allowPartialTrustChain(server);
   source.onReload((context) => {
     server.setSecureContext(contextOptions(context));
-    believeAsItStands(server);
+    allowPartialTrustChain(server);
   });
   return server;
 }
@@ -37,26 +37,24 @@ export function createTlsServer(source: TlsSource, options: TlsServerOptions): T
  * Makes a server use `allowPartialTrustChain`. Node supports the option for contexts, but a server creates its own
  * context from a list of options (`setSecureContext` in lib/_tls_wrap.js), which lacks this one.
  */
-function believeAsItStands(server: TlsServer): void {
+function allowPartialTrustChain(server: TlsServer): void {
   const { _sharedCreds: made } = server as { readonly _sharedCreds?: SecureContext };
   made?.context.setAllowPartialTrustChain?.();
 }
+
+const CERTIFICATE_PROBLEMS: Readonly<Record<string, string>> = {
+  CERT_HAS_EXPIRED: 'its certificate has expired',
+  CERT_NOT_YET_VALID: 'its certificate is not valid yet (are the clocks right?)',
+  INVALID_PURPOSE:
+    'its certificate is for servers only, and those who connect need one for clients (extended key usage)',
+};
 
 /** Why a client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it is accepted. */
 export function certificateProblemOf(socket: TLSSocket): string | null {
   if (socket.authorized) return null;
   if (Object.keys(socket.getPeerCertificate()).length === 0) return 'it showed no certificate';
   const code = String(socket.authorizationError);
-  switch (code) {
-    case 'CERT_HAS_EXPIRED':
-      return 'its certificate has expired';
-    case 'CERT_NOT_YET_VALID':
-      return 'its certificate is not valid yet (are the clocks right?)';
-    case 'INVALID_PURPOSE':
-      return 'its certificate is for servers only, and those who connect need one for clients (extended key usage)';
-    default:
-      return `its certificate is of another authority (${code})`;
-  }
+  return CERTIFICATE_PROBLEMS[code] ?? `its certificate is of another authority (${code})`;
 }
 
 function contextOptions(context: SecureContextOptions): SecureContextOptions {

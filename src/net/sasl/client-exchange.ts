@@ -1,9 +1,9 @@
 /** The client's side of a SASL login. */
-import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac, timingSafeEqual } from 'node:crypto';
 import { QuorateError } from '../../base/error.ts';
 import type { SaslUser } from '../../base/sasl.ts';
 import type { ScramMechanism } from '../../metadata/security-records.ts';
-import { SCRAM_HASHES, salted } from '../tls/scram-keys.ts';
+import { keysOf, SCRAM_HASHES, salted } from '../tls/scram-keys.ts';
 import { textOf } from './exchange.ts';
 import { plainMessage } from './plain-exchange.ts';
 import { newNonce, xor } from './scram-exchange.ts';
@@ -21,13 +21,8 @@ export async function introduce({ mechanism, name, password }: SaslUser, ask: As
 const MOST_ITERATIONS = 16_384;
 const HEADER = 'n,,';
 
-async function proveByScram(
-  mechanism: ScramMechanism,
-  name: string,
-  password: string,
-  ask: Ask,
-  clientNonce: string = newNonce(),
-): Promise<void> {
+async function proveByScram(mechanism: ScramMechanism, name: string, password: string, ask: Ask): Promise<void> {
+  const clientNonce = newNonce();
   const [hash] = SCRAM_HASHES[mechanism];
   const signed = (key: Uint8Array, text: string): Buffer => createHmac(hash, key).update(text).digest();
   const bare = `n=${name.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${clientNonce}`;
@@ -39,11 +34,11 @@ async function proveByScram(
   const key = await salted(mechanism, password, Buffer.from(salt, 'base64'), iterations);
   const withoutProof = `c=${Buffer.from(HEADER).toString('base64')},r=${nonce}`;
   const said = `${bare},${first},${withoutProof}`;
-  const clientKey = signed(key, 'Client Key');
-  const proof = xor(clientKey, signed(createHash(hash).update(clientKey).digest(), said));
+  const { storedKey, serverKey } = keysOf(mechanism, key);
+  const proof = xor(signed(key, 'Client Key'), signed(storedKey, said));
   const last = textOf(await ask(Buffer.from(`${withoutProof},p=${Buffer.from(proof).toString('base64')}`))) ?? '';
   const shown = Buffer.from(/^v=([^,]+)/.exec(last)?.[1] ?? '', 'base64');
-  const expected = signed(signed(key, 'Server Key'), said);
+  const expected = signed(serverKey, said);
   if (shown.length !== expected.length || !timingSafeEqual(shown, expected))
     throw unknownServer('it does not know the password itself');
 }

@@ -30,10 +30,6 @@ export async function introduceOn(socket: Socket, user: SaslUser): Promise<void>
   });
 }
 
-function ended(why: string): QuorateError {
-  return new QuorateError('UNREACHABLE', why);
-}
-
 function refused(why: string): QuorateError {
   return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
 }
@@ -48,7 +44,7 @@ function asked(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
     };
     const fail = (why: string): void => {
       stop();
-      reject(ended(why));
+      reject(new QuorateError('UNREACHABLE', why));
     };
     const gone = (): void => fail('the other side ended the connection: does its listener take passwords?');
     let length: number | null = null;

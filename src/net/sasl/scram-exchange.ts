@@ -8,7 +8,7 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { ScramMechanism } from '../../metadata/security-records.ts';
 import { keysOf, SCRAM_HASHES, type ScramKeys } from '../tls/scram-keys.ts';
-import { type SaslExchange, type SaslStep, textOf } from './exchange.ts';
+import { type Identity, type SaslExchange, type SaslStep, textOf } from './exchange.ts';
 
 /** The keys against which a client's proof is checked. */
 export interface ScramSecret extends ScramKeys {
@@ -17,16 +17,8 @@ export interface ScramSecret extends ScramKeys {
 }
 
 /** The user behind a name, and its keys. */
-export interface ScramUser {
-  /** Without `User:`. */
-  readonly user: string;
+export interface ScramUser extends Identity {
   readonly secret: ScramSecret;
-  /** Duration from now on; null: unlimited. */
-  readonly validForMs: number | null;
-  /** The name is the id of a delegation token. */
-  readonly byToken?: true;
-  /** See {@link Identity}. */
-  readonly isCurrent?: () => boolean;
 }
 
 /** Finds a user. `isToken`: the client says that the name is the id of a delegation token. null: there is none. */

@@ -37,6 +37,14 @@ export function subjectOf(certificate: Uint8Array): string {
   return nameText(fields[fields[0]?.tag === VERSION ? SUBJECT + 1 : SUBJECT]?.whole);
 }
 
+/**
+ * A name as Node reports it, on one line, most specific part first, such as `CN=x,OU=y`. Parts that contain commas or
+ * line ends are escaped. Empty: there is no name (Node then returns undefined, in spite of its types).
+ */
+export function nameLine(name: string | undefined): string {
+  return name?.split('\n').reverse().join(',') ?? '';
+}
+
 /** The text of a name in DER form. */
 export function nameText(name: Uint8Array | undefined): string {
   const parts = elements(elements(name)[0]?.content).map(({ content }) =>
@@ -78,7 +86,7 @@ function dotted(bytes: Uint8Array): string {
 }
 
 function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return Buffer.from(bytes).toString('hex');
 }
 
 /** Splits bytes into consecutive elements. */

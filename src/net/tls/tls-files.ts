@@ -8,7 +8,7 @@ import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
 import { readKeyStore } from './key-store.ts';
-import { nameLine } from './name-line.ts';
+import { nameLine } from './subject.ts';
 
 /** The certificate files of a listener or client. */
 export interface TlsFiles {

@@ -2,8 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import type { PeerCertificate } from 'node:tls';
 import { ROLES, type Role } from '../../base/roles.ts';
-import { nameLine } from '../../net/tls/name-line.ts';
-import { subjectOf } from '../../net/tls/subject.ts';
+import { nameLine, subjectOf } from '../../net/tls/subject.ts';
 import { SubjectPattern } from './subject-pattern.ts';
 
 /** The principals with each role; the configuration's `security` has this form. */

@@ -83,7 +83,7 @@ export class BatchWriter {
     try {
       const body = writer.begin(LENGTH_BYTES);
       writer.int8(0); // attributes
-      writer.varlong(0); // time since the first record
+      writer.varint(0); // time since the first record
       writer.varint(this.#count);
       writer.varint(key === null ? -1 : key.length);
       if (key !== null) writer.data(key);

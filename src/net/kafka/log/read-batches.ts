@@ -56,7 +56,7 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
 
 function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaRecord | KafkaControlRecord {
   const reader = partOf(outer);
-  if (reader.int8() !== 0 || reader.varlong() !== 0 || reader.varint() !== n) reader.fail(`not record ${n}`);
+  if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n) reader.fail(`not record ${n}`);
   const keyLength = reader.varint();
   if (keyLength >= 0 !== control) reader.fail(`a record with a key of ${keyLength} bytes`);
   const key = control ? reader.data(keyLength) : null;

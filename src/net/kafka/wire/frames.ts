@@ -117,7 +117,7 @@ export function decodeResponse<A extends ApiName>(
     const correlationId = reader.int32();
     if (hasResponseTags(api, apiVersion)) skipTags(reader);
     const body = coder.read(reader) as ResponseBody<A>;
-    expectEnd(reader);
+    if (reader.left > 0) reader.fail(`${reader.left} bytes are left over`);
     return { correlationId, body };
   });
 }
@@ -146,8 +146,4 @@ function skipTags(reader: WireReader): void {
     reader.uvarint();
     reader.skip(reader.uvarint());
   }
-}
-
-function expectEnd(reader: WireReader): void {
-  if (reader.left > 0) reader.fail(`${reader.left} bytes are left over`);
 }

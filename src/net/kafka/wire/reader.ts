@@ -106,21 +106,6 @@ export class WireReader {
     return (word >>> 1) ^ -(word & 1);
   }
 
-  /** A zigzag varint of 64 bits, for numbers of up to 52 bits. */
-  varlong(): number {
-    const start = this.position;
-    let value = 0;
-    let factor = 1;
-    for (let i = 0; i < 8; i++) {
-      const byte = this.bytes[this.#take(1)] as number;
-      value += (byte & 127) * factor;
-      if (value > Number.MAX_SAFE_INTEGER) break;
-      if (byte < 128) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
-      factor *= 128;
-    }
-    return this.fail('a varint has more than 52 bits', start);
-  }
-
   uuid(): Uuid {
     return uuidFromBytes(this.bytes, this.#take(16));
   }

@@ -93,18 +93,6 @@ export class WireWriter {
     this.uvarint(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
-  /** A zigzag varint of 64 bits, for numbers of up to 52 bits. */
-  varlong(value: number): void {
-    let rest = value < 0 ? -2 * value - 1 : 2 * value;
-    if (!Number.isSafeInteger(rest)) outOfRange(value, 'varlong of 52 bits');
-    this.reserve(8);
-    while (rest > 127) {
-      this.bytes[this.length++] = (rest % 128) | 128;
-      rest = Math.floor(rest / 128);
-    }
-    this.bytes[this.length++] = rest;
-  }
-
   uuid(value: Uuid): void {
     this.reserve(16);
     writeUuid(value, this.bytes, this.length);

@@ -25,6 +25,14 @@ export const DescribeCluster = {
   },
 } as const;
 
+const REPLICA = {
+  replicaId: 'int32',
+  replicaDirectoryId: 'uuid 2+',
+  logEndOffset: 'int64',
+  lastFetchTimestamp: 'int64 1+ = -1',
+  lastCaughtUpTimestamp: 'int64 1+ = -1',
+} as const;
+
 export const DescribeQuorum = {
   key: 55,
   versions: [0, 2],
@@ -44,24 +52,8 @@ export const DescribeQuorum = {
             leaderId: 'int32',
             leaderEpoch: 'int32',
             highWatermark: 'int64',
-            currentVoters: [
-              {
-                replicaId: 'int32',
-                replicaDirectoryId: 'uuid 2+',
-                logEndOffset: 'int64',
-                lastFetchTimestamp: 'int64 1+ = -1',
-                lastCaughtUpTimestamp: 'int64 1+ = -1',
-              },
-            ],
-            observers: [
-              {
-                replicaId: 'int32',
-                replicaDirectoryId: 'uuid 2+',
-                logEndOffset: 'int64',
-                lastFetchTimestamp: 'int64 1+ = -1',
-                lastCaughtUpTimestamp: 'int64 1+ = -1',
-              },
-            ],
+            currentVoters: [REPLICA],
+            observers: [REPLICA],
           },
         ],
       },

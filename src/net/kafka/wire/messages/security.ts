@@ -22,19 +22,21 @@ export const SaslAuthenticate = {
   },
 } as const;
 
+const ACL_FILTER = {
+  resourceTypeFilter: 'int8',
+  resourceNameFilter: 'string?',
+  patternTypeFilter: 'int8 1+ = 3',
+  principalFilter: 'string?',
+  hostFilter: 'string?',
+  operation: 'int8',
+  permissionType: 'int8',
+} as const;
+
 export const DescribeAcls = {
   key: 29,
   versions: [0, 3],
   flexible: 2,
-  request: {
-    resourceTypeFilter: 'int8',
-    resourceNameFilter: 'string?',
-    patternTypeFilter: 'int8 1+ = 3',
-    principalFilter: 'string?',
-    hostFilter: 'string?',
-    operation: 'int8',
-    permissionType: 'int8',
-  },
+  request: ACL_FILTER,
   response: {
     throttleTimeMs: 'int32 = 0',
     errorCode: 'int16',
@@ -77,19 +79,7 @@ export const DeleteAcls = {
   key: 31,
   versions: [0, 3],
   flexible: 2,
-  request: {
-    filters: [
-      {
-        resourceTypeFilter: 'int8',
-        resourceNameFilter: 'string?',
-        patternTypeFilter: 'int8 1+ = 3',
-        principalFilter: 'string?',
-        hostFilter: 'string?',
-        operation: 'int8',
-        permissionType: 'int8',
-      },
-    ],
-  },
+  request: { filters: [ACL_FILTER] },
   response: {
     throttleTimeMs: 'int32 = 0',
     filterResults: [
