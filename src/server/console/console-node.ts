@@ -1,6 +1,5 @@
 /** The parts of its controller that the console may use. */
 import type { BoundUse } from '../../base/bound.ts';
-import { messageOf } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
@@ -42,10 +41,4 @@ export function asOf(node: Pick<ConsoleNode, 'config' | 'driver'>): AsOf {
     appliedOffset: state.appliedEndOffset,
     msSinceLeader,
   };
-}
-
-/** Logs a bug in code that runs outside of requests. */
-export function logFault({ log }: Pick<ConsoleNode, 'log'>, what: string, thrown: unknown): void {
-  const stack = thrown instanceof Error ? thrown.stack : null;
-  log('error', 'http-failed', { path: what, reason: messageOf(thrown), stack });
 }

@@ -7,9 +7,10 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import { findHealth, proposed } from '../../client/health/find-health.ts';
 import { judgeHealth, type Proposal } from '../../client/health/health-verdict.ts';
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
+import { logFault } from '../http/json-answer.ts';
 import type { Verdict } from './api.ts';
 import type { Asker } from './asker.ts';
-import { asOf, logFault } from './console-node.ts';
+import { asOf } from './console-node.ts';
 
 const INTERVAL_MS = 5_000;
 /** Checks continue for this long after the last request. */
@@ -76,7 +77,7 @@ export class Verdicts {
       );
       return { healthy, problems, remarks, canLose };
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) logFault(this.#asker.node, 'verdict', thrown);
+      if (!(thrown instanceof QuorateError)) logFault(this.#asker.node.log, 'verdict', thrown);
       const message = `the cluster cannot be checked from here: ${messageOf(thrown)}`;
       return { healthy: false, problems: [{ code: 'not-judged', message }], remarks: [], canLose: null };
     }

@@ -23,12 +23,6 @@ const VIEWS = [
   '/lab',
 ];
 
-export function consolePage(): readonly Route[] {
-  return staticRoutes(FOLDER, VIEWS);
-}
-
-// Serves a folder of built files for browsers, which is read once. Browsers cache files with a hash in their name forever.
-
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -37,32 +31,33 @@ const TYPES: Readonly<Record<string, string>> = {
   '.png': 'image/png',
   '.ico': 'image/x-icon',
 };
+/** Browsers cache files with a hash in their name forever. */
 const HASHED = /-[\w-]{8}\.\w+$/;
 /** Programs ask for these paths: if one does not exist, the answer is an error in JSON, not the page. */
 const FOR_PROGRAMS = /^(api|assets)\//;
 const FOR_GOOD = { 'Cache-Control': 'public, max-age=31536000, immutable' };
 
 /**
- * One route for each file, and `index.html` for `/` and all `pages`, which are views of one page. Other addresses get the same page with
- * status 404. If `folder` is missing, the page says how to build it.
+ * One route for each built file, which is read once, and `index.html` for `/` and all views. Other addresses get the same page with
+ * status 404. If the files are missing, the page says how to build them.
  */
-export function staticRoutes(folder: string, pages: readonly string[]): readonly Route[] {
-  if (!existsSync(join(folder, 'index.html'))) {
+export function consolePage(): readonly Route[] {
+  if (!existsSync(join(FOLDER, 'index.html'))) {
     const body = 'The console is not built here: run `npm run build` in the checkout.\n';
     return [page('/', { status: 503, type: 'text/plain; charset=utf-8', body })];
   }
-  const routes = readdirSync(folder, { recursive: true, withFileTypes: true })
+  const routes = readdirSync(FOLDER, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry): Route => {
       const file = join(entry.parentPath, entry.name);
-      const path = `/${relative(folder, file).split(sep).join('/')}`;
+      const path = `/${relative(FOLDER, file).split(sep).join('/')}`;
       return page(path, {
         type: TYPES[extname(file)] ?? 'application/octet-stream',
         body: readFileSync(file),
         ...(HASHED.test(file) && { headers: FOR_GOOD }),
       });
     });
-  const index = { type: TYPES['.html'] as string, body: readFileSync(join(folder, 'index.html')) };
+  const index = { type: TYPES['.html'] as string, body: readFileSync(join(FOLDER, 'index.html')) };
   const elsewhere: Route = {
     method: 'GET',
     path: REST,
@@ -70,7 +65,7 @@ export function staticRoutes(folder: string, pages: readonly string[]): readonly
     handle: ({ parameters: { '*': path = '' } }) =>
       FOR_PROGRAMS.test(path) ? nothingAt(`/${path}`) : { ...index, status: 404 },
   };
-  return [...routes, ...['/', ...pages].map((path) => page(path, index)), elsewhere];
+  return [...routes, ...['/', ...VIEWS].map((path) => page(path, index)), elsewhere];
 }
 
 /** The page itself contains no data of the cluster; its requests need a role. */

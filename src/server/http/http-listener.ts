@@ -8,13 +8,15 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { must } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/gate.ts';
 import type { HttpAnswer, HttpEvents, HttpRequest, Route } from './http-route.ts';
 import { parametersOf, REST } from './http-route.ts';
-import { failureAnswer, nothingAt, refusal } from './json-answer.ts';
+import { failureAnswer, logFault, nothingAt, refusal } from './json-answer.ts';
 import { foreignChange } from './same-site.ts';
 
 export interface HttpListenerOptions {
@@ -123,14 +125,7 @@ export class HttpListener {
       else send(request, response, answer);
     } catch (thrown) {
       const answer = failureAnswer(thrown);
-      if (answer === null) {
-        const detail = {
-          path: request.url,
-          reason: messageOf(thrown),
-          stack: thrown instanceof Error ? thrown.stack : null,
-        };
-        this.#options.log('error', 'http-failed', detail);
-      }
+      if (answer === null) logFault(this.#options.log, request.url, thrown);
       const unknown = refusal('UNKNOWN_SERVER_ERROR', 'this is a bug in the controller; see its log', 500);
       if (!response.headersSent) send(request, response, answer ?? unknown);
       else response.destroy();
@@ -142,25 +137,21 @@ export class HttpListener {
     const method = request.method === 'HEAD' ? 'GET' : request.method;
     let isKnownPath = false;
     for (const route of this.#options.routes) {
-      const parameters = readPath(route, path);
-      if (parameters === 'wrong') return refusal('INVALID_ARGUMENT', 'the path has a wrong %-escape', 400);
+      const parameters = parametersOf(route, path);
       if (parameters === null || (route.path === REST && isKnownPath)) continue;
       isKnownPath = true;
       if (route.method !== method) continue;
-      const known = this.#clients.get(request.socket) ?? null;
-      const { caller, login }: Known =
-        known === null ? { caller: null, login: null } : await this.#callerOf(known, request.headers.authorization);
-      const refused =
-        route.role === null ? null : (caller?.refusalOf(`${route.method} ${route.path}`, route.role) ?? null);
-      if (refused !== null) {
+      const client = must(this.#clients.get(request.socket), 'every connection comes from `take`');
+      const { caller, login } = await this.#callerOf(client, request.headers.authorization);
+      const refused = route.role && caller?.refusalOf(`${route.method} ${route.path}`, route.role);
+      if (refused) {
         const answer = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
-        return answer.status === 401 && known?.login != null ? { ...answer, headers: ASK_FOR_PASSWORD } : answer;
+        return answer.status === 401 && client.login !== null ? { ...answer, headers: ASK_FOR_PASSWORD } : answer;
       }
       const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
       if (!('json' in body)) return body;
-      const { remoteAddress, remotePort } = request.socket;
-      const client = { principal: caller?.name ?? null, login, address: `${remoteAddress}:${remotePort}` };
-      return route.handle({ parameters, query: new URLSearchParams(search), body: body.json, ...client });
+      const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
+      return route.handle({ parameters, query: new URLSearchParams(search), body: body.json, ...sender });
     }
     if (isKnownPath) return refusal('INVALID_ARGUMENT', `${request.method} does not work here`, 405);
     return nothingAt(path);
@@ -234,15 +225,6 @@ export class HttpListener {
       clearInterval(keepAlive);
       stop();
     });
-  }
-}
-
-function readPath(route: Route, path: string): Readonly<Record<string, string>> | null | 'wrong' {
-  try {
-    return parametersOf(route, path);
-  } catch (thrown) {
-    if (thrown instanceof URIError) return 'wrong';
-    throw thrown;
   }
 }
 

@@ -1,4 +1,6 @@
 /** The routes of an HTTP listener, with their requests and answers. */
+
+import { QuorateError } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
 
@@ -47,7 +49,7 @@ export interface Route {
 /** The path of a route for every address that no other route has. */
 export const REST = '/*';
 
-/** The parameters of a path that matches the route; null: it does not match. Throws URIError for an invalid escape. */
+/** The parameters of a path that matches the route; null: it does not match. Throws INVALID_ARGUMENT for an invalid escape. */
 export function parametersOf({ path }: Route, asked: string): Readonly<Record<string, string>> | null {
   const [wanted, given] = [path.split('/'), asked.split('/')];
   const rest = wanted.at(-1) === '*';
@@ -57,8 +59,16 @@ export function parametersOf({ path }: Route, asked: string): Readonly<Record<st
     // Not decoded, because an escaped slash would then look like a separator.
     if (rest && index === wanted.length - 1) return { ...parameters, '*': given.slice(index).join('/') };
     const text = given[index] ?? '';
-    if (part.startsWith(':')) parameters[part.slice(1)] = decodeURIComponent(text);
+    if (part.startsWith(':')) parameters[part.slice(1)] = decoded(text);
     else if (part !== text) return null;
   }
   return parameters;
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw new QuorateError('INVALID_ARGUMENT', 'the path has a wrong %-escape');
+  }
 }

@@ -1,5 +1,6 @@
 /** JSON answers, and the HTTP status for each error. */
 import { type ErrorCode, messageOf, QuorateError } from '../../base/error.ts';
+import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { HttpAnswer } from './http-route.ts';
 
 const JSON_TYPE = 'application/json; charset=utf-8';
@@ -38,4 +39,13 @@ export function nothingAt(path: string): HttpAnswer {
 export function failureAnswer(thrown: unknown): HttpAnswer | null {
   if (!(thrown instanceof QuorateError)) return null;
   return refusal(thrown.code, messageOf(thrown), STATUS[thrown.code] ?? 422);
+}
+
+/** Logs a bug in the code that serves `path`. */
+export function logFault(log: DriverObserver['log'], path: string | undefined, thrown: unknown): void {
+  log('error', 'http-failed', {
+    path,
+    reason: messageOf(thrown),
+    stack: thrown instanceof Error ? thrown.stack : null,
+  });
 }

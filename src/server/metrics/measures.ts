@@ -52,36 +52,15 @@ export class Measures {
 
   /** Receives the node's log events, by their stable names (`LOG_EVENTS`). */
   logged(event: string, detail: Readonly<Record<string, unknown>>): void {
-    switch (event) {
-      case 'role-changed':
-        this.#roleChanged(detail.to, detail.leaderId);
-        return;
-      case 'broker-fenced':
-        this.brokerFencings++;
-        return;
-      case 'client-held-back':
-        this.heldBack.count(String(detail.user), String(detail.clientId));
-        return;
-      case 'unclean-elections':
-        this.uncleanElections += Number(detail.partitions);
-        return;
-      case 'record-not-applicable':
-        this.metadataErrors++;
-        return;
-      case 'snapshot-failed':
-        this.snapshotFailures++;
-        return;
-      case 'snapshot-loaded':
-        this.snapshotsLoaded++;
-        return;
-      case 'states-differ':
-        this.statesDiffer = true;
-        return;
-      case 'states-agree-again':
-        this.statesDiffer = false;
-        return;
-      default:
-    }
+    if (event === 'role-changed') this.#roleChanged(detail.to, detail.leaderId);
+    else if (event === 'broker-fenced') this.brokerFencings++;
+    else if (event === 'client-held-back') this.heldBack.count(String(detail.user), String(detail.clientId));
+    else if (event === 'unclean-elections') this.uncleanElections += Number(detail.partitions);
+    else if (event === 'record-not-applicable') this.metadataErrors++;
+    else if (event === 'snapshot-failed') this.snapshotFailures++;
+    else if (event === 'snapshot-loaded') this.snapshotsLoaded++;
+    else if (event === 'states-differ') this.statesDiffer = true;
+    else if (event === 'states-agree-again') this.statesDiffer = false;
   }
 
   #roleChanged(to: unknown, leaderId: unknown): void {
