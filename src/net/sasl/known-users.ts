@@ -8,7 +8,7 @@ import type { NamedPassword, SaslMechanism } from '../../base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security-records.ts';
 import type { SaslExchange } from './exchange.ts';
 import type { KnownTokens } from './known-tokens.ts';
-import { PlainExchange } from './plain-exchange.ts';
+import { plainExchange } from './plain-exchange.ts';
 import { ScramExchange, type ScramSecret, type ScramUser, secretOf } from './scram-exchange.ts';
 
 /** The present credentials in this controller's metadata. */
@@ -39,7 +39,7 @@ export class KnownUsers {
   /** Starts the login of a client with this mechanism. */
   exchange(mechanism: SaslMechanism): SaslExchange {
     return mechanism === 'PLAIN'
-      ? new PlainExchange((user) => this.#plain.get(user) ?? null)
+      ? plainExchange((user) => this.#plain.get(user) ?? null)
       : new ScramExchange(mechanism, (name, asked, isToken) => this.#scramUser(name, asked, isToken));
   }
 

@@ -2,29 +2,24 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { type SaslExchange, type SaslStep, textOf } from './exchange.ts';
 
-export class PlainExchange implements SaslExchange {
-  readonly #passwordOf: (user: string) => string | null;
-
-  /** `passwordOf` returns null if the user does not exist. */
-  constructor(passwordOf: (user: string) => string | null) {
-    this.#passwordOf = passwordOf;
-  }
-
-  next(message: Uint8Array): SaslStep {
+/** `passwordOf` returns null if the user does not exist. */
+export function plainExchange(passwordOf: (user: string) => string | null): SaslExchange {
+  const next = (message: Uint8Array): SaslStep => {
     const parts = textOf(message)?.split('\0') ?? [];
     const [authorizedAs, user, password] = parts;
     if (parts.length !== 3 || authorizedAs === undefined || user === undefined || password === undefined)
       return { kind: 'refused', user: null, why: 'what it sent is no message of PLAIN' };
     const refused = (why: string): SaslStep => ({ kind: 'refused', user, why });
     if (user === '' || password === '') return refused('the name of the user or the password is empty');
-    const wanted = this.#passwordOf(user);
+    const wanted = passwordOf(user);
     // Always compared, so that the response time does not reveal whether the user exists.
     const isRight = areEqual(password, wanted ?? '');
     if (wanted === null) return refused('there is no such user for PLAIN');
     if (!isRight) return refused('the password is wrong');
     if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act for another user');
     return { kind: 'accepted', bytes: new Uint8Array(), identity: { user, validForMs: null } };
-  }
+  };
+  return { next };
 }
 
 function areEqual(a: string, b: string): boolean {

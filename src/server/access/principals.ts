@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import type { PeerCertificate } from 'node:tls';
 import { ROLES, type Role } from '../../base/roles.ts';
 import { nameLine, subjectOf } from '../../net/tls/subject.ts';
-import { SubjectPattern } from './subject-pattern.ts';
+import { subjectRule } from './subject-pattern.ts';
 
 /** The principals with each role; the configuration's `security` has this form. */
 export interface AccessRules {
@@ -30,12 +30,12 @@ export interface Principal {
 
 /** Compiled rules. */
 export class Principals {
-  readonly #rules: readonly { readonly subject: SubjectPattern; readonly name: string }[];
+  readonly #rules: readonly ((subject: string) => string | null)[];
   readonly #patterns: readonly { readonly role: Role; readonly pattern: RegExp }[];
   readonly #superUsers: ReadonlySet<string>;
 
   constructor({ roles, principalRules, superUsers }: AccessRules) {
-    this.#rules = principalRules.map(({ subject, name }) => ({ subject: new SubjectPattern(subject), name }));
+    this.#rules = principalRules.map(({ subject, name }) => subjectRule(subject, name));
     this.#patterns = ROLES.flatMap((role) => roles[role].map((text) => ({ role, pattern: patternOf(text) })));
     this.#superUsers = new Set(superUsers);
   }
@@ -77,8 +77,8 @@ export class Principals {
       return typeof commonName === 'string' ? [`User:${commonName}`] : [];
     }
     const spellings = new Set([subject, ...spelledOut(certificate)]);
-    for (const { subject: pattern, name } of this.#rules) {
-      const names = [...spellings].flatMap((spelling) => pattern.replace(spelling, name) ?? []);
+    for (const rule of this.#rules) {
+      const names = [...spellings].flatMap((spelling) => rule(spelling) ?? []);
       if (names.length > 0) return [...new Set(names)].map((each) => `User:${each}`);
     }
     return [];

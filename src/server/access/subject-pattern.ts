@@ -11,29 +11,26 @@ const ALL = '\\udc00-\\udc7f';
 /** Tokens in the source of an expression: a class, a backslash with the character that it escapes, another escape. */
 const TOKEN = /\[(?:\\.|[^\]\\])*\]|\\\\(?:\\?([ ,=+<>#;"])|\\(\\)|(\.)|)|\\./gs;
 
-export class SubjectPattern {
-  readonly #pattern: RegExp;
-
-  /** Must match the whole subject. */
-  constructor(source: string) {
-    const translated = source.replace(TOKEN, (token, character?: string, backslash?: string, any?: string) => {
-      if (token.startsWith('[')) return token.includes('\\\\') ? `${token.slice(0, -1)}${ALL}]` : token;
-      if (any !== undefined) return `[${ALL}]`;
-      const escaped = character ?? backslash;
-      return escaped === undefined ? token : joined(escaped);
-    });
-    this.#pattern = new RegExp(`^(?:${translated})$`);
-  }
-
-  /** The subject after a replacement with `$1`; null: it does not match. */
-  replace(subject: string, replacement: string): string | null {
+/**
+ * Compiles a rule whose expression `source` must match the whole subject. The returned function gives the `replacement`
+ * for a subject, with `$1` and so on filled in; null: it does not match.
+ */
+export function subjectRule(source: string, replacement: string): (subject: string) => string | null {
+  const translated = source.replace(TOKEN, (token, character?: string, backslash?: string, any?: string) => {
+    if (token.startsWith('[')) return token.includes('\\\\') ? `${token.slice(0, -1)}${ALL}]` : token;
+    if (any !== undefined) return `[${ALL}]`;
+    const escaped = character ?? backslash;
+    return escaped === undefined ? token : joined(escaped);
+  });
+  const pattern = new RegExp(`^(?:${translated})$`);
+  return (subject) => {
     const text = subject.replace(/\\(.)/gs, (_, character: string) => joined(character));
-    if (!this.#pattern.test(text)) return null;
+    if (!pattern.test(text)) return null;
     // Halves of surrogate pairs are left alone.
     return text
-      .replace(this.#pattern, replacement)
+      .replace(pattern, replacement)
       .replace(/(?<![\ud800-\udbff])[\udc00-\udc7f]/g, (one) => `\\${String.fromCharCode(one.charCodeAt(0) - OFFSET)}`);
-  }
+  };
 }
 
 function joined(character: string): string {

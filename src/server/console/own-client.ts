@@ -19,7 +19,7 @@ const UNREACHABLE_AFTER_MS = 1_000;
 export class OwnClient {
   readonly #node: Pick<ConsoleNode, 'config' | 'driver'>;
   #client: AdminClient | null = null;
-  #idle: NodeJS.Timeout | null = null;
+  #idle: NodeJS.Timeout | undefined;
   #isClosed = false;
   #observers: readonly string[] = [];
 
@@ -43,9 +43,8 @@ export class OwnClient {
       ...(tls === null ? {} : { tls }),
       ...(sasl === null ? {} : { sasl }),
     });
-    if (this.#idle !== null) clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#close(), IDLE_MS);
-    this.#idle.unref();
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#close(), IDLE_MS).unref();
     const client = this.#client;
     if (this.#isClosed) this.#close();
     return client;
@@ -66,7 +65,7 @@ export class OwnClient {
   }
 
   #close(): void {
-    if (this.#idle !== null) clearTimeout(this.#idle);
+    clearTimeout(this.#idle);
     void this.#client?.close();
     this.#client = null;
   }

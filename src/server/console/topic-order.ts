@@ -29,7 +29,7 @@ export class TopicOrder {
   readonly #slices: Slices;
   #last: Ordered | null = null;
   #next: Promise<Ordered> | null = null;
-  #forget: NodeJS.Timeout | null = null;
+  #forget: NodeJS.Timeout | undefined;
 
   constructor(node: Pick<ConsoleNode, 'driver'>, slices: Slices) {
     this.#node = node;
@@ -37,11 +37,10 @@ export class TopicOrder {
   }
 
   async get(): Promise<readonly Topic[]> {
-    if (this.#forget !== null) clearTimeout(this.#forget);
+    clearTimeout(this.#forget);
     this.#forget = setTimeout(() => {
       this.#last = null;
-    }, KEPT_MS);
-    this.#forget.unref();
+    }, KEPT_MS).unref();
     const { state } = this.#node.driver.inspect();
     const last = this.#last;
     const isGood = last?.comings === state.topics.comings || performance.now() < (last?.restsUntilMs ?? 0);

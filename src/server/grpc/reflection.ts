@@ -57,34 +57,23 @@ interface DescribedFile {
   readonly bytes: Uint8Array;
 }
 
-export class Reflection {
-  readonly #descriptors: () => Uint8Array;
-  #files: readonly DescribedFile[] | null = null;
-
-  /** `descriptors` returns an encoded FileDescriptorSet. It is called with the first request. */
-  constructor(descriptors: () => Uint8Array) {
-    this.#descriptors = descriptors;
-  }
-
-  /** Serves one call. */
-  serve(call: ServerDuplexStream<Buffer, Buffer>): void {
+/** Returns the handler of calls. `descriptors` returns an encoded FileDescriptorSet; it is called with the first request. */
+export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexStream<Buffer, Buffer>) => void {
+  let files: readonly DescribedFile[] | null = null;
+  return (call) => {
     call.on('data', (bytes: Buffer) => {
       try {
-        if (!call.write(this.#respond(bytes))) call.pause();
+        files ??= fileSet.decode(descriptors()).files.map(describedFile);
+        const asked = request.decode(bytes);
+        const answer = { validHost: asked.host, originalRequest: bytes, answer: answerTo(asked, files) };
+        if (!call.write(asBuffer(response.encode(answer)))) call.pause();
       } catch (error) {
         call.emit('error', failedCall(failureOf(error)));
       }
     });
     call.on('drain', () => call.resume());
     call.on('end', () => call.end());
-  }
-
-  #respond(bytes: Buffer): Buffer {
-    this.#files ??= fileSet.decode(this.#descriptors()).files.map(describedFile);
-    const asked = request.decode(bytes);
-    const answer = answerTo(asked, this.#files);
-    return asBuffer(response.encode({ validHost: asked.host, originalRequest: bytes, answer }));
-  }
+  };
 }
 
 function answerTo(asked: Request, files: readonly DescribedFile[]): Answer {

@@ -41,7 +41,7 @@ import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
 import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
-import { Reflection } from './reflection.ts';
+import { reflection } from './reflection.ts';
 import { UnaryMethods } from './unary-methods.ts';
 
 export interface GrpcServerOptions {
@@ -125,9 +125,9 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   add(ADMIN_SERVICE, { ...calls, Commands: (call) => commands.serve('commands', call, callerOf(call)) });
   add(HEALTH_SERVICE, { Check: (call) => health.check(call), Watch: (call) => health.watch(call) });
   // The build creates the file from `proto/`.
-  const reflection = new Reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
-  for (const methods of [REFLECTION_SERVICE, FIRST_REFLECTION_SERVICE])
-    add(methods, { ServerReflectionInfo: (call) => reflection.serve(call) });
+  const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
+  add(REFLECTION_SERVICE, { ServerReflectionInfo });
+  add(FIRST_REFLECTION_SERVICE, { ServerReflectionInfo });
   const framed = { streams: new FramedStreams(), raft, raftBounds, commands, limits, access };
   const connections = { accepted: injectorOf(server), refused: injectorOf(unauthenticated) };
   return {

@@ -33,7 +33,7 @@ export class BrokerFollower {
   readonly #encoded: EncodedBatches;
   readonly name: string;
   #stream: FollowedStream | null = null;
-  /** Who asks: each request says it. */
+  /** The id of the broker, from its last request. */
   brokerId = -1;
 
   constructor(service: Follows, encoded: EncodedBatches, name: string) {

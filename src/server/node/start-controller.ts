@@ -27,7 +27,7 @@ import { HttpListener } from '../http/http-listener.ts';
 import { KafkaListener } from '../kafka/listener.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
-import { BoundWatch } from './bound-watch.ts';
+import { boundWatch } from './bound-watch.ts';
 import { type LoggedService, withCommandLog } from './command-log.ts';
 import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
@@ -229,13 +229,13 @@ class Ending {
       grpc.setServing('', readiness.problem === null);
     };
     look();
-    const bounds = new BoundWatch(grpc.bounds, log);
+    const checkBounds = boundWatch(grpc.bounds, log);
     monitor.start();
     monitor.every(STALL_CHECK_MS, () => {
       const maxStallMs = monitor.takeLongestMs();
       if (maxStallMs >= STALL_WARN_MS) log('warn', 'loop-stalled', { maxStallMs });
     });
-    monitor.every(BOUND_CHECK_MS, () => bounds.look(performance.now()));
+    monitor.every(BOUND_CHECK_MS, () => checkBounds(performance.now()));
     monitor.every(READINESS_CHECK_MS, look);
     monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
     // `kill -USR2` logs one line of figures.

@@ -7,7 +7,7 @@ import type { ScramMechanism } from '../../../src/metadata/security-records.ts';
 import { introduce } from '../../../src/net/sasl/client-exchange.ts';
 import type { SaslExchange, SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
-import { PlainExchange } from '../../../src/net/sasl/plain-exchange.ts';
+import { plainExchange } from '../../../src/net/sasl/plain-exchange.ts';
 import { ScramExchange, type ScramUser } from '../../../src/net/sasl/scram-exchange.ts';
 import { keysOf, newCredential } from '../../../src/net/tls/scram-keys.ts';
 
@@ -92,7 +92,10 @@ describe('SCRAM', () => {
 
 describe('PLAIN', () => {
   const step = (text: string): SaslStep =>
-    said(new PlainExchange((user) => (user === 'alice' ? 'secret' : null)), text);
+    said(
+      plainExchange((user) => (user === 'alice' ? 'secret' : null)),
+      text,
+    );
   test('the right password: is let in, also when she names herself twice', () => {
     for (const text of ['\0alice\0secret', 'alice\0alice\0secret'])
       expect(step(text)).toMatchObject({ kind: 'accepted', identity: { user: 'alice' } });

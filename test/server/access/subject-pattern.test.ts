@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SubjectPattern } from '../../../src/server/access/subject-pattern.ts';
+import { subjectRule } from '../../../src/server/access/subject-pattern.ts';
 
 const ACME = 'CN=one,O=Acme\\, Inc.,C=DE';
 
@@ -13,7 +13,7 @@ test.each([
   ['CN=a\\\\\\\\b', 'CN=a\\\\b', 'x', 'x'],
   ['CN=(.)(.)(.*)', 'CN=\u{1f400}\\,', '$1$2$3', '\u{1f400}\\,'],
 ])('%s fits %s', (pattern, subject, replacement, name) => {
-  expect(new SubjectPattern(pattern).replace(subject, replacement)).toBe(name);
+  expect(subjectRule(pattern, replacement)(subject)).toBe(name);
 });
 
 test.each([
@@ -23,5 +23,5 @@ test.each([
   ['CN=one,O=[^\\\\]*,C=DE', ACME],
   ['CN=one', ACME],
 ])('%s does not fit %s', (pattern, subject) => {
-  expect(new SubjectPattern(pattern).replace(subject, 'ops')).toBeNull();
+  expect(subjectRule(pattern, 'ops')(subject)).toBeNull();
 });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { Bound } from '../../../src/base/bound.ts';
-import { BoundWatch } from '../../../src/server/node/bound-watch.ts';
+import { boundWatch } from '../../../src/server/node/bound-watch.ts';
 
 test('refusals: told at once the first time, then once a minute with what has come; each bound for itself', () => {
   const [one, two] = [new Bound('one', 5), new Bound('two', 1)];
   const lines: unknown[] = [];
-  const watch = new BoundWatch(
+  const watch = boundWatch(
     () => [one.use(5), two.use(0)],
     (level, event, detail) => lines.push({ level, event, ...detail }),
   );
   const told = (nowMs: number): unknown[] => {
-    watch.look(nowMs);
+    watch(nowMs);
     return lines.splice(0);
   };
   const line = (bound: string, inUse: number, limit: number, refused: number, more: number): unknown => ({

@@ -25,7 +25,7 @@ interface Waiting {
 export class BrokerThread {
   readonly #waiting = new Map<number, Waiting>();
   #worker: Worker | null = null;
-  #idle: NodeJS.Timeout | null = null;
+  #idle: NodeJS.Timeout | undefined;
   #last = 0;
   #answeredMs = 0;
 
@@ -53,9 +53,8 @@ export class BrokerThread {
   }
 
   #started(): Worker {
-    if (this.#idle !== null) clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#end('nobody asks'), IDLE_MS);
-    this.#idle.unref();
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#end('nobody asks'), IDLE_MS).unref();
     if (this.#worker !== null) return this.#worker;
     const worker = new Worker(PROGRAM, { resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB }, execArgv: [] });
     worker.unref();
