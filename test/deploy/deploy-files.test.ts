@@ -239,7 +239,7 @@ describe('deploy/kubernetes', () => {
     expect(container.livenessProbe.httpGet.path).toBe('/livez');
     const [endpoint] = parse(read('kubernetes/service-monitor.yaml')).spec.endpoints;
     expect(endpoint).toMatchObject({ port: 'http', path: '/metrics' });
-    expect(readFileSync('src/server/node/metrics-route.ts', 'utf8')).toContain(`path: '${endpoint.path}'`);
+    expect(readFileSync('src/server/node/http-routes.ts', 'utf8')).toContain(`path: '${endpoint.path}'`);
     const { ingress } = parse(read('kubernetes/network-policy.yaml')).spec;
     expect(ingress.flatMap((rule: { readonly ports: readonly unknown[] }) => rule.ports)).toEqual([
       { port: 'quorate' },
