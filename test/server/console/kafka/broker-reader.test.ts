@@ -1,0 +1,93 @@
+/** The console's answers about groups and sizes, from two brokers that are mocks. */
+import {
+  describeGroupsV5,
+  describeLogDirsV4,
+  ListOffsetTimestamps,
+  listGroupsV5,
+  listOffsetsV8,
+  metadataV12,
+  offsetFetchV9,
+} from '@platformatic/kafka';
+import { expect, test } from 'vitest';
+import { BrokerConnections } from '../../../../src/server/console/kafka/broker-connections.ts';
+import type { BrokerAddress } from '../../../../src/server/console/kafka/broker-questions.ts';
+import { BrokerReader } from '../../../../src/server/console/kafka/broker-reader.ts';
+import { consumerGroupDescribe } from '../../../../src/server/console/kafka/group-members.ts';
+
+const MEMBER = { id: 'm', clientId: 'c', host: '10.0.0.1', assigned: [] };
+const orders = (...partitions: object[]): object[] => [{ name: 'orders', partitions }];
+
+/** Broker 1 coordinates the group `old`, broker 2 the group `new`. Broker n leads partition n − 1, and partition 2 has no leader. */
+function answerOf(id: number, api: unknown, asked: readonly unknown[]): unknown {
+  const groupId = id === 1 ? 'old' : 'new';
+  switch (api) {
+    case listGroupsV5:
+      return { groups: [{ groupId, groupState: 'Stable', groupType: id === 1 ? 'Classic' : 'Consumer' }] };
+    case describeGroupsV5: {
+      const member = { memberId: 'm', clientId: 'c', clientHost: '/10.0.0.1', memberAssignment: Buffer.alloc(0) };
+      return { groups: [{ groupId, protocolType: 'consumer', members: [member] }] };
+    }
+    case consumerGroupDescribe:
+      return [{ groupId, members: [MEMBER, MEMBER] }];
+    case offsetFetchV9: {
+      const partitions = [2, 1, 0].map((partitionIndex) => ({ partitionIndex, committedOffset: BigInt(id) }));
+      return { groups: [{ groupId, topics: orders(...partitions) }] };
+    }
+    case metadataV12:
+      return { topics: orders(...[1, 2, -1].map((leaderId, partitionIndex) => ({ partitionIndex, leaderId }))) };
+    case listOffsetsV8: {
+      const [topic] = asked[2] as { partitions: { timestamp: bigint }[] }[];
+      const offset = topic?.partitions[0]?.timestamp === ListOffsetTimestamps.LATEST ? BigInt(10 * id) : 1n;
+      return { topics: orders({ partitionIndex: id - 1, errorCode: 0, offset }) };
+    }
+    case describeLogDirsV4:
+      return { results: [{ topics: orders({ partitionIndex: 0, partitionSize: BigInt(100 / id) }) }] };
+    default:
+      throw new Error('an unexpected request');
+  }
+}
+
+class MockBrokers extends BrokerConnections {
+  override async ask<R>({ id }: BrokerAddress, api: unknown, ...asked: unknown[]): Promise<R> {
+    return answerOf(id, api, asked) as R;
+  }
+}
+
+const reader = new BrokerReader(
+  new MockBrokers(
+    [1, 2].map((id) => ({ id, host: 'mock', port: id })),
+    {},
+  ),
+);
+
+test('groups of both protocols: are listed by name, with their members and lag', async () => {
+  expect(await reader.groups({ text: '', offset: 0, limit: 10 })).toEqual({
+    total: 2,
+    silent: [],
+    items: [
+      { id: 'new', type: 'consumer', state: 'Stable', members: 2, topics: 1, lag: 26 },
+      { id: 'old', type: 'classic', state: 'Stable', members: 1, topics: 1, lag: 28 },
+    ],
+  });
+});
+
+test('one group: has its partitions in order, and no lag where there is no leader', async () => {
+  expect(await reader.group({ id: 'old' })).toMatchObject({
+    members: [MEMBER],
+    partitions: [
+      { topic: 'orders', partition: 0, committed: 1, end: 10, lag: 9 },
+      { topic: 'orders', partition: 1, committed: 1, end: 20, lag: 19 },
+      { topic: 'orders', partition: 2, committed: 1, end: null, lag: null },
+    ],
+  });
+  expect(await reader.group({ id: 'none' })).toBeNull();
+});
+
+test('sizes: come from the leaders, and from the largest replica', async () => {
+  const [topic] = await reader.sizes({ topics: [{ name: 'orders', partitions: 3 }] });
+  expect(topic?.partitions).toEqual([
+    { partition: 0, start: 1, end: 10, bytes: 100 },
+    { partition: 1, start: 1, end: 20, bytes: null },
+    { partition: 2, start: null, end: null, bytes: null },
+  ]);
+});
