@@ -8,11 +8,12 @@ import { addressText } from '../../config/address.ts';
 import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/explain-broker.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { brokerStateOf } from '../metrics/row-counts.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import type { Asker } from './asker.ts';
 import { told } from './command-line.ts';
 import type { Query } from './query.ts';
-import { SharedAnswer } from './shared-answer.ts';
+import { shared } from './shared-answer.ts';
 
 const FRESH_MS = 1_000;
 
@@ -24,11 +25,11 @@ interface Sessions {
 
 export class BrokersView {
   readonly #asker: Asker;
-  readonly #sessions = new SharedAnswer(FRESH_MS, () => this.#ask());
+  readonly #sessions: () => Promise<Sessions>;
 
   constructor(asker: Asker) {
     this.#asker = asker;
-    asker.node.history.watch(() => this.#sessions.forget());
+    this.#sessions = shared(FRESH_MS, () => this.#ask(), asker.node.history);
   }
 
   /** Parameters `state`, `text`, `offset`, `limit`. */
@@ -36,11 +37,11 @@ export class BrokersView {
     const wanted = query.choice('state', ['unfenced', 'fenced', 'stopping']);
     const text = query.text('text').toLowerCase();
     const { offset, limit } = query.page();
-    const { brokers, problem } = await this.#sessions.get();
+    const { brokers, problem } = await this.#sessions();
     const fitting = this.#asker.node.driver
       .inspect()
       .state.brokers.all()
-      .filter((broker) => (wanted === null || stateOf(broker) === wanted) && isFound(broker, text));
+      .filter((broker) => (wanted === null || brokerStateOf(broker) === wanted) && isFound(broker, text));
     return {
       total: fitting.length,
       items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers)),
@@ -51,7 +52,7 @@ export class BrokersView {
 
   /** Throws BROKER_ID_NOT_REGISTERED. */
   async describe(id: number): Promise<BrokerDetail> {
-    const { brokers, problem } = await this.#sessions.get();
+    const { brokers, problem } = await this.#sessions();
     const broker = this.#asker.node.driver.inspect().state.brokers.get(id);
     if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${id} is not registered`);
     return {
@@ -84,7 +85,7 @@ export class BrokersView {
     const leads = partitions.leadsOf(id);
     return {
       id,
-      state: stateOf(broker),
+      state: brokerStateOf(broker),
       reason: reasonOf(broker, session, leads, sessionTimeoutMs),
       msSinceLastContact: session?.msSinceLastContact ?? null,
       sessionTimeoutMs,
@@ -97,11 +98,6 @@ export class BrokersView {
       inIsrs: partitions.inIsrOf(id),
     };
   }
-}
-
-function stateOf({ fenced, inControlledShutdown }: BrokerRegistration): BrokerRow['state'] {
-  if (fenced) return 'fenced';
-  return inControlledShutdown ? 'stopping' : 'unfenced';
 }
 
 /** `text` is in lower case. */

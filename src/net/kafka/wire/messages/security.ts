@@ -22,19 +22,21 @@ export const SaslAuthenticate = {
   },
 } as const;
 
+const ACL_FILTER = {
+  resourceTypeFilter: 'int8',
+  resourceNameFilter: 'string?',
+  patternTypeFilter: 'int8 1+ = 3',
+  principalFilter: 'string?',
+  hostFilter: 'string?',
+  operation: 'int8',
+  permissionType: 'int8',
+} as const;
+
 export const DescribeAcls = {
   key: 29,
   versions: [0, 3],
   flexible: 2,
-  request: {
-    resourceTypeFilter: 'int8',
-    resourceNameFilter: 'string?',
-    patternTypeFilter: 'int8 1+ = 3',
-    principalFilter: 'string?',
-    hostFilter: 'string?',
-    operation: 'int8',
-    permissionType: 'int8',
-  },
+  request: ACL_FILTER,
   response: {
     throttleTimeMs: 'int32 = 0',
     errorCode: 'int16',
@@ -77,19 +79,7 @@ export const DeleteAcls = {
   key: 31,
   versions: [0, 3],
   flexible: 2,
-  request: {
-    filters: [
-      {
-        resourceTypeFilter: 'int8',
-        resourceNameFilter: 'string?',
-        patternTypeFilter: 'int8 1+ = 3',
-        principalFilter: 'string?',
-        hostFilter: 'string?',
-        operation: 'int8',
-        permissionType: 'int8',
-      },
-    ],
-  },
+  request: { filters: [ACL_FILTER] },
   response: {
     throttleTimeMs: 'int32 = 0',
     filterResults: [
@@ -188,30 +178,4 @@ export const ExpireDelegationToken = {
   flexible: 2,
   request: { hmac: 'bytes', expiryTimePeriodMs: 'int64' },
   response: { errorCode: 'int16', expiryTimestampMs: 'int64', throttleTimeMs: 'int32 = 0' },
-} as const;
-
-export const DescribeDelegationToken = {
-  key: 41,
-  versions: [0, 3],
-  flexible: 2,
-  /** null: all tokens. */
-  request: { owners: ['?', [{ principalType: 'string', principalName: 'string' }]] },
-  response: {
-    errorCode: 'int16',
-    tokens: [
-      {
-        principalType: 'string',
-        principalName: 'string',
-        tokenRequesterPrincipalType: 'string 3+',
-        tokenRequesterPrincipalName: 'string 3+',
-        issueTimestamp: 'int64',
-        expiryTimestamp: 'int64',
-        maxTimestamp: 'int64',
-        tokenId: 'string',
-        hmac: 'bytes',
-        renewers: [{ principalType: 'string', principalName: 'string' }],
-      },
-    ],
-    throttleTimeMs: 'int32 = 0',
-  },
 } as const;
