@@ -1,6 +1,6 @@
 import type { CliIo } from './cli-io.ts';
 import { EXIT_CODES } from './exit-codes.ts';
-import type { OutputFormat } from './global-options.ts';
+import type { OutputFormat } from './options.ts';
 
 /** The environment of a running command. It prints results: as text, or the same data as JSON or YAML. */
 export class CliContext {

@@ -8,7 +8,7 @@ import { thisMachine } from '../config/surroundings.ts';
 import type { Command, Replies } from '../schema/commands/commands.ts';
 import type { Admin } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
-import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions, usageError } from './global-options.ts';
+import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions, usageError } from './options.ts';
 import { shownToControllers } from './tls-options.ts';
 
 /** Longer than an election takes. */

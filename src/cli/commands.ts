@@ -2,130 +2,134 @@
  * The commands of `quorate`, in the order of its help. The module of a command is loaded only if the command line names it:
  * loading all of them would take longer than most commands run.
  */
-import type { Command } from 'commander';
+
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { CliContext } from './cli-context.ts';
-import { addGlobalOptions } from './global-options.ts';
+import { addParts, type Definition } from './command.ts';
 
 interface TopCommand {
   /** It takes the global options. The others are groups, which only have commands below them. */
   readonly isSingle?: true;
   readonly what: string;
-  /** Loads the function that adds options, actions and further commands. */
-  readonly load: () => Promise<(command: Command, context: CliContext) => void>;
+  readonly load: () => Promise<Definition>;
 }
 
 const COMMANDS: Readonly<Record<string, TopCommand>> = {
   dev: {
     isSingle: true,
     what: 'run a whole cluster on this machine: controllers and example brokers',
-    load: async () => (await import('./dev/dev-command.ts')).addDevCommand,
+    load: async () => (await import('./dev/dev-command.ts')).DEV_COMMAND,
   },
   server: {
     isSingle: true,
     what: "run a node as Kafka's server.properties describes it: controller, Kafka broker, or both",
-    load: async () => (await import('./server/server-command.ts')).addServerCommand,
+    load: async () => (await import('./server/server-command.ts')).SERVER_COMMAND,
   },
   adopt: {
     isSingle: true,
     what: "move a node from Kafka's own controller to Quorate's",
-    load: async () => (await import('./server/adopt-command.ts')).addAdoptCommand,
+    load: async () => (await import('./server/adopt-command.ts')).ADOPT_COMMAND,
   },
   controller: {
     isSingle: true,
     what: 'run a controller',
-    load: async () => (await import('./quorum/controller-command.ts')).addControllerCommand,
+    load: async () => (await import('./quorum/controller-command.ts')).CONTROLLER_COMMAND,
   },
   ready: {
     isSingle: true,
     what: "check whether this machine's controller is ready (exit code 0 or 10)",
-    load: async () => (await import('./quorum/ready-command.ts')).addReadyCommand,
+    load: async () => (await import('./quorum/ready-command.ts')).READY_COMMAND,
   },
   storage: {
     what: "format, inspect and repair a controller's directory",
-    load: async () => (await import('./storage/storage-commands.ts')).addStorageCommands,
+    load: async () => (await import('./storage/storage-commands.ts')).STORAGE_COMMANDS,
   },
   config: {
     what: "check and show a controller's configuration",
-    load: async () => (await import('./config-commands.ts')).addConfigCommands,
+    load: async () => (await import('./config-commands.ts')).CONFIG_COMMANDS,
   },
   certs: {
     what: 'create TLS certificates for a cluster',
-    load: async () => (await import('./security/certs-commands.ts')).addCertsCommands,
+    load: async () => (await import('./security/certs-commands.ts')).CERTS_COMMANDS,
   },
   doctor: {
     isSingle: true,
     what: "check a controller's configuration, disk and network; changes nothing",
-    load: async () => (await import('./doctor/doctor-command.ts')).addDoctorCommand,
+    load: async () => (await import('./doctor/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {
     what: "show the cluster's health and id",
-    load: async () => (await import('./quorum/cluster-commands.ts')).addClusterCommands,
+    load: async () => (await import('./quorum/cluster-commands.ts')).CLUSTER_COMMANDS,
   },
   quorum: {
     what: 'show controllers; add, replace and remove voters',
-    load: async () => (await import('./quorum/quorum-commands.ts')).addQuorumCommands,
+    load: async () => (await import('./quorum/quorum-commands.ts')).QUORUM_COMMANDS,
   },
   topics: {
     what: 'create, list, describe, alter and delete topics',
-    load: async () => (await import('./topics/topics-commands.ts')).addTopicsCommands,
+    load: async () => (await import('./topics/topics-commands.ts')).TOPICS_COMMANDS,
   },
   partitions: {
     what: 'elect leaders, explain offline partitions, move partitions to other brokers',
-    load: async () => (await import('./topics/partitions-commands.ts')).addPartitionsCommands,
+    load: async () => (await import('./topics/partitions-commands.ts')).PARTITIONS_COMMANDS,
   },
   brokers: {
     what: 'list, describe, explain and unregister brokers',
-    load: async () => (await import('./quorum/brokers-commands.ts')).addBrokersCommands,
+    load: async () => (await import('./quorum/brokers-commands.ts')).BROKERS_COMMANDS,
   },
   configs: {
     what: 'show and change settings of topics, brokers, groups and client metrics',
-    load: async () => (await import('./topics/configs-commands.ts')).addConfigsCommands,
+    load: async () => (await import('./topics/configs-commands.ts')).CONFIGS_COMMANDS,
   },
   users: {
     what: 'list, add and remove users with passwords (SASL/SCRAM)',
-    load: async () => (await import('./security/users-commands.ts')).addUsersCommands,
+    load: async () => (await import('./security/users-commands.ts')).USERS_COMMANDS,
   },
   acls: {
     what: 'list, add and remove ACLs',
-    load: async () => (await import('./security/acls-commands.ts')).addAclsCommands,
+    load: async () => (await import('./security/acls-commands.ts')).ACLS_COMMANDS,
   },
   quotas: {
     what: 'show and set quotas for clients',
-    load: async () => (await import('./security/quotas-commands.ts')).addQuotasCommands,
+    load: async () => (await import('./security/quotas-commands.ts')).QUOTAS_COMMANDS,
   },
   tokens: {
     what: 'create, renew, expire and list delegation tokens',
-    load: async () => (await import('./security/tokens-commands.ts')).addTokensCommands,
+    load: async () => (await import('./security/tokens-commands.ts')).TOKENS_COMMANDS,
   },
   features: {
     what: 'show, raise and lower feature levels',
-    load: async () => (await import('./quorum/features-commands.ts')).addFeaturesCommands,
+    load: async () => (await import('./quorum/features-commands.ts')).FEATURES_COMMANDS,
   },
   snapshot: {
     what: 'save, restore, import and export metadata snapshots',
-    load: async () => (await import('./storage/snapshot-commands.ts')).addSnapshotCommands,
+    load: async () => (await import('./storage/snapshot-commands.ts')).SNAPSHOT_COMMANDS,
   },
   log: {
     what: "print and verify a controller's files, even while it runs",
-    load: async () => (await import('./storage/log-commands.ts')).addLogCommands,
+    load: async () => (await import('./storage/log-commands.ts')).LOG_COMMANDS,
   },
   metadata: {
     what: 'browse the metadata of a cluster',
-    load: async () => (await import('./storage/metadata-commands.ts')).addMetadataCommands,
+    load: async () => (await import('./storage/metadata-commands.ts')).METADATA_COMMANDS,
   },
   watch: {
     isSingle: true,
     what: 'print metadata records as they are committed',
-    load: async () => (await import('./quorum/watch-command.ts')).addWatchCommand,
+    load: async () => (await import('./quorum/watch-command.ts')).WATCH_COMMAND,
   },
 };
 
 /** Adds all commands to the program: those in `args` with their options and subcommands, the others by name only. */
-export async function addCommands(program: Command, args: readonly string[], context: CliContext): Promise<void> {
+export async function addCommands(
+  program: CommandUnknownOpts,
+  args: readonly string[],
+  context: CliContext,
+): Promise<void> {
   for (const [name, { isSingle, what, load }] of Object.entries(COMMANDS)) {
     const command = program.command(name).description(what);
-    if (isSingle) addGlobalOptions(command);
     // The name may also be the value of an option. Then a module is loaded that is not needed.
     if (args.includes(name)) (await load())(command, context);
+    else if (isSingle) addParts(command, []);
   }
 }

@@ -1,12 +1,13 @@
 /** `quorate completion bash` prints the completion script of a shell. The script calls the hidden command `complete`. */
-import { Argument, type Command } from 'commander';
+
+import type { Command } from '@commander-js/extra-typings';
 import { QuorateError } from '../base/error.ts';
 import type { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { withAdmin } from './cluster-access.ts';
 import type { Completion } from './completion.ts';
-import { COMPLETION_SCRIPTS, FILES, SHELLS, type Shell } from './completion-scripts.ts';
-import type { GlobalOptions } from './global-options.ts';
+import { COMPLETION_SCRIPTS, FILES, SHELLS } from './completion-scripts.ts';
+import { argument, type GlobalOptions } from './options.ts';
 
 /** Short, because users wait for it after pressing Tab. */
 const TOPICS_TIMEOUT_SECONDS = 1;
@@ -15,12 +16,12 @@ export function addCompletionCommands(program: Command, { io }: CliContext): voi
   program
     .command('completion')
     .description('print a completion script for your shell: source <(quorate completion bash)')
-    .addArgument(new Argument('<shell>').choices(SHELLS))
-    .action((shell: Shell) => io.out(COMPLETION_SCRIPTS[shell]));
+    .addArgument(argument('<shell>').choices(SHELLS))
+    .action((shell) => io.out(COMPLETION_SCRIPTS[shell]));
   program
     .command('complete', { hidden: true })
     .argument('[words...]')
-    .action(async (words: readonly string[]) => {
+    .action(async (words) => {
       const { complete } = await import('./completion.ts');
       for (const line of await linesOf(io, complete(program, words), words.at(-1) ?? '')) io.out(`${line}\n`);
     });

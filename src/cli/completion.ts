@@ -1,6 +1,5 @@
-/** Suggests how to complete a command line, from the definitions of the commands and options. */
-import type { Command, Option } from 'commander';
-import { HELP_TEXT } from './global-options.ts';
+import type { CommandUnknownOpts as Command, Option } from '@commander-js/extra-typings';
+import { HELP_TEXT } from './options.ts';
 import { SHELL_COMMANDS } from './shell/shell.ts';
 import { SHELL_ARGUMENT } from './storage/metadata-commands.ts';
 

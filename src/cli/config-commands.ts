@@ -1,27 +1,31 @@
 /** `quorate config validate` and `show`: read a configuration as a controller does at its start. */
 
-import type { Command } from 'commander';
 import { QuorateError } from '../base/error.ts';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
 import { type LoadedConfig, loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig, ownIdOf } from '../config/node-config.ts';
 import { type ShownSetting, withoutSecrets } from '../config/shown-settings.ts';
 import type { CliContext } from './cli-context.ts';
+import { command, group } from './command.ts';
 import { EXIT_CODES } from './exit-codes.ts';
-import { idNumber, type NodeOptions, runs, subcommand } from './global-options.ts';
+import { argument, idNumber, type NodeOptions, option } from './options.ts';
 import { textTable } from './text-table.ts';
 import { yamlText } from './yaml-text.ts';
 
-export function addConfigCommands(config: Command, context: CliContext): void {
-  subcommand(config, 'validate', 'list all problems in a configuration file, with line and column')
-    .argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c')
-    .option('--node-id <id>', 'also show the settings of this controller', idNumber)
-    .action(runs(context, validate));
-  subcommand(config, 'show', 'show each setting in effect, and where it comes from')
-    .argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c')
-    .option('--node-id <id>', 'show only the settings of this controller', idNumber)
-    .action(runs(context, show));
-}
+const VALIDATE = [
+  argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c'),
+  option('--node-id <id>', 'also show the settings of this controller', idNumber),
+] as const;
+
+const SHOW = [
+  argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c'),
+  option('--node-id <id>', 'show only the settings of this controller', idNumber),
+] as const;
+
+export const CONFIG_COMMANDS = group(
+  command('validate', 'list all problems in a configuration file, with line and column', VALIDATE, validate),
+  command('show', 'show each setting in effect, and where it comes from', SHOW, show),
+);
 
 function validate({ print, exitWith }: CliContext, options: NodeOptions, named?: string): void {
   const loaded = loadedOrProblems(named ?? options.config);

@@ -2,20 +2,14 @@
  * Asks for confirmation before changes that cannot be undone. Without a terminal, it prints the consequences on standard error instead. If
  * QUORATE_CONFIRM is `always`, scripts must use `--yes`.
  */
+
 import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
-import type { Command } from 'commander';
 import type { CliIo } from './cli-io.ts';
-import { type GlobalOptions, usageError } from './global-options.ts';
+import type { OptionsOf } from './command.ts';
+import { option, usageError } from './options.ts';
 
-export interface ConfirmOptions {
-  readonly yes?: true;
-}
-
-/** Adds `--yes`. */
-export function addYesOption(command: Command): Command {
-  return command.option('--yes', 'do not ask for confirmation');
-}
+export const YES = option('--yes', 'do not ask for confirmation');
 
 /**
  * Shows `what` will happen, and asks whether to continue. Throws INVALID_ARGUMENT if the answer is no, or if a confirmation is required and
@@ -23,7 +17,7 @@ export function addYesOption(command: Command): Command {
  */
 export async function confirm(
   io: CliIo,
-  options: ConfirmOptions & Pick<GlobalOptions, 'json' | 'output'>,
+  options: OptionsOf<[typeof YES]>,
   what: string,
   isNamed = false,
 ): Promise<void> {

@@ -1,35 +1,28 @@
 /** The option `--consistency`, for all commands that read metadata. */
 
-import { type Command, Option } from 'commander';
-import type { Consistency, Question, QuestionReply, ReadCommand, Replies } from '../schema/commands/commands.ts';
+import type { Question, QuestionReply, ReadCommand, Replies } from '../schema/commands/commands.ts';
 import type { CliIo } from './cli-io.ts';
 import { execute } from './cluster-access.ts';
-import type { GlobalOptions } from './global-options.ts';
+import type { OptionsOf } from './command.ts';
+import { option } from './options.ts';
 
-export interface ConsistencyOptions {
-  readonly consistency?: Consistency;
-}
+export const CONSISTENCY = option(
+  '--consistency <which>',
+  'local: any controller answers from its own state, which may be old; works without a leader (default: linearizable)',
+).choices(['linearizable', 'local']);
 
-const CHOICES: readonly Consistency[] = ['linearizable', 'local'];
-
-export function addConsistencyOption(command: Command): Command {
-  return command.addOption(
-    new Option(
-      '--consistency <which>',
-      'local: any controller answers from its own state, which may be old; works without a leader (default: linearizable)',
-    ).choices(CHOICES),
-  );
-}
+/** The options of commands that read metadata. */
+export type ReadOptions = OptionsOf<[typeof CONSISTENCY]>;
 
 /** The part of a request that sets the consistency. */
-export function questionOf({ consistency }: ConsistencyOptions): Question {
+export function questionOf({ consistency }: ReadOptions): Question {
   return consistency === undefined ? {} : { consistency };
 }
 
 /** Asks the cluster, and says who has answered if that was not the leader. */
 export async function ask<C extends ReadCommand>(
   io: CliIo,
-  options: GlobalOptions & ConsistencyOptions,
+  options: ReadOptions,
   question: C,
 ): Promise<Replies[C['kind']]> {
   const reply = await execute(io, options, { ...question, ...questionOf(options) });
@@ -38,7 +31,7 @@ export async function ask<C extends ReadCommand>(
 }
 
 /** For a local read, prints on standard error which controller answered and how old its state is. */
-export function tellReadFrom(io: CliIo, { consistency }: ConsistencyOptions, { readFrom }: QuestionReply): void {
+export function tellReadFrom(io: CliIo, { consistency }: ReadOptions, { readFrom }: QuestionReply): void {
   if (consistency !== 'local') return;
   if (readFrom === undefined) {
     io.err("note: the active controller answered, because it does not support '--consistency local'\n");

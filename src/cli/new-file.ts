@@ -3,7 +3,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
 import { NodeDisk } from '../engine/storage/node-disk.ts';
-import { usageError } from './global-options.ts';
+import { usageError } from './options.ts';
 
 /** Throws INVALID_ARGUMENT if the file exists or cannot be written. */
 export function writeNewFile(file: string, text: string): void {

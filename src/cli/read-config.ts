@@ -1,7 +1,7 @@
 import type { Config } from '../config/config.ts';
 import { loadConfigOrDefault } from '../config/load-config.ts';
 import type { CliIo } from './cli-io.ts';
-import type { GlobalOptions } from './global-options.ts';
+import type { GlobalOptions } from './options.ts';
 
 /** Loads the configuration that the options name, or the default one. Prints warnings on standard error. */
 export function readConfig(io: CliIo, options: GlobalOptions): Config {

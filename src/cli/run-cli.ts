@@ -1,13 +1,15 @@
 /** Runs the program with its arguments and returns the exit code. An error becomes one clear line. */
-import { Command, CommanderError, Help, Option } from 'commander';
+
+import { Command, CommanderError, Help } from '@commander-js/extra-typings';
 import { type ErrorCode, messageOf, QuorateError } from '../base/error.ts';
 import { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
+import { addParts } from './command.ts';
 import { addCommands } from './commands.ts';
 import { addCompletionCommands } from './completion-command.ts';
 import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
-import { addGlobalOptions, COMMON_OPTIONS, globalOptions, HELP_TEXT, outputFormat } from './global-options.ts';
 import { meant } from './meant-words.ts';
+import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';
 
 export async function runCli(args: readonly string[], io: CliIo): Promise<number> {
   const context = new CliContext(io);
@@ -22,15 +24,17 @@ export async function runCli(args: readonly string[], io: CliIo): Promise<number
 }
 
 async function buildProgram(args: readonly string[], context: CliContext): Promise<Command> {
-  const program = addGlobalOptions(new Command('quorate'))
+  const program = new Command('quorate');
+  addParts(program, []);
+  program
     .description('Run and manage the controllers of a cluster of Kafka brokers.')
     .version(context.io.version, '-V, --version', 'print the version')
-    .addHelpOption(new Option('-h, --help', HELP_TEXT).helpGroup(COMMON_OPTIONS))
+    .addHelpOption(option('-h, --help', HELP_TEXT).helpGroup(COMMON_HEADING))
     .configureHelp({ groupItems: commonOptionsLast })
     .enablePositionalOptions()
     .showSuggestionAfterError()
     .exitOverride()
-    .hook('preAction', (_program, command) => context.useFormat(outputFormat(globalOptions(command))))
+    .hook('preAction', (_program, command) => context.useFormat(outputFormat(command.optsWithGlobals())))
     .configureOutput({
       writeOut: (text) => context.io.out(text),
       writeErr: (text) => context.io.err(text),
@@ -44,26 +48,17 @@ async function buildProgram(args: readonly string[], context: CliContext): Promi
     });
   await addCommands(program, args, context);
   addCompletionCommands(program, context);
-  inheritSettings(program);
   return program;
 }
 
 const commonOptionsLast: Help['groupItems'] = (all, visible, groupOf) => {
-  const rank = (item: (typeof all)[number]): number => Number(groupOf(item) === COMMON_OPTIONS);
+  const rank = (item: (typeof all)[number]): number => Number(groupOf(item) === COMMON_HEADING);
   return new Help().groupItems(
     [...all].sort((a, b) => rank(a) - rank(b)),
     visible,
     groupOf,
   );
 };
-
-/** Commands that were created separately do not inherit the settings of their parent. */
-function inheritSettings(command: Command): void {
-  for (const child of command.commands) {
-    child.copyInheritedSettings(command);
-    inheritSettings(child);
-  }
-}
 
 function reportUsage(io: CliIo, args: readonly string[], error: CommanderError): ExitCode {
   // Requested help and version are no errors. A group without a command has already printed its help.

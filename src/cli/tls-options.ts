@@ -3,10 +3,10 @@ import type { ClientTls } from '../client/client-tls.ts';
 import type { Config } from '../config/config.ts';
 import { thisMachine } from '../config/surroundings.ts';
 import type { ShownToControllers } from './admin.ts';
-import { type TlsOptions, usageError } from './global-options.ts';
+import { type GlobalOptions, usageError } from './options.ts';
 
 /** `config` is the configuration with the addresses of the cluster; null: they come from the command line. */
-export async function shownToControllers(options: TlsOptions, config: Config | null): Promise<ShownToControllers> {
+export async function shownToControllers(options: GlobalOptions, config: Config | null): Promise<ShownToControllers> {
   const { tlsCa, tlsCert, tlsKey, commandConfig } = options;
   if (commandConfig === undefined)
     return { tls: clientTls(options, config), sasl: config?.security.client.sasl ?? null };
@@ -17,7 +17,7 @@ export async function shownToControllers(options: TlsOptions, config: Config | n
 }
 
 /** null: plain text. */
-export function clientTls(options: TlsOptions, config: Config | null): ClientTls | null {
+export function clientTls(options: GlobalOptions, config: Config | null): ClientTls | null {
   const { tlsCa, tlsCert, tlsKey } = options;
   // The user passed the content of a file. An error that quotes it would print the key.
   if ([tlsCa, tlsCert, tlsKey].some((file) => file?.includes('-----BEGIN') === true)) {

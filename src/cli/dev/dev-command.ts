@@ -1,8 +1,8 @@
 /** `quorate dev`: a whole cluster on this machine, controllers and example log brokers as child processes of this one. */
+
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
@@ -13,7 +13,8 @@ import { bindError, tryPort } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { whereToAsk } from '../cluster-access.ts';
-import { type GlobalOptions, runs, usageError, wholeNumber } from '../global-options.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { option, usageError, wholeNumber } from '../options.ts';
 import { formatNode, isFormatted } from '../storage/format-node.ts';
 import { planFormat } from '../storage/format-plan.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../storage/kafka-release.ts';
@@ -21,42 +22,32 @@ import { CLI_FILE, DevCluster } from './dev-cluster.ts';
 import { DevConsole } from './dev-console.ts';
 import { DEV_DEFAULTS, DEV_KAFKA_DIR, type DevLayout, planDevLayout, writeDevLayout } from './dev-layout.ts';
 
-interface DevFlags extends GlobalOptions {
-  readonly dir?: string;
-  readonly controllers?: number;
-  readonly brokers: number;
-  readonly basePort?: number;
-  readonly consolePort?: number;
-  readonly verbose?: true;
-  readonly kafka?: true;
-}
-
 /** Distance between the port of the first controller and its HTTP port. */
 const HTTP_PORT_DISTANCE = 200;
 
-export function addDevCommand(devCommand: Command, context: CliContext): void {
-  const { dir, controllers, brokers, basePort } = DEV_DEFAULTS;
-  devCommand
-    .option('--kafka', 'run real Kafka brokers; needs Java, and Maven the first time')
-    .option(
-      '--dir <directory>',
-      `directory for all data; an existing cluster is continued (default: ${dir}, with --kafka ${DEV_KAFKA_DIR})`,
-    )
-    .option('--controllers <n>', `number of controllers (default: ${controllers})`, wholeNumber(1, 9))
-    .option('--brokers <n>', 'number of brokers', wholeNumber(0, 100), brokers)
-    .option(
-      '--base-port <port>',
-      `port of the first controller; the others use the next ports (default: ${basePort})`,
-      wholeNumber(1, 65_000),
-    )
-    .option(
-      '--console-port <port>',
-      "port of the console (default: one below the first controller's)",
-      wholeNumber(1, 65_535),
-    )
-    .option('--verbose', 'show the output of all processes')
-    .action(runs(context, dev));
-}
+const DEV = [
+  option('--kafka', 'run real Kafka brokers; needs Java, and Maven the first time'),
+  option(
+    '--dir <directory>',
+    `directory for all data; an existing cluster is continued (default: ${DEV_DEFAULTS.dir}, with --kafka ${DEV_KAFKA_DIR})`,
+  ),
+  option('--controllers <n>', `number of controllers (default: ${DEV_DEFAULTS.controllers})`, wholeNumber(1, 9)),
+  option('--brokers <n>', 'number of brokers', wholeNumber(0, 100)).default(DEV_DEFAULTS.brokers),
+  option(
+    '--base-port <port>',
+    `port of the first controller; the others use the next ports (default: ${DEV_DEFAULTS.basePort})`,
+    wholeNumber(1, 65_000),
+  ),
+  option(
+    '--console-port <port>',
+    "port of the console (default: one below the first controller's)",
+    wholeNumber(1, 65_535),
+  ),
+  option('--verbose', 'show the output of all processes'),
+] as const;
+type DevFlags = OptionsOf<typeof DEV>;
+
+export const DEV_COMMAND = runs(DEV, dev);
 
 async function dev(context: CliContext, flags: DevFlags): Promise<void> {
   const { io } = context;

@@ -3,14 +3,14 @@
  * directory to measure the disk. Exit code 0, or 10 if there are problems.
  */
 
-import type { Command } from 'commander';
 import { orWhy } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import type { CliContext } from '../cli-context.ts';
+import { runs } from '../command.ts';
 import { loadedOrProblems } from '../config-commands.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { idNumber, type NodeOptions, runs } from '../global-options.ts';
+import { NODE, type NodeOptions } from '../options.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { lookAtCertificates } from './doctor-certificates.ts';
 import { lookAtDirectory } from './doctor-directory.ts';
@@ -22,11 +22,7 @@ import { lookAtProcess } from './doctor-process.ts';
 /** How long another controller may take to answer. */
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-export function addDoctorCommand(doctorCommand: Command, context: CliContext): void {
-  doctorCommand
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .action(runs(context, doctor));
-}
+export const DOCTOR_COMMAND = runs([NODE], doctor);
 
 async function doctor(context: CliContext, options: NodeOptions): Promise<void> {
   const findings = await examine(context, options);

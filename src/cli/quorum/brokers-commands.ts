@@ -1,44 +1,36 @@
 /** `quorate brokers …`: lists, describes and unregisters brokers. */
 
-import type { Command } from 'commander';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import { type GlobalOptions, idNumber, runs, subcommand } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
+import { argument, idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
 
-type ListOptions = GlobalOptions & ConsistencyOptions;
+const ID = option('--id <id>', "the broker's id", idNumber).makeOptionMandatory();
 
-interface BrokerOptions extends ListOptions {
-  readonly id: number;
-}
+const DESCRIBE = [CONSISTENCY, ID] as const;
 
-interface UnregisterOptions extends BrokerOptions, ConfirmOptions {
-  readonly dryRun?: true;
-}
+const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change nothing')] as const;
 
-export function addBrokersCommands(brokers: Command, context: CliContext): void {
-  const id = ['--id <id>', "the broker's id", idNumber] as const;
+export const BROKERS_COMMANDS = group(
+  command('list', 'list the registered brokers', [CONSISTENCY], list),
+  command('describe', 'show all about a broker, and why it is fenced', DESCRIBE, describe),
+  command(
+    'explain',
+    'explain why a broker is fenced, and how to fix it',
+    [CONSISTENCY, argument('<id>', "the broker's id").argParser(idNumber)],
+    explainBroker,
+  ),
+  command('unregister', 'remove a broker that will not come back', UNREGISTER, unregister),
+);
 
-  addConsistencyOption(subcommand(brokers, 'list', 'list the registered brokers')).action(runs(context, list));
-  addConsistencyOption(subcommand(brokers, 'describe', 'show all about a broker, and why it is fenced'))
-    .requiredOption(...id)
-    .action(runs(context, describe));
-  addConsistencyOption(subcommand(brokers, 'explain', 'explain why a broker is fenced, and how to fix it'))
-    .argument('<id>', "the broker's id", idNumber)
-    .action(runs(context, explainBroker));
-  addYesOption(subcommand(brokers, 'unregister', 'remove a broker that will not come back'))
-    .requiredOption(...id)
-    .option('--dry-run', 'show the consequences, change nothing')
-    .action(runs(context, unregister));
-}
-
-async function list({ io, print }: CliContext, options: ListOptions): Promise<void> {
+async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const brokers = await describedBrokers(io, options, null);
   print(brokers.map(brokerData), () =>
     textTable(brokers, {
@@ -54,7 +46,7 @@ async function list({ io, print }: CliContext, options: ListOptions): Promise<vo
   );
 }
 
-async function describe({ io, print }: CliContext, options: BrokerOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const [broker] = await describedBrokers(io, options, [options.id]);
   if (broker === undefined)
     throw new QuorateError('BROKER_ID_NOT_REGISTERED', `Broker ${options.id} is not registered.`);
@@ -75,7 +67,7 @@ async function describe({ io, print }: CliContext, options: BrokerOptions): Prom
   ]);
 }
 
-async function unregister({ io, print }: CliContext, options: UnregisterOptions): Promise<void> {
+async function unregister({ io, print }: CliContext, options: OptionsOf<typeof UNREGISTER>): Promise<void> {
   if (options.dryRun === true || options.yes !== true) {
     const [broker] = await describedBrokers(io, options, [options.id]);
     const lives = broker?.fenced === false;
@@ -94,7 +86,7 @@ async function unregister({ io, print }: CliContext, options: UnregisterOptions)
 
 async function describedBrokers(
   io: CliContext['io'],
-  options: ListOptions,
+  options: ReadOptions,
   brokerIds: readonly number[] | null,
 ): Promise<readonly BrokerDescription[]> {
   const reply = await ask(io, options, { kind: 'DescribeBrokers', brokerIds });

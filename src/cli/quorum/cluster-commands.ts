@@ -2,25 +2,24 @@
  * `quorate cluster …`. `health` commits a no-op record through the quorum, as any change would be, and lists all problems. Exit code 0:
  * healthy, 10: not healthy, 3: no controller can be reached.
  */
-import type { Command } from 'commander';
+
 import { findHealth, proposed } from '../../client/health/find-health.ts';
 import { type HealthFindings, type HealthReport, judgeHealth } from '../../client/health/health-verdict.ts';
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
+import { command, group } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, runs, subcommand } from '../global-options.ts';
+import type { GlobalOptions } from '../options.ts';
 
 /** Short, so that a failed cluster is reported soon. */
 const DEFAULT_TIMEOUT_SECONDS = 10;
 
-export function addClusterCommands(cluster: Command, context: CliContext): void {
-  subcommand(cluster, 'id', "print the cluster's id").action(runs(context, printId));
-  subcommand(cluster, 'health', 'check that the cluster can commit a record, and list all problems').action(
-    runs(context, health),
-  );
-}
+export const CLUSTER_COMMANDS = group(
+  command('id', "print the cluster's id", [], printId),
+  command('health', 'check that the cluster can commit a record, and list all problems', [], health),
+);
 
 async function printId({ io, print }: CliContext, options: GlobalOptions): Promise<void> {
   const { clusterId } = await withAdmin(io, options, (admin) => admin.describeCluster());

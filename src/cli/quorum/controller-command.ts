@@ -1,6 +1,6 @@
 /** `quorate controller`: runs one controller until it is told to stop. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
@@ -13,7 +13,8 @@ import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo, RunningController } from '../cli-io.ts';
-import { idNumber, type NodeOptions, runs, usageError } from '../global-options.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { NODE, option, usageError } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
 import { checkIdentity, formatNode, readIdentity } from '../storage/format-node.ts';
@@ -23,33 +24,27 @@ import { planFormat, warnOfClusterId } from '../storage/format-plan.ts';
 export const CUT_OFF = 'cut-off';
 export const RECONNECT = 'reconnect';
 
-export interface ControllerOptions extends NodeOptions {
-  readonly exitWithParent?: true;
-  readonly http?: Address;
-  readonly formatIfEmpty?: true;
-  readonly clusterId?: string;
-}
-
 /** A process that runs beside the controller of the same node: its Kafka broker. */
 export interface Companion {
   stop(): Promise<void>;
 }
 
-export function addControllerCommand(controllerCommand: Command, context: CliContext): void {
-  addRunOptions(controllerCommand)
-    // For `quorate dev`: its children must not outlive it, however it ends.
-    .addOption(new Option('--exit-with-parent', 'stop when standard input ends').hideHelp())
-    .action(runs(context, runController));
-}
-
 /** The options of commands that run a controller. */
-export function addRunOptions(command: Command): Command {
-  return command
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .option('--format-if-empty', 'format the directory if it is empty; needs a cluster id')
-    .option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it')
-    .option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress);
-}
+export const RUN = [
+  NODE,
+  option('--format-if-empty', 'format the directory if it is empty; needs a cluster id'),
+  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
+  option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress),
+] as const;
+
+const CONTROLLER = [
+  ...RUN,
+  // For `quorate dev`: its children must not outlive it, however it ends.
+  option('--exit-with-parent', 'stop when standard input ends').hideHelp(),
+] as const;
+export type ControllerOptions = OptionsOf<typeof CONTROLLER>;
+
+export const CONTROLLER_COMMAND = runs(CONTROLLER, runController);
 
 function httpAddress(text: string): Address {
   const address = parseAddress(text);

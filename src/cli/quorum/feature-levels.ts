@@ -9,7 +9,7 @@ import {
   OLDEST_METADATA_VERSION,
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
-import { usageError } from '../global-options.ts';
+import { usageError } from '../options.ts';
 
 export interface LevelOptions {
   readonly releaseVersion?: string;

@@ -1,6 +1,5 @@
 /** `quorate features …`: shows and changes feature levels, with the flags and text of Kafka's tool. */
 
-import type { Command } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
@@ -8,51 +7,37 @@ import type { FeatureDescription, FeatureUpgradeType } from '../../schema/comman
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import {
-  type GlobalOptions,
-  gather,
-  globalOptions,
-  MAX_INT32,
-  runs,
-  subcommand,
-  usageError,
-  wholeNumber,
-} from '../global-options.ts';
-import { type LevelOptions, readFeatures, readRelease } from './feature-levels.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
+import { gather, MAX_INT32, option, usageError, wholeNumber } from '../options.ts';
+import { readFeatures, readRelease } from './feature-levels.ts';
 
-interface ChangeOptions extends GlobalOptions, LevelOptions, ConfirmOptions {
-  readonly dryRun?: true;
-  readonly minInsyncReplicas?: number;
-  readonly unsafe?: true;
-}
+const LEVELS = [
+  option('--release-version <release>', 'set all features to the levels of this Kafka release, such as 4.4'),
+  option('--feature <name=level>', 'set one feature to this level; repeatable', gather),
+  option('--dry-run', 'check whether the change is possible, and list what prevents it'),
+] as const;
+const UPGRADE = [
+  ...LEVELS,
+  option(
+    '--min-insync-replicas <n>',
+    `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE}`,
+    wholeNumber(1, MAX_INT32),
+  ),
+] as const;
+const DOWNGRADE = [...LEVELS, YES, option('--unsafe', 'delete metadata that the lower level cannot hold')] as const;
+type ChangeOptions = OptionsOf<typeof UPGRADE> & OptionsOf<typeof DOWNGRADE>;
 
-export function addFeaturesCommands(features: Command, context: CliContext): void {
-  addConsistencyOption(subcommand(features, 'describe', 'show all features and their levels')).action(
-    runs(context, describe),
-  );
-  const change = (name: string, description: string): Command =>
-    subcommand(features, name, description)
-      .option('--release-version <release>', 'set all features to the levels of this Kafka release, such as 4.4')
-      .option('--feature <name=level>', 'set one feature to this level; repeatable', gather)
-      .option('--dry-run', 'check whether the change is possible, and list what prevents it');
-  change('upgrade', 'raise levels')
-    .option(
-      '--min-insync-replicas <n>',
-      `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE}`,
-      wholeNumber(1, MAX_INT32),
-    )
-    .action((_options, command: Command) => update(context, 'upgrade', 'UPGRADE', globalOptions(command)));
-  addYesOption(change('downgrade', 'lower levels'))
-    .option('--unsafe', 'delete metadata that the lower level cannot hold')
-    .action((_options, command: Command) => {
-      const options: ChangeOptions = globalOptions(command);
-      return update(context, 'downgrade', options.unsafe === true ? 'UNSAFE_DOWNGRADE' : 'SAFE_DOWNGRADE', options);
-    });
-}
+export const FEATURES_COMMANDS = group(
+  command('describe', 'show all features and their levels', [CONSISTENCY], describe),
+  command('upgrade', 'raise levels', UPGRADE, (context, options) => update(context, 'UPGRADE', options)),
+  command('downgrade', 'lower levels', DOWNGRADE, (context, options) =>
+    update(context, options.unsafe === true ? 'UNSAFE_DOWNGRADE' : 'SAFE_DOWNGRADE', options),
+  ),
+);
 
-async function describe({ io, print }: CliContext, options: GlobalOptions & ConsistencyOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const reply = await ask(io, options, { kind: 'DescribeFeatures' });
   const { features, endOffset } = reply;
   print({ features, endOffset }, () => features.map((feature) => featureText(feature, endOffset)));
@@ -73,7 +58,6 @@ function featureText({ name, minVersion, maxVersion, level }: FeatureDescription
 
 async function update(
   { io, print }: CliContext,
-  verb: 'upgrade' | 'downgrade',
   upgradeType: FeatureUpgradeType,
   options: ChangeOptions,
 ): Promise<void> {
@@ -103,8 +87,9 @@ async function update(
     ...(minimum === null ? {} : { minInsyncReplicas: minimum }),
     ...(validateOnly ? { dryRun: true } : {}),
   };
+  const verb = upgradeType === 'UPGRADE' ? 'upgraded' : 'downgraded';
   print(data, () => [
-    ...levels.map(([name, level]) => `${name} ${validateOnly ? 'can be' : 'was'} ${verb}d to ${level}.`),
+    ...levels.map(([name, level]) => `${name} ${validateOnly ? 'can be' : 'was'} ${verb} to ${level}.`),
     ...(minimum === null ? [] : [minimumText(minimum, validateOnly)]),
   ]);
 }

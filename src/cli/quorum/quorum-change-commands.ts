@@ -1,46 +1,45 @@
 /** `quorate quorum add-controller`, `remove-controller`, `replace-controller`, `transfer-leader`. */
 
-import { type Command, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
-import { SILENT_MS } from '../../client/health/health-verdict.ts';
+import { SILENT_MS } from '../../client/health/voter-states.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { idNumber, option, usageError } from '../options.ts';
 
-interface ChangeOptions extends GlobalOptions, ConfirmOptions {
-  readonly controllerId: number;
-  readonly controllerDirectoryId?: Uuid;
-  readonly newControllerId?: number;
-  readonly to?: number;
-  readonly dryRun?: true;
-}
+const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
+const CONTROLLER = option('--controller-id <id>', 'the controller', idNumber).makeOptionMandatory();
+const DIRECTORY = option(
+  '--controller-directory-id <uuid>',
+  'its directory id, if several controllers have that id',
+  parseDirectoryId,
+);
 
-export function addQuorumChangeCommands(quorum: Command, context: CliContext): void {
-  const trial = (name: string, description: string): Command =>
-    subcommand(quorum, name, description).option('--dry-run', 'check whether the change is allowed, change nothing');
-  const change = (name: string, description: string): Command =>
-    trial(name, description).requiredOption('--controller-id <id>', 'the controller', idNumber);
-  const directory = new Option(
-    '--controller-directory-id <uuid>',
-    'its directory id, if several controllers have that id',
-  ).argParser(parseDirectoryId);
-  change('add-controller', 'make an observer a voter').addOption(directory).action(runs(context, add));
-  addYesOption(change('remove-controller', 'remove a voter, running or not'))
-    .addOption(directory)
-    .action(runs(context, remove));
-  addYesOption(change('replace-controller', 'replace a voter by another controller, or by itself on a new disk'))
-    .option('--new-controller-id <id>', 'id of the new voter (default: the same id)', idNumber)
-    .action(runs(context, replace));
-  trial('transfer-leader', 'hand leadership to another voter')
-    .option('--to <id>', 'the new leader (default: the voter that is most up to date)', idNumber)
-    .action(runs(context, transfer));
-}
+const ADD = [TRIAL, CONTROLLER, DIRECTORY] as const;
+const REMOVE = [TRIAL, CONTROLLER, YES, DIRECTORY] as const;
+const REPLACE = [
+  TRIAL,
+  CONTROLLER,
+  YES,
+  option('--new-controller-id <id>', 'id of the new voter (default: the same id)', idNumber),
+] as const;
+const TRANSFER = [
+  TRIAL,
+  option('--to <id>', 'the new leader (default: the voter that is most up to date)', idNumber),
+] as const;
+
+export const QUORUM_CHANGE_COMMANDS = group(
+  command('add-controller', 'make an observer a voter', ADD, add),
+  command('remove-controller', 'remove a voter, running or not', REMOVE, remove),
+  command('replace-controller', 'replace a voter by another controller, or by itself on a new disk', REPLACE, replace),
+  command('transfer-leader', 'hand leadership to another voter', TRANSFER, transfer),
+);
 
 function parseDirectoryId(text: string): Uuid {
   const id = parseUuid(text);
@@ -48,7 +47,7 @@ function parseDirectoryId(text: string): Uuid {
   return id;
 }
 
-async function add(context: CliContext, options: ChangeOptions): Promise<void> {
+async function add(context: CliContext, options: OptionsOf<typeof ADD>): Promise<void> {
   const done = await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
     refuseIfVoter(quorum, options.controllerId, options.controllerDirectoryId);
@@ -59,7 +58,7 @@ async function add(context: CliContext, options: ChangeOptions): Promise<void> {
   report(context, options, { added: keyOf(done) }, `${nameOf(done)} ${options.dryRun ? 'may become' : 'is'} a voter`);
 }
 
-async function remove(context: CliContext, options: ChangeOptions): Promise<void> {
+async function remove(context: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
   const done = await withAdmin(context.io, options, async (admin) => {
     const voter = voterNamed(await admin.describeQuorum(), options.controllerId, options.controllerDirectoryId);
     if (options.dryRun !== true) await confirm(context.io, options, `${nameOf(voter)} will lose its vote`, true);
@@ -75,7 +74,7 @@ async function remove(context: CliContext, options: ChangeOptions): Promise<void
 }
 
 /** A replacement with another id is added before the old voter is removed. With the same id, the old voter must be removed first. */
-async function replace(context: CliContext, options: ChangeOptions): Promise<void> {
+async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>): Promise<void> {
   const { controllerId, newControllerId = controllerId } = options;
   const done = await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
@@ -130,7 +129,7 @@ async function carryOut(admin: Admin, steps: readonly VoterChange[], dryRun: boo
   }
 }
 
-async function transfer(context: CliContext, options: ChangeOptions): Promise<void> {
+async function transfer(context: CliContext, options: OptionsOf<typeof TRANSFER>): Promise<void> {
   const dryRun = options.dryRun === true;
   const { to } = await withAdmin(context.io, options, (admin) =>
     admin.transferLeadership(options.to ?? null, { dryRun }),
@@ -138,7 +137,7 @@ async function transfer(context: CliContext, options: ChangeOptions): Promise<vo
   report(context, options, { transferredTo: to }, `Leadership ${dryRun ? 'would go' : 'goes'} to controller ${to}`);
 }
 
-function report({ print }: CliContext, options: ChangeOptions, data: object, sentence: string): void {
+function report({ print }: CliContext, options: OptionsOf<[typeof TRIAL]>, data: object, sentence: string): void {
   const dryRun = options.dryRun === true;
   print({ ...data, dryRun }, () => [`${sentence}${dryRun ? ' (nothing was changed)' : ''}.`]);
 }

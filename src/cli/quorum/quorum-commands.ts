@@ -1,37 +1,34 @@
 /** `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in other files. */
 
-import type { Command } from 'commander';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import { addressText } from '../../config/address.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf } from '../consistency.ts';
-import { type GlobalOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { CONSISTENCY, questionOf } from '../consistency.ts';
+import { option, usageError } from '../options.ts';
 import { kafkaTable } from '../text-table.ts';
-import { addQuorumChangeCommands } from './quorum-change-commands.ts';
-import { addQuorumHistoryCommand } from './quorum-history-command.ts';
-import { addQuorumRecoverCommand } from './quorum-recover-command.ts';
+import { QUORUM_CHANGE_COMMANDS } from './quorum-change-commands.ts';
+import { QUORUM_HISTORY_COMMAND } from './quorum-history-command.ts';
+import { QUORUM_RECOVER_COMMAND } from './quorum-recover-command.ts';
 
-interface DescribeOptions extends GlobalOptions, ConsistencyOptions {
-  readonly status?: true;
-  readonly replication?: true;
-  readonly humanReadable?: true;
-}
+const DESCRIBE = [
+  CONSISTENCY,
+  option('--status', 'leader, epoch, high watermark, voters and observers (default)'),
+  option('--replication', 'log end and lag of each replica'),
+  option('--human-readable', 'with --replication: print ages instead of timestamps'),
+] as const;
 
-export function addQuorumCommands(quorum: Command, context: CliContext): void {
-  addQuorumChangeCommands(quorum, context);
-  addQuorumRecoverCommand(quorum, context);
-  addQuorumHistoryCommand(quorum, context);
-  addConsistencyOption(subcommand(quorum, 'describe', 'show the leader, voters and observers'))
-    .option('--status', 'leader, epoch, high watermark, voters and observers (default)')
-    .option('--replication', 'log end and lag of each replica')
-    .option('--human-readable', 'with --replication: print ages instead of timestamps')
-    .action(runs(context, describe));
-}
+export const QUORUM_COMMANDS = group(
+  QUORUM_CHANGE_COMMANDS,
+  QUORUM_RECOVER_COMMAND,
+  QUORUM_HISTORY_COMMAND,
+  command('describe', 'show the leader, voters and observers', DESCRIBE, describe),
+);
 
-async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   if (options.status === true && options.replication === true)
     throw usageError('give --status or --replication, not both');
   const quorum = await withAdmin(io, options, (admin) => admin.describeQuorum(questionOf(options)));

@@ -1,6 +1,5 @@
 /** `quorate quorum history`: changes of leader and role, with their causes, as each controller saw them. */
 
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import { orWhy, type SurveyedController, surveyControllers } from '../../client/health/survey.ts';
@@ -8,25 +7,25 @@ import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, idNumber, runs, subcommand } from '../global-options.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
-
-interface HistoryOptions extends GlobalOptions {
-  readonly controllerId?: number;
-}
 
 /** A role change, and the controller that reported it. */
 interface SeenChange extends RoleChange {
   readonly seenBy: number;
 }
 
-export function addQuorumHistoryCommand(quorum: Command, context: CliContext): void {
-  subcommand(quorum, 'history', 'show past changes of leader and role, with their causes')
-    .option('--controller-id <id>', 'only changes that this controller has seen', idNumber)
-    .action(runs(context, history));
-}
+const HISTORY = [option('--controller-id <id>', 'only changes that this controller has seen', idNumber)] as const;
 
-async function history({ io, print }: CliContext, options: HistoryOptions): Promise<void> {
+export const QUORUM_HISTORY_COMMAND = command(
+  'history',
+  'show past changes of leader and role, with their causes',
+  HISTORY,
+  history,
+);
+
+async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
   const answers = await withAdmin(io, options, async (admin, bootstrap) => {
     const { controllers } = await surveyControllers(admin, bootstrap);
     return Promise.all(wanted(controllers, options.controllerId).map((controller) => historyOf(admin, controller)));

@@ -1,6 +1,5 @@
 /** `quorate quorum recover`: creates a new quorum from one surviving directory after a majority is lost for good. Works offline. */
 
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -11,28 +10,29 @@ import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { idNumber, option, usageError } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkIdentity, namingDirectory, readIdentity } from '../storage/format-node.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
-interface RecoverOptions extends NodeOptions, ConfirmOptions {
-  readonly dryRun?: true;
-  readonly acceptDataLoss?: true;
-}
+const RECOVER = [
+  YES,
+  option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber),
+  option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
+  option('--accept-data-loss', 'do it, and lose what only the lost controllers had'),
+] as const;
 
-export function addQuorumRecoverCommand(quorum: Command, context: CliContext): void {
-  const description = 'create a new quorum from the directory of one controller, after a majority is lost for good';
-  addYesOption(subcommand(quorum, 'recover', description))
-    .option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber)
-    .option('--dry-run', 'show what the directory holds, what may be lost and what would be done')
-    .option('--accept-data-loss', 'do it, and lose what only the lost controllers had')
-    .action(runs(context, recover));
-}
+export const QUORUM_RECOVER_COMMAND = command(
+  'recover',
+  'create a new quorum from the directory of one controller, after a majority is lost for good',
+  RECOVER,
+  recover,
+);
 
-async function recover({ io, print }: CliContext, options: RecoverOptions): Promise<void> {
+async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {
   if ((options.dryRun === true) === (options.acceptDataLoss === true))
     throw usageError('give --dry-run to see what may be lost, or --accept-data-loss to do it');
   const config = readConfig(io, options);

@@ -1,22 +1,18 @@
 /** `quorate ready`: tells container platforms whether the controller on this machine can serve. */
 
-import type { Command } from 'commander';
 import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type Config, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import type { CliContext } from '../cli-context.ts';
+import { runs } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { idNumber, type NodeOptions, runs } from '../global-options.ts';
+import { NODE, type NodeOptions } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-export function addReadyCommand(readyCommand: Command, context: CliContext): void {
-  readyCommand
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .action(runs(context, ready));
-}
+export const READY_COMMAND = runs([NODE], ready);
 
 async function ready({ io, print, exitWith }: CliContext, options: NodeOptions): Promise<void> {
   const config = readConfig(io, options);

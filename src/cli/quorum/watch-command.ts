@@ -1,19 +1,16 @@
 /** `quorate watch`: prints metadata records when they are committed, until Ctrl-C. */
-import type { Command } from 'commander';
+
 import { fieldsText, recordData } from '../../schema/bytes/record-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, runs } from '../global-options.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { option } from '../options.ts';
 
-interface WatchOptions extends GlobalOptions {
-  readonly fromBeginning?: true;
-}
+const WATCH = [option('--from-beginning', 'print the records of the current state first')] as const;
 
-export function addWatchCommand(watchCommand: Command, context: CliContext): void {
-  watchCommand.option('--from-beginning', 'print the records of the current state first').action(runs(context, watch));
-}
+export const WATCH_COMMAND = runs(WATCH, watch);
 
-async function watch({ io, printItem }: CliContext, options: WatchOptions): Promise<void> {
+async function watch({ io, printItem }: CliContext, options: OptionsOf<typeof WATCH>): Promise<void> {
   await withAdmin(io, options, async (admin) => {
     const records = admin.follow({ fromBeginning: options.fromBeginning === true, signal: io.interrupted });
     for await (const followed of records) {

@@ -10,31 +10,38 @@ import {
   CLUSTER_RESOURCE,
 } from '../../metadata/security-records.ts';
 import type { AclFilter } from '../../schema/commands/commands.ts';
-import { usageError } from '../global-options.ts';
-
-export interface ResourceOptions {
-  readonly topic?: readonly string[];
-  readonly group?: readonly string[];
-  readonly cluster?: true;
-  readonly transactionalId?: readonly string[];
-  readonly delegationToken?: readonly string[];
-  readonly userPrincipal?: readonly string[];
-  readonly resourcePatternType?: PatternChoice;
-}
-export interface EntryOptions extends ResourceOptions {
-  readonly allowPrincipal?: readonly string[];
-  readonly denyPrincipal?: readonly string[];
-  readonly allowHost?: readonly string[];
-  readonly denyHost?: readonly string[];
-  readonly operation?: readonly string[];
-  readonly producer?: true;
-  readonly consumer?: true;
-  readonly idempotent?: true;
-}
+import type { OptionsOf } from '../command.ts';
+import { gather, option, usageError } from '../options.ts';
 
 /** `match` and `any` are only for filters. */
-export const PATTERN_CHOICES = ['literal', 'prefixed', 'match', 'any'] as const;
-export type PatternChoice = (typeof PATTERN_CHOICES)[number];
+const PATTERN_CHOICES = ['literal', 'prefixed', 'match', 'any'] as const;
+
+export const RESOURCE = [
+  option('--topic <name>', "a topic, or '*' for all; repeatable, like the options below", gather),
+  option('--group <name>', 'a consumer group', gather),
+  option('--cluster', 'the cluster itself'),
+  option('--transactional-id <id>', 'a transactional id', gather),
+  option('--delegation-token <id>', 'a delegation token', gather),
+  option('--user-principal <User:name>', 'a user whose tokens others may create or describe', gather),
+  option(
+    '--resource-pattern-type <type>',
+    'literal: this name; prefixed: names that begin with it. For list and remove also match: all ACLs that apply to this name; any',
+  ).choices(PATTERN_CHOICES),
+] as const;
+type ResourceOptions = OptionsOf<typeof RESOURCE>;
+
+export const ENTRY = [
+  ...RESOURCE,
+  option('--allow-principal <User:name>', 'principal to allow; User:* is everyone', gather),
+  option('--deny-principal <User:name>', 'principal to deny, whatever other ACLs allow', gather),
+  option('--allow-host <address>', 'address to allow (default: all)', gather),
+  option('--deny-host <address>', 'address to deny (default: all)', gather),
+  option('--operation <name>', 'operation, such as Read (default: All)', gather),
+  option('--producer', 'all that a producer needs: Write, Describe and Create on topics'),
+  option('--consumer', 'all that a consumer needs: Read and Describe on topics, Read on groups'),
+  option('--idempotent', 'with --producer: also IdempotentWrite on the cluster, for old brokers'),
+] as const;
+type EntryOptions = OptionsOf<typeof ENTRY>;
 
 type Resource = Pick<Acl, 'resourceType' | 'resourceName'>;
 type Entry = Pick<Acl, 'principal' | 'host' | 'operation' | 'permissionType'>;

@@ -1,6 +1,5 @@
 /** `quorate acls …`: lists, adds and removes ACLs, with the flags and text of Kafka's tool. */
 
-import { type Command, Option } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import type { Acl } from '../../metadata/security-records.ts';
 import type { AclFilter } from '../../schema/commands/acls.ts';
@@ -8,72 +7,35 @@ import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
-import {
-  aclsOf,
-  type EntryOptions,
-  filtersOf,
-  PATTERN_CHOICES,
-  type ResourceOptions,
-  removalsOf,
-} from './acl-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { DRY_RUN, gather, option, usageError } from '../options.ts';
+import { aclsOf, ENTRY, filtersOf, RESOURCE, removalsOf } from './acl-options.ts';
 
-interface ListOptions extends GlobalOptions, ResourceOptions, ConsistencyOptions {
-  readonly principal?: readonly string[];
-}
-interface AddOptions extends GlobalOptions, EntryOptions {
-  readonly dryRun?: true;
-}
-interface RemoveOptions extends AddOptions, ConfirmOptions {
-  readonly force?: true;
-}
+const LIST = [
+  ...RESOURCE,
+  CONSISTENCY,
+  option('--principal <User:name>', 'only ACLs of this principal; repeatable', gather),
+] as const;
 
-export function addAclsCommands(acls: Command, context: CliContext): void {
-  addConsistencyOption(addResourceOptions(subcommand(acls, 'list', 'list all ACLs, or those of a resource')))
-    .option('--principal <User:name>', 'only ACLs of this principal; repeatable', gather)
-    .action(runs(context, list));
-  addEntryOptions(addResourceOptions(subcommand(acls, 'add', 'add ACLs that allow or deny operations')))
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, add));
-  addYesOption(
-    addEntryOptions(addResourceOptions(subcommand(acls, 'remove', 'remove all ACLs of a resource, or single ones'))),
-  )
-    .option('--force', 'the same as --yes')
-    .option('--dry-run', 'show which ACLs would be removed, change nothing')
-    .action(runs(context, remove));
-}
+const ADD = [...ENTRY, DRY_RUN] as const;
 
-function addResourceOptions(command: Command): Command {
-  return command
-    .option('--topic <name>', "a topic, or '*' for all; repeatable, like the options below", gather)
-    .option('--group <name>', 'a consumer group', gather)
-    .option('--cluster', 'the cluster itself')
-    .option('--transactional-id <id>', 'a transactional id', gather)
-    .option('--delegation-token <id>', 'a delegation token', gather)
-    .option('--user-principal <User:name>', 'a user whose tokens others may create or describe', gather)
-    .addOption(
-      new Option(
-        '--resource-pattern-type <type>',
-        'literal: this name; prefixed: names that begin with it. For list and remove also match: all ACLs that apply to this name; any',
-      ).choices(PATTERN_CHOICES),
-    );
-}
+const REMOVE = [
+  ...ENTRY,
+  YES,
+  option('--force', 'the same as --yes'),
+  option('--dry-run', 'show which ACLs would be removed, change nothing'),
+] as const;
+type RemoveOptions = OptionsOf<typeof REMOVE>;
 
-function addEntryOptions(command: Command): Command {
-  return command
-    .option('--allow-principal <User:name>', 'principal to allow; User:* is everyone', gather)
-    .option('--deny-principal <User:name>', 'principal to deny, whatever other ACLs allow', gather)
-    .option('--allow-host <address>', 'address to allow (default: all)', gather)
-    .option('--deny-host <address>', 'address to deny (default: all)', gather)
-    .option('--operation <name>', 'operation, such as Read (default: All)', gather)
-    .option('--producer', 'all that a producer needs: Write, Describe and Create on topics')
-    .option('--consumer', 'all that a consumer needs: Read and Describe on topics, Read on groups')
-    .option('--idempotent', 'with --producer: also IdempotentWrite on the cluster, for old brokers');
-}
+export const ACLS_COMMANDS = group(
+  command('list', 'list all ACLs, or those of a resource', LIST, list),
+  command('add', 'add ACLs that allow or deny operations', ADD, add),
+  command('remove', 'remove all ACLs of a resource, or single ones', REMOVE, remove),
+);
 
-async function list({ io, print }: CliContext, options: ListOptions): Promise<void> {
+async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const filters = filtersOf(options, options.principal ?? []);
   const found = await withAdmin(io, options, async (admin) => {
     const acls: Acl[] = [];
@@ -87,7 +49,7 @@ async function list({ io, print }: CliContext, options: ListOptions): Promise<vo
   print(found, () => aclLines('Current ACLs', found));
 }
 
-async function add({ io, print }: CliContext, options: AddOptions): Promise<void> {
+async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>): Promise<void> {
   const acls = aclsOf(options);
   if (options.allowPrincipal === undefined && options.denyPrincipal === undefined) {
     throw usageError('give --allow-principal or --deny-principal');

@@ -1,34 +1,31 @@
 /** `quorate certs …`: creates certificates for a cluster with mtls. Works offline, and reads only cluster.yaml. */
+
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { configFlag } from '../../config/environment-source.ts';
 import type { CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
-import { type GlobalOptions, runs, subcommand, wholeNumber } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
 import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
-import { addCertsIssueCommand } from './certs-issue-command.ts';
-
-interface InitOptions extends GlobalOptions {
-  readonly dir?: string;
-  readonly days: number;
-  readonly dryRun?: true;
-}
+import { CERTS_ISSUE_COMMAND } from './certs-issue-command.ts';
 
 /** Longer than the certificates that it signs. */
 const AUTHORITY_DAYS = 3650;
 
-export function addCertsCommands(certs: Command, context: CliContext): void {
-  subcommand(certs, 'init', 'create an authority, and certificates for all controllers, brokers and an admin')
-    .option('--dir <directory>', 'output directory (default: certs, beside the configuration)')
-    .option('--days <n>', 'days until the certificates expire', wholeNumber(1, AUTHORITY_DAYS), 365)
-    .option('--dry-run', 'check everything, write nothing')
-    .action(runs(context, init));
-  addCertsIssueCommand(certs, context);
-}
+const INIT = [
+  option('--dir <directory>', 'output directory (default: certs, beside the configuration)'),
+  option('--days <n>', 'days until the certificates expire', wholeNumber(1, AUTHORITY_DAYS)).default(365),
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+
+export const CERTS_COMMANDS = group(
+  command('init', 'create an authority, and certificates for all controllers, brokers and an admin', INIT, init),
+  CERTS_ISSUE_COMMAND,
+);
 
 /** A certificate to create. */
 interface Planned {
@@ -37,7 +34,7 @@ interface Planned {
   readonly hosts: readonly string[];
 }
 
-async function init({ io, print }: CliContext, options: InitOptions): Promise<void> {
+async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>): Promise<void> {
   const config = readConfig(io, options);
   const base = dirname(resolve(config.file));
   const dir = resolve(options.dir ?? join(base, 'certs'));

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
-import { Argument, type Command, Option } from 'commander';
 import { messageOf } from '../../base/error.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { type GlobalOptions, gather, idNumber, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { argument, gather, idNumber, option, usageError, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
 import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
@@ -19,35 +19,31 @@ type Kind = keyof typeof ROLE_OF;
 
 const MAX_DAYS = 3650;
 
-interface IssueOptions extends GlobalOptions {
-  readonly id?: number;
-  readonly name?: string;
-  readonly host?: readonly string[];
-  readonly dir?: string;
-  readonly caKey?: string;
-  readonly days: number;
-  readonly dryRun?: true;
-}
+const ISSUE = [
+  argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF) as Kind[]),
+  option('--id <id>', 'id of the controller or broker', idNumber),
+  option('--name <name>', 'common name and file name (default: the kind and the id)'),
+  option(
+    '--host <host>',
+    'host name or address of a controller; repeatable (default: as in the configuration)',
+    gather,
+  ),
+  option(
+    '--dir <directory>',
+    'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
+  ),
+  option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)"),
+  option('--days <n>', 'days until it expires', wholeNumber(1, MAX_DAYS)).default(365),
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+type IssueOptions = OptionsOf<typeof ISSUE>;
 
-export function addCertsIssueCommand(certs: Command, context: CliContext): void {
-  subcommand(certs, 'issue', 'create one more certificate, signed by the authority that certs init created')
-    .addArgument(new Argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF)))
-    .addOption(new Option('--id <id>', 'id of the controller or broker').argParser(idNumber))
-    .option('--name <name>', 'common name and file name (default: the kind and the id)')
-    .option(
-      '--host <host>',
-      'host name or address of a controller; repeatable (default: as in the configuration)',
-      gather,
-    )
-    .option(
-      '--dir <directory>',
-      'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
-    )
-    .option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)")
-    .option('--days <n>', 'days until it expires', wholeNumber(1, MAX_DAYS), 365)
-    .option('--dry-run', 'check everything, write nothing')
-    .action(runs(context, issue));
-}
+export const CERTS_ISSUE_COMMAND = command(
+  'issue',
+  'create one more certificate, signed by the authority that certs init created',
+  ISSUE,
+  issue,
+);
 
 async function issue({ io, print }: CliContext, options: IssueOptions, kind: Kind): Promise<void> {
   const name = nameFor(kind, options);

@@ -1,28 +1,14 @@
 /** `quorate quotas …`: shows and changes client quotas, with the flags and text of Kafka's configs tool. */
 
-import type { Command } from 'commander';
 import { throwFailure } from '../../base/error.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security-records.ts';
 import type { QuotaFilter } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute } from '../cluster-access.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { ask, CONSISTENCY } from '../consistency.ts';
+import { DRY_RUN, gather, option, usageError } from '../options.ts';
 import { readSettings } from '../topics/setting-list.ts';
-
-interface EntityOptions extends GlobalOptions {
-  readonly user?: string;
-  readonly userDefaults?: true;
-  readonly client?: string;
-  readonly clientDefaults?: true;
-  readonly ip?: string;
-  readonly ipDefaults?: true;
-}
-interface AlterOptions extends EntityOptions {
-  readonly addConfig?: readonly string[];
-  readonly deleteConfig?: readonly string[];
-  readonly dryRun?: true;
-}
 
 const TYPE_TEXTS: Readonly<Record<QuotaEntityType, string>> = {
   user: 'user-principal',
@@ -30,26 +16,29 @@ const TYPE_TEXTS: Readonly<Record<QuotaEntityType, string>> = {
   ip: 'IP',
 };
 
-export function addQuotasCommands(quotas: Command, context: CliContext): void {
-  addEntityOptions(subcommand(quotas, 'alter', 'set and remove quotas'))
-    .option('--add-config <k=v,…>', 'quotas to set, such as producer_byte_rate=1048576', gather)
-    .option('--delete-config <k,k,…>', 'quotas to remove', gather)
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, alter));
-  addConsistencyOption(
-    addEntityOptions(subcommand(quotas, 'describe', 'show all quotas, or those of a user, client or address')),
-  ).action(runs(context, describe));
-}
+const ENTITY = [
+  option('--user <name>', "a user; with --client, one of the user's clients"),
+  option('--user-defaults', 'all users without quotas of their own'),
+  option('--client <id>', 'a client id'),
+  option('--client-defaults', 'all client ids without quotas of their own'),
+  option('--ip <address>', 'an IP address or host name'),
+  option('--ip-defaults', 'all addresses without quotas of their own'),
+] as const;
+type EntityOptions = OptionsOf<typeof ENTITY>;
 
-function addEntityOptions(command: Command): Command {
-  return command
-    .option('--user <name>', "a user; with --client, one of the user's clients")
-    .option('--user-defaults', 'all users without quotas of their own')
-    .option('--client <id>', 'a client id')
-    .option('--client-defaults', 'all client ids without quotas of their own')
-    .option('--ip <address>', 'an IP address or host name')
-    .option('--ip-defaults', 'all addresses without quotas of their own');
-}
+const ALTER = [
+  ...ENTITY,
+  option('--add-config <k=v,…>', 'quotas to set, such as producer_byte_rate=1048576', gather),
+  option('--delete-config <k,k,…>', 'quotas to remove', gather),
+  DRY_RUN,
+] as const;
+
+const DESCRIBE = [...ENTITY, CONSISTENCY] as const;
+
+export const QUOTAS_COMMANDS = group(
+  command('alter', 'set and remove quotas', ALTER, alter),
+  command('describe', 'show all quotas, or those of a user, client or address', DESCRIBE, describe),
+);
 
 function entityOf(options: EntityOptions): QuotaEntity {
   const { user, userDefaults, client, clientDefaults, ip, ipDefaults } = options;
@@ -69,7 +58,7 @@ function entityOf(options: EntityOptions): QuotaEntity {
   ];
 }
 
-async function alter({ io, print }: CliContext, options: AlterOptions): Promise<void> {
+async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const entity = entityOf(options);
   if (entity.length === 0) throw usageError('give --user, --client, --ip, or one of the defaults');
   const added = readSettings(options.addConfig ?? [], undefined).map(({ name, value }) => {
@@ -90,7 +79,7 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
   print({ entity, changes, dryRun: validateOnly }, () => [done]);
 }
 
-async function describe({ io, print }: CliContext, options: EntityOptions & ConsistencyOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const entity = entityOf(options);
   const filter: QuotaFilter = {
     parts: entity.map(({ type, name }) => ({ type, name: name === null ? 'default' : { is: name } })),

@@ -1,78 +1,66 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
-import type { Command } from 'commander';
 import { errorOf, type Failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import {
-  addGlobalOptions,
-  type GlobalOptions,
-  gather,
-  runs,
-  subcommand,
-  usageError,
-  wholeNumber,
-} from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, CONSISTENCY } from '../consistency.ts';
+import { argument, DRY_RUN, gather, option, usageError, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
-
-interface CreateOptions extends GlobalOptions {
-  readonly ownerPrincipal?: string;
-  readonly renewerPrincipal?: readonly string[];
-  readonly maxLifeTimePeriod?: number;
-  readonly dryRun?: true;
-}
-interface ChangeOptions extends GlobalOptions {
-  readonly hmac?: string;
-  readonly renewTimePeriod?: number;
-  readonly expiryTimePeriod?: number;
-  readonly dryRun?: true;
-}
-interface ListOptions extends GlobalOptions, ConsistencyOptions {
-  readonly ownerPrincipal?: readonly string[];
-}
 
 const MOST_MS = 3_153_600_000_000;
 const milliseconds = wholeNumber(-1, MOST_MS);
 
-export function addTokensCommands(tokens: Command, context: CliContext): void {
-  subcommand(tokens, 'create', 'create a token, and print its secret this one time')
-    .option('--owner-principal <User:name>', 'the user that the token belongs to (default: you)')
-    .option('--renewer-principal <User:name>', 'a user who may renew the token, besides its owner; repeatable', gather)
-    .option(
-      '--max-life-time-period <ms>',
-      'when the token expires at the latest, renewed or not (default: the most that controllers allow)',
-      milliseconds,
-    )
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, create));
-  addSelector(tokens.command('renew').description('make a token expire later'))
-    .option(
-      '--renew-time-period <ms>',
-      'new time until it expires (default: the most that controllers allow)',
-      milliseconds,
-    )
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, renew));
-  addYesOption(addSelector(tokens.command('expire').description('remove a token, or make it expire sooner')))
-    .option('--expiry-time-period <ms>', 'new time until it expires (default: remove it now)', milliseconds)
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, expire));
-  addConsistencyOption(subcommand(tokens, 'list', 'list tokens, without their secrets'))
-    .option('--owner-principal <User:name>', 'only tokens that this user owns or may renew; repeatable', gather)
-    .action(runs(context, list));
-}
+const SELECTOR = [
+  argument('[id]', 'id of the token, as in quorate tokens list'),
+  option('--hmac <base64>', "the token's secret, instead of its id"),
+] as const;
+type SelectorOptions = OptionsOf<typeof SELECTOR>;
 
-function addSelector(command: Command): Command {
-  return addGlobalOptions(command)
-    .argument('[id]', 'id of the token, as in quorate tokens list')
-    .option('--hmac <base64>', "the token's secret, instead of its id");
-}
+const CREATE = [
+  option('--owner-principal <User:name>', 'the user that the token belongs to (default: you)'),
+  option('--renewer-principal <User:name>', 'a user who may renew the token, besides its owner; repeatable', gather),
+  option(
+    '--max-life-time-period <ms>',
+    'when the token expires at the latest, renewed or not (default: the most that controllers allow)',
+    milliseconds,
+  ),
+  DRY_RUN,
+] as const;
 
-async function create({ io, print }: CliContext, options: CreateOptions): Promise<void> {
+const RENEW = [
+  ...SELECTOR,
+  option(
+    '--renew-time-period <ms>',
+    'new time until it expires (default: the most that controllers allow)',
+    milliseconds,
+  ),
+  DRY_RUN,
+] as const;
+
+const EXPIRE = [
+  ...SELECTOR,
+  YES,
+  option('--expiry-time-period <ms>', 'new time until it expires (default: remove it now)', milliseconds),
+  DRY_RUN,
+] as const;
+
+const LIST = [
+  CONSISTENCY,
+  option('--owner-principal <User:name>', 'only tokens that this user owns or may renew; repeatable', gather),
+] as const;
+
+export const TOKENS_COMMANDS = group(
+  command('create', 'create a token, and print its secret this one time', CREATE, create),
+  command('renew', 'make a token expire later', RENEW, renew),
+  command('expire', 'remove a token, or make it expire sooner', EXPIRE, expire),
+  command('list', 'list tokens, without their secrets', LIST, list),
+);
+
+async function create({ io, print }: CliContext, options: OptionsOf<typeof CREATE>): Promise<void> {
   const validateOnly = options.dryRun === true;
   const { token, hmac } = await execute(io, options, {
     kind: 'CreateDelegationToken',
@@ -92,7 +80,7 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
   });
 }
 
-async function renew(context: CliContext, options: ChangeOptions, id?: string): Promise<void> {
+async function renew(context: CliContext, options: OptionsOf<typeof RENEW>, id?: string): Promise<void> {
   const token = selectorOf(id, options);
   const validateOnly = options.dryRun === true;
   const periodMs = asked(options.renewTimePeriod);
@@ -102,7 +90,7 @@ async function renew(context: CliContext, options: ChangeOptions, id?: string): 
   );
 }
 
-async function expire(context: CliContext, options: ChangeOptions & ConfirmOptions, id?: string): Promise<void> {
+async function expire(context: CliContext, options: OptionsOf<typeof EXPIRE>, id?: string): Promise<void> {
   const token = selectorOf(id, options);
   const validateOnly = options.dryRun === true;
   const period = options.expiryTimePeriod ?? -1;
@@ -125,7 +113,7 @@ async function expire(context: CliContext, options: ChangeOptions & ConfirmOptio
   });
 }
 
-async function list({ io, print }: CliContext, options: ListOptions): Promise<void> {
+async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const owners = options.ownerPrincipal ?? null;
   const reply = await ask(io, options, { kind: 'DescribeDelegationToken', owners });
   const shown = reply.tokens.map(shownToken);
@@ -147,7 +135,7 @@ function asked(periodMs: number | undefined): number | null {
   return periodMs === undefined || periodMs < 0 ? null : periodMs;
 }
 
-function selectorOf(tokenId: string | undefined, { hmac }: ChangeOptions): TokenSelector {
+function selectorOf(tokenId: string | undefined, { hmac }: SelectorOptions): TokenSelector {
   if (tokenId !== undefined && hmac === undefined) return { tokenId };
   if (tokenId !== undefined || hmac === undefined) throw usageError('give the id of the token, or --hmac');
   const bytes = Buffer.from(hmac, 'base64');
@@ -171,7 +159,7 @@ function shownToken(token: DelegationToken) {
 
 function printChanged(
   { print }: CliContext,
-  options: ChangeOptions,
+  options: OptionsOf<[typeof DRY_RUN]>,
   result: ChangedToken | Failure,
   textOf: (changed: { readonly tokenId: string; readonly expires: string }) => string,
 ): void {

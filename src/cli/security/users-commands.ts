@@ -1,51 +1,50 @@
 /** `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and are never printed. */
 
 import { readFileSync } from 'node:fs';
-import { type Command, Option } from 'commander';
 import { QuorateError, throwFailure } from '../../base/error.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security-records.ts';
 import { newCredential } from '../../net/tls/scram-keys.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions } from '../consistency.ts';
-import { addGlobalOptions, type GlobalOptions, runs, subcommand, usageError, wholeNumber } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
+import { argument, option, usageError, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
-interface UserOptions extends GlobalOptions, ConfirmOptions {
-  readonly mechanism: ScramMechanism;
-  readonly iterations: number;
-  readonly passwordFile: string;
-  readonly dryRun?: true;
-}
-
 const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
+const MECHANISM = option('--mechanism <name>', 'SASL mechanism').choices(MECHANISMS).default('SCRAM-SHA-512');
 
-export function addUsersCommands(users: Command, context: CliContext): void {
-  addConsistencyOption(subcommand(users, 'list', 'list users with a password')).action(runs(context, list));
-  addGlobalOptions(users.command('add').description("set a user's password").argument('<user>'))
-    .requiredOption('--password-file <file>', 'file with the password in its first line; - for standard input')
-    .addOption(mechanismOption())
-    .option(
-      '--iterations <n>',
-      'rounds of hashing; more make the password harder to guess',
-      wholeNumber(4_096, 16_384),
-      4_096,
-    )
-    .option('--dry-run', 'check the password, and whether the user has one already; change nothing')
-    .action(runs(context, add));
-  addYesOption(addGlobalOptions(users.command('remove').description("remove a user's password").argument('<user>')))
-    .addOption(mechanismOption())
-    .option('--dry-run', 'check whether the user has a password, change nothing')
-    .action(runs(context, remove));
-}
+const ADD = [
+  argument('<user>'),
+  option(
+    '--password-file <file>',
+    'file with the password in its first line; - for standard input',
+  ).makeOptionMandatory(),
+  MECHANISM,
+  option(
+    '--iterations <n>',
+    'rounds of hashing; more make the password harder to guess',
+    wholeNumber(4_096, 16_384),
+  ).default(4_096),
+  option('--dry-run', 'check the password, and whether the user has one already; change nothing'),
+] as const;
 
-function mechanismOption(): Option {
-  return new Option('--mechanism <name>', 'SASL mechanism').choices(MECHANISMS).default('SCRAM-SHA-512');
-}
+const REMOVE = [
+  argument('<user>'),
+  YES,
+  MECHANISM,
+  option('--dry-run', 'check whether the user has a password, change nothing'),
+] as const;
 
-async function list({ io, print }: CliContext, options: GlobalOptions & ConsistencyOptions): Promise<void> {
+export const USERS_COMMANDS = group(
+  command('list', 'list users with a password', [CONSISTENCY], list),
+  command('add', "set a user's password", ADD, add),
+  command('remove', "remove a user's password", REMOVE, remove),
+);
+
+async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const reply = await ask(io, options, { kind: 'DescribeUserScramCredentials', users: null });
   const shown = reply.users.flatMap(({ user, result }) =>
     'code' in result ? [] : result.credentials.map((credential) => ({ user, ...credential })),
@@ -59,7 +58,7 @@ async function list({ io, print }: CliContext, options: GlobalOptions & Consiste
   );
 }
 
-async function add({ io, print }: CliContext, options: UserOptions, user: string): Promise<void> {
+async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, user: string): Promise<void> {
   const { mechanism, iterations } = options;
   const credential = await newCredential({ name: user, mechanism }, passwordOf(options.passwordFile), iterations);
   if (options.dryRun === true) {
@@ -75,7 +74,7 @@ async function add({ io, print }: CliContext, options: UserOptions, user: string
   print({ user, mechanism, iterations }, () => [text]);
 }
 
-async function remove({ io, print }: CliContext, options: UserOptions, user: string): Promise<void> {
+async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {
   const { mechanism } = options;
   if (options.dryRun === true) {
     const has = await withAdmin(io, options, (admin) => hasPassword(admin, user, mechanism));

@@ -1,7 +1,7 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
+
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -12,10 +12,11 @@ import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY, META_PROPERTIES } from '../../engi
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliContext } from '../cli-context.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, runs } from '../global-options.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
 import { adoptedBase, lastEpochOf } from '../migration/kafka-adoption.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { argument, option } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { KAFKA_FOLDER, kafkaMetadataIn } from '../storage/broker-directories.ts';
 import { checkIdentity, checkWritable, formatNode, namingDirectory, readIdentity } from '../storage/format-node.ts';
@@ -23,17 +24,16 @@ import { planFormat } from '../storage/format-plan.ts';
 import { contentText } from '../storage/state-text.ts';
 import { handBack } from './hand-back.ts';
 
-type AdoptOptions = GlobalOptions & ConfirmOptions & { readonly dryRun?: true; readonly back?: true };
+const ADOPT = [
+  YES,
+  argument('<file>', "the node's server.properties"),
+  option('--back', "the other way: move the node back to Kafka's own controller"),
+  option('--dry-run', 'read and check everything, write nothing'),
+] as const;
 
-export function addAdoptCommand(adoptCommand: Command, context: CliContext): void {
-  addYesOption(adoptCommand)
-    .argument('<file>', "the node's server.properties")
-    .option('--back', "the other way: move the node back to Kafka's own controller")
-    .option('--dry-run', 'read and check everything, write nothing')
-    .action(runs(context, adopt));
-}
+export const ADOPT_COMMAND = runs(ADOPT, adopt);
 
-async function adopt(context: CliContext, options: AdoptOptions, file: string): Promise<void> {
+async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file: string): Promise<void> {
   const { io, print } = context;
   const node = nodeConfig(readConfig(io, { ...options, config: file }), null);
   const broker = loadKafkaBroker(file);

@@ -1,4 +1,5 @@
 /** `quorate adopt --back`: moves a node back to Kafka's own controller. Its broker keeps its data. */
+
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
@@ -11,10 +12,11 @@ import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import type { Voter } from '../../raft/voters.ts';
 import type { CliContext } from '../cli-context.ts';
-import { type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, usageError } from '../global-options.ts';
+import type { OptionsOf } from '../command.ts';
+import { confirm, type YES } from '../confirm.ts';
 import { writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { type DRY_RUN, usageError } from '../options.ts';
 import { BROKER_PROPERTIES, brokerHolder, KAFKA_FOLDER } from '../storage/broker-directories.ts';
 import { namingDirectory, readIdentity } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
@@ -26,7 +28,7 @@ const PART_FOLDER = '__cluster_metadata-2';
 
 export async function handBack(
   { io, print }: CliContext,
-  options: GlobalOptions & ConfirmOptions & { readonly dryRun?: true },
+  options: OptionsOf<[typeof YES, typeof DRY_RUN]>,
   { node, broker, file }: { readonly node: NodeConfig; readonly broker: KafkaBroker | null; readonly file: string },
 ): Promise<void> {
   if (broker === null) {

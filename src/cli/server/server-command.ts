@@ -1,6 +1,6 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
+
 import { once } from 'node:events';
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
@@ -10,8 +10,9 @@ import { nodeConfig } from '../../config/node-config.ts';
 import { bindError } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { runs, usageError } from '../global-options.ts';
-import { addRunOptions, type ControllerOptions, runController } from '../quorum/controller-command.ts';
+import { runs } from '../command.ts';
+import { usageError } from '../options.ts';
+import { type ControllerOptions, RUN, runController } from '../quorum/controller-command.ts';
 import { brokerHolder, formatBroker, formattedDirs } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
@@ -21,9 +22,7 @@ import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
 const FORMER_BROKER_MS = 10_000;
 const POLL_MS = 100;
 
-export function addServerCommand(server: Command, context: CliContext): void {
-  addRunOptions(server).action(runs(context, run));
-}
+export const SERVER_COMMAND = runs(RUN, run);
 
 async function run(context: CliContext, options: ControllerOptions): Promise<void> {
   const { io } = context;

@@ -13,7 +13,7 @@ import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliIo } from '../cli-io.ts';
-import { MAX_INT32, usageError } from '../global-options.ts';
+import { MAX_INT32, usageError } from '../options.ts';
 import { firstLevels } from '../quorum/feature-levels.ts';
 
 export interface FormatOptions {

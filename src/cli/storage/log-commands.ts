@@ -2,9 +2,9 @@
  * `quorate log …`: prints and checks the files of a controller on this machine. It only reads and takes no lock, so it may be
  * used while a controller runs on the directory.
  */
+
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Command } from 'commander';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import {
@@ -27,37 +27,32 @@ import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { CliContext } from '../cli-context.ts';
+import { command, group, type OptionsOf } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { runs, usageError, wholeNumber } from '../global-options.ts';
+import { option, usageError, wholeNumber } from '../options.ts';
 import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';
-import { addDirectoryOptions, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
+import { DIRECTORY, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
 
 /** Number of batches that --around shows before and after the requested one. */
 const NEIGHBOURS = 3;
 
-interface DumpOptions extends DirectoryOptions {
-  readonly file?: string;
-  readonly snapshot?: true;
-  readonly around?: number;
-  readonly from?: number;
-  readonly limit?: number;
-  readonly unfold?: true;
-}
+const anOffset = wholeNumber(0, Number.MAX_SAFE_INTEGER);
 
-export function addLogCommands(log: Command, context: CliContext): void {
-  const offset = wholeNumber(0, Number.MAX_SAFE_INTEGER);
-  addDirectoryOptions(log.command('dump').description('print the batches and records of the log or a snapshot'))
-    .option('--file <path>', 'a single segment or snapshot file, anywhere')
-    .option('--snapshot', 'print the newest snapshot instead of the log')
-    .option('--around <offset>', `print the batch with this offset, and ${NEIGHBOURS} before and after it`, offset)
-    .option('--from <offset>', 'start at the batch with this offset', offset)
-    .option('--limit <batches>', 'number of batches to print', wholeNumber(1, Number.MAX_SAFE_INTEGER))
-    .option('--unfold', 'print the single records that a bulk record stands for')
-    .action(runs(context, dump));
-  addDirectoryOptions(log.command('verify').description('check all files, and that they fit together')).action(
-    runs(context, verify),
-  );
-}
+const DUMP = [
+  ...DIRECTORY,
+  option('--file <path>', 'a single segment or snapshot file, anywhere'),
+  option('--snapshot', 'print the newest snapshot instead of the log'),
+  option('--around <offset>', `print the batch with this offset, and ${NEIGHBOURS} before and after it`, anOffset),
+  option('--from <offset>', 'start at the batch with this offset', anOffset),
+  option('--limit <batches>', 'number of batches to print', wholeNumber(1, Number.MAX_SAFE_INTEGER)),
+  option('--unfold', 'print the single records that a bulk record stands for'),
+] as const;
+type DumpOptions = OptionsOf<typeof DUMP>;
+
+export const LOG_COMMANDS = group(
+  command('dump', 'print the batches and records of the log or a snapshot', DUMP, dump),
+  command('verify', 'check all files, and that they fit together', DIRECTORY, verify),
+);
 
 function dump(context: CliContext, options: DumpOptions): void {
   const { printItem, exitWith } = context;

@@ -1,25 +1,21 @@
 /** `quorate metadata shell`: browses metadata as directories and files. */
-import type { Command } from 'commander';
+
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf } from '../consistency.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { CONSISTENCY, questionOf } from '../consistency.ts';
 import { EXIT_CODES, exitCodeOf } from '../exit-codes.ts';
-import { gather, runs, usageError } from '../global-options.ts';
+import { argument, gather, option, usageError } from '../options.ts';
 import { completionsOf } from '../shell/completions.ts';
 import { metadataTree } from '../shell/metadata-tree.ts';
 import { pathText } from '../shell/paths.ts';
 import { MetadataShell, type Said } from '../shell/shell.ts';
 import { wordsOf } from '../shell/words.ts';
 import { LiveMetadata } from './live-metadata.ts';
-import { addDirectoryOptions, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
+import { DIRECTORY, metadataDirectory } from './metadata-directory.ts';
 import { directoryMetadata, type MetadataSource, snapshotMetadata } from './metadata-source.ts';
-
-interface ShellOptions extends DirectoryOptions, ConsistencyOptions {
-  readonly snapshot?: string;
-  readonly command?: readonly string[];
-}
 
 /** Name of the argument with a command for the shell. */
 export const SHELL_ARGUMENT = 'command';
@@ -27,17 +23,24 @@ export const SHELL_ARGUMENT = 'command';
 /** Maximum number of lines that a command prints on a terminal. Files and pipes get all. */
 const MOST_LINES = 1_000;
 
-export function addMetadataCommands(metadata: Command, context: CliContext): void {
-  const description = 'browse metadata as directories and files, with ls, cd, cat, find and tree';
-  addConsistencyOption(addDirectoryOptions(metadata.command('shell').description(description)))
-    .argument(
-      `[${SHELL_ARGUMENT}...]`,
-      'a command, such as: ls /image/topics/byName. Without one, commands come from a prompt or a pipe',
-    )
-    .option('-s, --snapshot <file>', 'read this snapshot instead of the running cluster')
-    .option('--command <line>', 'run this command line; repeatable', gather)
-    .action(runs(context, shell));
-}
+const SHELL = [
+  ...DIRECTORY,
+  CONSISTENCY,
+  argument(
+    `[${SHELL_ARGUMENT}...]`,
+    'a command, such as: ls /image/topics/byName. Without one, commands come from a prompt or a pipe',
+  ),
+  option('-s, --snapshot <file>', 'read this snapshot instead of the running cluster'),
+  option('--command <line>', 'run this command line; repeatable', gather),
+] as const;
+type ShellOptions = OptionsOf<typeof SHELL>;
+
+export const METADATA_COMMANDS = command(
+  'shell',
+  'browse metadata as directories and files, with ls, cd, cat, find and tree',
+  SHELL,
+  shell,
+);
 
 async function shell(context: CliContext, options: ShellOptions, words: readonly string[]): Promise<void> {
   const { io } = context;

@@ -2,23 +2,19 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import type { CliContext } from '../cli-context.ts';
-import { addGlobalOptions, idNumber, type NodeOptions, usageError } from '../global-options.ts';
+import type { OptionsOf } from '../command.ts';
+import { NODE, option, usageError } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 
-export interface DirectoryOptions extends NodeOptions {
-  readonly dir?: string;
-}
-
-export function addDirectoryOptions(command: Command): Command {
-  return addGlobalOptions(command)
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .option('--dir <directory>', 'metadata directory, instead of the one in the configuration');
-}
+export const DIRECTORY = [
+  NODE,
+  option('--dir <directory>', 'metadata directory, instead of the one in the configuration'),
+] as const;
+export type DirectoryOptions = OptionsOf<typeof DIRECTORY>;
 
 /** Throws INVALID_ARGUMENT or STORAGE_STATE if there is none. */
 export function metadataDirectory({ io }: CliContext, options: DirectoryOptions): string {

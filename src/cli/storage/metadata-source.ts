@@ -4,8 +4,8 @@ import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { readAnySnapshot } from '../../engine/storage/saved-snapshot.ts';
-import { usageError } from '../global-options.ts';
 import { readKafkaMetadata, readKafkaSnapshot } from '../migration/kafka-metadata.ts';
+import { usageError } from '../options.ts';
 import type { ShownMetadata } from '../shell/metadata-tree.ts';
 import { namingDirectory } from './format-node.ts';
 

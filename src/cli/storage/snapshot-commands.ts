@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { type Command, InvalidArgumentError } from 'commander';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -20,60 +20,56 @@ import { missingSecrets, removalOf, secretText } from '../../metadata/record-sec
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
 import { type MetadataForKafka, newKafkaDirectory, writeForKafka } from '../migration/kafka-controller.ts';
 import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkNotThere, isDirectory, writeNewLargeFile } from '../new-file.ts';
+import { argument, type GlobalOptions, NODE, option, usageError } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readConfig } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { checkWritable, formatNode, namingDirectory } from './format-node.ts';
-import { type FormatOptions, planFormat } from './format-plan.ts';
+import { planFormat } from './format-plan.ts';
 import { contentText } from './state-text.ts';
 
-type RestoreOptions = GlobalOptions &
-  Pick<FormatOptions, 'clusterId' | 'standalone' | 'initialControllers'> & {
-    readonly nodeId?: number;
-    readonly above?: OffsetAndEpoch;
-    readonly withoutSecrets?: true;
-    readonly dryRun?: true;
-  };
+const SAVE = [argument('<file>', 'must not exist yet')] as const;
 
-/** `quorate snapshot save|status|restore`: saves all metadata to a file, and starts a new quorum from it. */
-export function addSnapshotCommands(snapshot: Command, context: CliContext): void {
-  subcommand(snapshot, 'save', 'save all metadata of the running cluster to a file')
-    .argument('<file>', 'must not exist yet')
-    .action(runs(context, save));
-  subcommand(snapshot, 'status', 'check a saved file, and show what it holds')
-    .argument('<file>')
-    .action((file: string) => status(context, file));
-  subcommand(snapshot, 'import', "save the metadata of Kafka's own controllers to a file; stop them first")
-    .argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs")
-    .argument('<file>', 'must not exist yet; snapshot restore takes it')
-    .option('--dry-run', 'read and check everything, write nothing')
-    .action(runs(context, importKafka));
-  subcommand(snapshot, 'export', 'write the metadata into the directory of a Kafka controller')
-    .argument('<from>', 'a saved file, or the directory of a stopped controller')
-    .argument('<kafka-directory>', 'a directory that kafka-storage has formatted, and that was never used')
-    .action((from: string, directory: string) => exportToKafka(context, from, directory));
-  subcommand(snapshot, 'restore', "format a controller's directory with the metadata of a saved file")
-    .argument('<file>', 'the saved file, the same for every controller')
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .option('-t, --cluster-id <id>', "the old cluster's id, so that its brokers can rejoin")
-    .option('-s, --standalone', 'make this the only voter; add others later')
-    .option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids')
-    .option(
-      '--above <offset-epoch>',
-      'last known position of the old cluster, if it was recovered or restored after the file was saved',
-      position,
-    )
-    .option(
-      '--without-secrets',
-      'accept a file that lacks passwords because a user with the role readOnly saved it; set them again afterwards',
-    )
-    .option('--dry-run', 'check everything, write nothing')
-    .action(runs(context, restore));
-}
+const IMPORT = [
+  argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs"),
+  argument('<file>', 'must not exist yet; snapshot restore takes it'),
+  option('--dry-run', 'read and check everything, write nothing'),
+] as const;
+
+const EXPORT = [
+  argument('<from>', 'a saved file, or the directory of a stopped controller'),
+  argument('<kafka-directory>', 'a directory that kafka-storage has formatted, and that was never used'),
+] as const;
+
+const RESTORE = [
+  argument('<file>', 'the saved file, the same for every controller'),
+  NODE,
+  option('-t, --cluster-id <id>', "the old cluster's id, so that its brokers can rejoin"),
+  option('-s, --standalone', 'make this the only voter; add others later'),
+  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+  option(
+    '--above <offset-epoch>',
+    'last known position of the old cluster, if it was recovered or restored after the file was saved',
+    position,
+  ),
+  option(
+    '--without-secrets',
+    'accept a file that lacks passwords because a user with the role readOnly saved it; set them again afterwards',
+  ),
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+
+export const SNAPSHOT_COMMANDS = group(
+  command('save', 'save all metadata of the running cluster to a file', SAVE, save),
+  command('status', 'check a saved file, and show what it holds', [argument('<file>')], status),
+  command('import', "save the metadata of Kafka's own controllers to a file; stop them first", IMPORT, importKafka),
+  command('export', 'write the metadata into the directory of a Kafka controller', EXPORT, exportToKafka),
+  command('restore', "format a controller's directory with the metadata of a saved file", RESTORE, restore),
+);
 
 /** An empty directory may have these: the lock file of a command that found nothing, and what a new file system has. */
 const OF_AN_EMPTY_DIRECTORY: readonly string[] = [LOCK_FILE, 'lost+found'];
@@ -103,7 +99,7 @@ async function save({ io, print }: CliContext, options: GlobalOptions, file: str
   );
 }
 
-function status({ print }: CliContext, file: string): void {
+function status({ print }: CliContext, _options: GlobalOptions, file: string): void {
   const saved = read(file);
   const { id, sizeBytes, lastContainedLogTimestampMs } = saved;
   const summary = summaryOf(saved.state);
@@ -119,7 +115,7 @@ function status({ print }: CliContext, file: string): void {
   ]);
 }
 
-async function restore({ io, print }: CliContext, options: RestoreOptions, file: string): Promise<void> {
+async function restore({ io, print }: CliContext, options: OptionsOf<typeof RESTORE>, file: string): Promise<void> {
   const saved = read(file);
   const missing = missingSecrets(saved.state);
   if (missing.length > 0 && options.withoutSecrets !== true) {
@@ -169,10 +165,8 @@ function read(file: string): SavedSnapshot {
   return namingDirectory(dirname(path), () => readSavedSnapshot(new NodeDisk(dirname(path)), basename(path)));
 }
 
-type ImportOptions = GlobalOptions & { readonly dryRun?: true };
-
 /** `quorate snapshot import`: saves the metadata of Apache Kafka's own controllers to a file. */
-function importKafka({ io, print }: CliContext, options: ImportOptions, from: string, file: string): void {
+function importKafka({ io, print }: CliContext, options: OptionsOf<typeof IMPORT>, from: string, file: string): void {
   const [directory, path] = [resolve(from), resolve(file)];
   checkNotThere(path);
   if (!isDirectory(dirname(path))) throw usageError(`there is no directory ${dirname(path)}`);
@@ -216,7 +210,7 @@ function importKafka({ io, print }: CliContext, options: ImportOptions, from: st
 }
 
 /** `quorate snapshot export`: writes a cluster's metadata for controllers of Apache Kafka. The way back from `snapshot import`. */
-function exportToKafka({ print }: CliContext, source: string, target: string): void {
+function exportToKafka({ print }: CliContext, _options: GlobalOptions, source: string, target: string): void {
   const [from, directory] = [resolve(source), resolve(target)];
   if (!isDirectory(directory)) throw usageError(`there is no directory ${directory}`);
   const disk = new NodeDisk(directory);

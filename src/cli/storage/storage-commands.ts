@@ -1,7 +1,6 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
 
 import { existsSync, statSync } from 'node:fs';
-import { type Command, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -11,52 +10,44 @@ import { nodeConfig } from '../../config/node-config.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
+import { command, group, type OptionsOf } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { gather, idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { gather, NODE, type NodeOptions, option, storedAs, usageError } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readConfig } from '../read-config.ts';
 import { firstUsers } from '../security/first-users.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { formatBroker, formattedDirs, refuseKafkaMetadata } from './broker-directories.ts';
 import { checkIdentity, checkWritable, formatNode, identityProblem, readIdentity } from './format-node.ts';
-import { type FormatOptions, type FormatPlan, planFormat, warnOfClusterId } from './format-plan.ts';
-import { addStorageRepairCommand } from './storage-repair-command.ts';
+import { type FormatPlan, planFormat, warnOfClusterId } from './format-plan.ts';
+import { STORAGE_REPAIR_COMMAND } from './storage-repair-command.ts';
 
-type FormatFlags = NodeOptions & FormatOptions & { readonly dryRun?: true; readonly addScram?: readonly string[] };
+/** Under its usual name, commander would take it for the opposite of --initial-controllers. */
+const JOINS_LATER = storedAs(
+  'noInitialControllers',
+  option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
+);
 
-export function addStorageCommands(storage: Command, context: CliContext): void {
-  const nodeId = ['--node-id <id>', 'id of this controller in the configuration', idNumber] as const;
+const FORMAT = [
+  NODE,
+  option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes'),
+  option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
+  option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
+  option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
+  option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather),
+  option('-s, --standalone', 'make this the only voter; add others later'),
+  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+  JOINS_LATER,
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+type FormatFlags = OptionsOf<typeof FORMAT>;
 
-  subcommand(storage, 'random-uuid', 'print a new cluster id').action(() => printRandomUuid(context));
-
-  subcommand(storage, 'info', "show what a controller's directory holds")
-    .option(...nodeId)
-    .action(runs(context, info));
-
-  subcommand(storage, 'format', "format a controller's directory before its first start")
-    .option(...nodeId)
-    .option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes')
-    .option('-g, --ignore-formatted', 'do nothing if the directory is already formatted')
-    .option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9')
-    .option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather)
-    .option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather)
-    .option('-s, --standalone', 'make this the only voter; add others later')
-    .addOption(
-      new Option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
-    )
-    .addOption(joinsLater())
-    .option('--dry-run', 'check everything, write nothing')
-    .action(runs(context, format));
-
-  addStorageRepairCommand(storage, context);
-}
-
-/** An option of its own: commander would take --no-… for the opposite of --initial-controllers. */
-function joinsLater(): Option {
-  const option = new Option('-N, --no-initial-controllers', 'not one of the first voters; joins later');
-  option.negate = false;
-  return option;
-}
+export const STORAGE_COMMANDS = group(
+  command('random-uuid', 'print a new cluster id', [], printRandomUuid),
+  command('info', "show what a controller's directory holds", [NODE], info),
+  command('format', "format a controller's directory before its first start", FORMAT, format),
+  STORAGE_REPAIR_COMMAND,
+);
 
 function printRandomUuid({ io, print }: CliContext): void {
   const uuid = randomUuid(io.random);

@@ -3,7 +3,6 @@
  * it copies the leader's data. The follower must be stopped, and the quorum must have a leader that can commit without it.
  */
 
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
 import type { Config, NodeConfig } from '../../config/config.ts';
@@ -20,7 +19,8 @@ import { type Verification, verifyDirectory } from '../../engine/storage/verify-
 import type { VoterSet } from '../../raft/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
-import { idNumber, type NodeOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { idNumber, option, usageError } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
 import { checkIdentity, checkWritable } from './format-node.ts';
@@ -31,22 +31,19 @@ const LEADER_WAIT_MS = 5000;
 /** Maximum number of damaged places that are listed. */
 const TOLD_DAMAGE = 5;
 
-interface RepairOptions extends NodeOptions {
-  readonly dryRun?: true;
-  readonly yes?: true;
-}
+const REPAIR = [
+  option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber),
+  option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done'),
+  option('--yes', 'do it'),
+] as const;
+type RepairOptions = OptionsOf<typeof REPAIR>;
 
-export function addStorageRepairCommand(storage: Command, context: CliContext): void {
-  subcommand(
-    storage,
-    'repair',
-    "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
-  )
-    .option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber)
-    .option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done')
-    .option('--yes', 'do it')
-    .action(runs(context, repair));
-}
+export const STORAGE_REPAIR_COMMAND = command(
+  'repair',
+  "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
+  REPAIR,
+  repair,
+);
 
 async function repair({ io, print }: CliContext, options: RepairOptions): Promise<void> {
   const does = options.yes === true;

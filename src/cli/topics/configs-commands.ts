@@ -1,6 +1,5 @@
 /** `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool. */
 
-import { type Command, Option } from 'commander';
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretSetting } from '../../base/secret-settings.ts';
 import type {
@@ -12,8 +11,9 @@ import type {
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { DRY_RUN, gather, option, usageError } from '../options.ts';
 import { readSettings } from './setting-list.ts';
 
 /** Entity types by the names that Kafka's tool uses. */
@@ -36,51 +36,38 @@ const OWN_SOURCES: Readonly<Record<EntityType, readonly ConfigSource[]>> = {
 /** Number of resources in one request, so that no reply is too large. */
 const AT_ONCE = 100;
 
-interface EntityOptions extends GlobalOptions {
-  readonly entityType?: EntityType;
-  readonly entityName?: string;
-  readonly entityDefault?: true;
-  readonly topic?: string;
-  readonly broker?: string;
-  readonly brokerDefaults?: true;
-  readonly group?: string;
-  readonly clientMetrics?: string;
-}
-interface AlterOptions extends EntityOptions {
-  readonly addConfig?: readonly string[];
-  readonly addConfigFile?: string;
-  readonly deleteConfig?: readonly string[];
-  readonly dryRun?: true;
-}
-interface DescribeOptions extends EntityOptions, ConsistencyOptions {
-  readonly all?: true;
-  readonly documentation?: true;
-}
+const ENTITY = [
+  option('--entity-type <type>', 'kind of entity').choices(Object.keys(ENTITY_TYPES) as EntityType[]),
+  option('--entity-name <name>', 'name of the entity'),
+  option('--entity-default', 'with --entity-type brokers: the defaults for all brokers'),
+  option('--topic <name>', 'the same as --entity-type topics --entity-name <name>'),
+  option('--broker <id>', 'the same as --entity-type brokers --entity-name <id>'),
+  option('--broker-defaults', 'the same as --entity-type brokers --entity-default'),
+  option('--group <name>', 'the same as --entity-type groups --entity-name <name>'),
+  option('--client-metrics <name>', 'the same as --entity-type client-metrics --entity-name <name>'),
+] as const;
+type EntityOptions = OptionsOf<typeof ENTITY>;
 
-export function addConfigsCommands(configs: Command, context: CliContext): void {
-  addEntityOptions(subcommand(configs, 'alter', 'change settings'))
-    .option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather)
-    .option('--add-config-file <file>', 'a .properties file with settings to change')
-    .option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather)
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, alter));
-  addConsistencyOption(addEntityOptions(subcommand(configs, 'describe', 'show settings and where they come from')))
-    .option('--all', 'show all settings, not only those that were changed')
-    .option('--documentation', 'explain each setting and its allowed values')
-    .action(runs(context, describe));
-}
+const ALTER = [
+  ...ENTITY,
+  option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather),
+  option('--add-config-file <file>', 'a .properties file with settings to change'),
+  option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather),
+  DRY_RUN,
+] as const;
 
-function addEntityOptions(command: Command): Command {
-  return command
-    .addOption(new Option('--entity-type <type>', 'kind of entity').choices(Object.keys(ENTITY_TYPES)))
-    .option('--entity-name <name>', 'name of the entity')
-    .option('--entity-default', 'with --entity-type brokers: the defaults for all brokers')
-    .option('--topic <name>', 'the same as --entity-type topics --entity-name <name>')
-    .option('--broker <id>', 'the same as --entity-type brokers --entity-name <id>')
-    .option('--broker-defaults', 'the same as --entity-type brokers --entity-default')
-    .option('--group <name>', 'the same as --entity-type groups --entity-name <name>')
-    .option('--client-metrics <name>', 'the same as --entity-type client-metrics --entity-name <name>');
-}
+const DESCRIBE = [
+  ...ENTITY,
+  CONSISTENCY,
+  option('--all', 'show all settings, not only those that were changed'),
+  option('--documentation', 'explain each setting and its allowed values'),
+] as const;
+type DescribeOptions = OptionsOf<typeof DESCRIBE>;
+
+export const CONFIGS_COMMANDS = group(
+  command('alter', 'change settings', ALTER, alter),
+  command('describe', 'show settings and where they come from', DESCRIBE, describe),
+);
 
 /** The selected entity. `name` null: all entities of the type. */
 function entityOf(options: EntityOptions): { readonly type: EntityType; readonly name: string | null } {
@@ -107,7 +94,7 @@ function entityOf(options: EntityOptions): { readonly type: EntityType; readonly
   return entity;
 }
 
-async function alter({ io, print }: CliContext, options: AlterOptions): Promise<void> {
+async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const { type, name } = entityOf(options);
   if (name === null) throw usageError('--entity-name is missing: you can change only one entity at a time');
   const added = readSettings(options.addConfig ?? [], options.addConfigFile);

@@ -1,6 +1,5 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
 
-import { type Command, Option } from 'commander';
 import { z } from 'zod';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import type {
@@ -13,40 +12,30 @@ import type {
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, idNumber, MAX_INT32, runs, subcommand, usageError } from '../global-options.ts';
 import { readJsonFile } from '../json-file.ts';
+import { idNumber, MAX_INT32, option, usageError } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
 
-interface ElectOptions extends GlobalOptions, ConfirmOptions {
-  readonly type?: 'preferred' | 'unclean';
-  readonly electionType?: 'preferred' | 'unclean';
-  readonly topic?: string;
-  readonly partition?: number;
-  readonly leader?: number;
-  readonly pathToJsonFile?: string;
-  readonly all?: true;
-  readonly allTopicPartitions?: true;
-  readonly dryRun?: true;
-}
+const TYPES = ['preferred', 'unclean'] as const;
 
-export function addElectCommand(partitions: Command, context: CliContext): void {
-  const types = ['preferred', 'unclean'];
-  addYesOption(subcommand(partitions, 'elect', 'elect new leaders for partitions'))
-    .addOption(
-      new Option('--type <type>', 'unclean: allow leaders that are out of sync, which may lose data').choices(types),
-    )
-    .addOption(new Option('--election-type <type>', 'the same as --type').choices(types).conflicts('type'))
-    .option('--topic <name>', 'all partitions of this topic; unclean elections also need --partition')
-    .option('--partition <n>', 'with --topic: only this partition', idNumber)
-    .option('--leader <id>', 'with --type unclean and --partition: the new leader', idNumber)
-    .option('--path-to-json-file <file>', 'a file with {"partitions": [{"topic": "t", "partition": 0}, …]}')
-    .option('--all', 'all partitions of the cluster')
-    .option('--all-topic-partitions', 'the same as --all')
-    .option('--dry-run', 'show the new leaders and possible losses, change nothing')
-    .action(runs(context, elect));
-}
+const ELECT = [
+  YES,
+  option('--type <type>', 'unclean: allow leaders that are out of sync, which may lose data').choices(TYPES),
+  option('--election-type <type>', 'the same as --type').choices(TYPES).conflicts('type'),
+  option('--topic <name>', 'all partitions of this topic; unclean elections also need --partition'),
+  option('--partition <n>', 'with --topic: only this partition', idNumber),
+  option('--leader <id>', 'with --type unclean and --partition: the new leader', idNumber),
+  option('--path-to-json-file <file>', 'a file with {"partitions": [{"topic": "t", "partition": 0}, …]}'),
+  option('--all', 'all partitions of the cluster'),
+  option('--all-topic-partitions', 'the same as --all'),
+  option('--dry-run', 'show the new leaders and possible losses, change nothing'),
+] as const;
+type ElectOptions = OptionsOf<typeof ELECT>;
+
+export const ELECT_COMMAND = command('elect', 'elect new leaders for partitions', ELECT, elect);
 
 async function elect(context: CliContext, options: ElectOptions): Promise<void> {
   const type = options.type ?? options.electionType;

@@ -2,24 +2,18 @@
 import { failure, succeeded } from '../../base/error.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { ask, type ConsistencyOptions } from '../consistency.ts';
-import { type GlobalOptions, usageError } from '../global-options.ts';
+import { ask, type ReadOptions } from '../consistency.ts';
+import { usageError } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
-type ExplainOptions = GlobalOptions & ConsistencyOptions;
-
-export async function explainBroker({ io, print }: CliContext, options: ExplainOptions, id: number): Promise<void> {
+export async function explainBroker({ io, print }: CliContext, options: ReadOptions, id: number): Promise<void> {
   const { brokers } = await ask(io, options, { kind: 'Explain', brokerIds: [id], partitions: [] });
   const broker = succeeded(brokers[0] ?? NOTHING);
   print(broker, () => stateLines(broker));
 }
 
 /** `name` is topic-partition, as other commands print it. */
-export async function explainPartition(
-  { io, print }: CliContext,
-  options: ExplainOptions,
-  name: string,
-): Promise<void> {
+export async function explainPartition({ io, print }: CliContext, options: ReadOptions, name: string): Promise<void> {
   const [, topic, number] = /^(.+)-(\d{1,10})$/.exec(name) ?? [];
   if (topic === undefined)
     throw usageError(`'${name}' is not a partition: write the topic, '-' and a number, such as t-0`);

@@ -1,15 +1,15 @@
 /** `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool. */
 
-import type { Command } from 'commander';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
 import { writeNewFile } from '../new-file.ts';
+import { idNumber, option, usageError } from '../options.ts';
 import {
   comingReplicas,
   type Difference,
@@ -19,68 +19,37 @@ import {
   nameOf,
   type TopicPartition,
 } from './described-partitions.ts';
-import { executeReassignment } from './reassign-execute.ts';
-import { listReassignments, verifyReassignment } from './reassign-progress.ts';
+import { EXECUTE, executeReassignment } from './reassign-execute.ts';
+import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
 import { matchingTopics } from './topic-names.ts';
 
-interface GenerateOptions extends GlobalOptions {
-  readonly topicsToMoveJsonFile?: string;
-  readonly topic?: string;
-  readonly brokerList?: string;
-  readonly disableRackAware?: true;
-  readonly save?: string;
-}
-
-interface CancelOptions extends GlobalOptions, ConfirmOptions {
-  readonly reassignmentJsonFile?: string;
-  readonly topic?: string;
-  readonly partition?: number;
-  readonly all?: true;
-  readonly dryRun?: true;
-}
-
-const REASSIGNMENT_FILE = [
-  '--reassignment-json-file <file>',
-  'the plan: a file with the new brokers of each partition',
+const GENERATE = [
+  option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}'),
+  option('--topic <name>', 'topics that match this name or regular expression, instead of a file'),
+  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones)'),
+  option('--disable-rack-aware', 'ignore racks'),
+  option('--save <file>', 'save the plan to a new file, for execute'),
 ] as const;
+type GenerateOptions = OptionsOf<typeof GENERATE>;
 
-export function addReassignCommands(partitions: Command, context: CliContext): void {
-  const reassign = partitions.command('reassign').description('move partitions to other brokers');
+const CANCEL = [
+  YES,
+  option('--reassignment-json-file <file>', 'partitions in this plan'),
+  option('--topic <name>', 'partitions of this topic'),
+  option('--partition <n>', 'with --topic: only this partition', idNumber),
+  option('--all', 'all partitions that are being moved'),
+  option('--dry-run', 'show what would change, change nothing'),
+] as const;
+type CancelOptions = OptionsOf<typeof CANCEL>;
 
-  subcommand(reassign, 'generate', 'plan an even spread over brokers and racks that copies little data')
-    .option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}')
-    .option('--topic <name>', 'topics that match this name or regular expression, instead of a file')
-    .option('--broker-list <1,2,…>', 'brokers to use (default: all active ones)')
-    .option('--disable-rack-aware', 'ignore racks')
-    .option('--save <file>', 'save the plan to a new file, for execute')
-    .action(runs(context, generate));
-
-  addYesOption(subcommand(reassign, 'execute', 'show the changes of a plan, and carry it out'))
-    .requiredOption(...REASSIGNMENT_FILE)
-    .option('--additional', 'allow it while other partitions are being moved')
-    .option('--disallow-replication-factor-change', 'reject plans that change the number of replicas')
-    .option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)')
-    .option('--dry-run', 'show what would change, change nothing')
-    .action(runs(context, executeReassignment));
-
-  subcommand(reassign, 'verify', 'show the progress of a plan; exit code 10 until it is done')
-    .requiredOption(...REASSIGNMENT_FILE)
-    .option('--watch', 'print progress until all is done')
-    .action(runs(context, verifyReassignment));
-
-  subcommand(reassign, 'list', 'list partitions that are being moved, and their progress')
-    .option('--watch', 'print progress until nothing is moving')
-    .action(runs(context, listReassignments));
-
-  addYesOption(subcommand(reassign, 'cancel', 'cancel moves: partitions keep their old brokers'))
-    .option('--reassignment-json-file <file>', 'partitions in this plan')
-    .option('--topic <name>', 'partitions of this topic')
-    .option('--partition <n>', 'with --topic: only this partition', idNumber)
-    .option('--all', 'all partitions that are being moved')
-    .option('--dry-run', 'show what would change, change nothing')
-    .action(runs(context, cancel));
-}
+export const REASSIGN_COMMANDS = group(
+  command('generate', 'plan an even spread over brokers and racks that copies little data', GENERATE, generate),
+  command('execute', 'show the changes of a plan, and carry it out', EXECUTE, executeReassignment),
+  command('verify', 'show the progress of a plan; exit code 10 until it is done', VERIFY, verifyReassignment),
+  command('list', 'list partitions that are being moved, and their progress', LIST, listReassignments),
+  command('cancel', 'cancel moves: partitions keep their old brokers', CANCEL, cancel),
+);
 
 async function generate({ io, print }: CliContext, options: GenerateOptions): Promise<void> {
   const { topicsToMoveJsonFile: file, topic } = options;

@@ -1,4 +1,5 @@
 /** `quorate partitions reassign execute`: shows the changes, saves a plan that undoes them, then starts the reassignment. */
+
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
@@ -6,19 +7,22 @@ import type { PartitionReplicas } from '../../client/reassignment/plan-reassignm
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type ConfirmOptions, confirm } from '../confirm.ts';
-import type { GlobalOptions } from '../global-options.ts';
+import type { OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
 import { writeNewFile } from '../new-file.ts';
+import { option } from '../options.ts';
 import { type Difference, describedPartitions, differenceOf, differenceTable, nameOf } from './described-partitions.ts';
-import { readReassignment, reassignmentJson } from './reassignment-file.ts';
+import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
-interface ExecuteOptions extends GlobalOptions, ConfirmOptions {
-  readonly reassignmentJsonFile: string;
-  readonly additional?: true;
-  readonly disallowReplicationFactorChange?: true;
-  readonly rollbackFile?: string;
-  readonly dryRun?: true;
-}
+export const EXECUTE = [
+  YES,
+  PLAN_FILE,
+  option('--additional', 'allow it while other partitions are being moved'),
+  option('--disallow-replication-factor-change', 'reject plans that change the number of replicas'),
+  option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)'),
+  option('--dry-run', 'show what would change, change nothing'),
+] as const;
+type ExecuteOptions = OptionsOf<typeof EXECUTE>;
 
 export async function executeReassignment({ io, print }: CliContext, options: ExecuteOptions): Promise<void> {
   const file = options.reassignmentJsonFile;

@@ -3,8 +3,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
+import type { OptionsOf } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import type { GlobalOptions } from '../global-options.ts';
+import { option } from '../options.ts';
 import {
   comingReplicas,
   describedPartitions,
@@ -13,15 +14,10 @@ import {
   nameOf,
   type TopicPartition,
 } from './described-partitions.ts';
-import { byName, readReassignment } from './reassignment-file.ts';
+import { byName, PLAN_FILE, readReassignment } from './reassignment-file.ts';
 
-interface WatchOptions extends GlobalOptions {
-  readonly watch?: true;
-}
-
-interface VerifyOptions extends WatchOptions {
-  readonly reassignmentJsonFile: string;
-}
+export const VERIFY = [PLAN_FILE, option('--watch', 'print progress until all is done')] as const;
+export const LIST = [option('--watch', 'print progress until nothing is moving')] as const;
 
 /** Interval between two updates. */
 const WATCH_MS = 1_000;
@@ -35,7 +31,7 @@ interface Line {
   readonly isDone: boolean;
 }
 
-export async function listReassignments(context: CliContext, options: WatchOptions): Promise<void> {
+export async function listReassignments(context: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   await withAdmin(context.io, options, async (admin) => {
     const look = async (): Promise<readonly Line[]> => {
       const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
@@ -65,7 +61,7 @@ function movingLine({ topic, partition, replicas, addingReplicas, removingReplic
   };
 }
 
-export async function verifyReassignment(context: CliContext, options: VerifyOptions): Promise<void> {
+export async function verifyReassignment(context: CliContext, options: OptionsOf<typeof VERIFY>): Promise<void> {
   const wanted = readReassignment(context.io, options.reassignmentJsonFile);
   const names = wanted.map(({ topic }) => topic);
   await withAdmin(context.io, options, async (admin) => {

@@ -3,9 +3,14 @@
 import { z } from 'zod';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
-import { MAX_INT32, usageError } from '../global-options.ts';
 import { readJsonFile } from '../json-file.ts';
+import { MAX_INT32, option, usageError } from '../options.ts';
 import type { TopicPartition } from './described-partitions.ts';
+
+export const PLAN_FILE = option(
+  '--reassignment-json-file <file>',
+  'the plan: a file with the new brokers of each partition',
+).makeOptionMandatory();
 
 const ID = z.int().min(0).max(MAX_INT32);
 const VERSION = z.literal(1, 'only version 1 is known').optional();

@@ -1,8 +1,8 @@
 /** Finds the topics that `--topic` selects: a name or a regular expression, as in Kafka's tools. */
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../admin.ts';
-import { type ConsistencyOptions, questionOf } from '../consistency.ts';
-import { usageError } from '../global-options.ts';
+import { questionOf, type ReadOptions } from '../consistency.ts';
+import { usageError } from '../options.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;
 
@@ -20,7 +20,7 @@ export function topicPattern(text: string): RegExp {
 export async function matchingTopics(
   admin: Admin,
   text: string,
-  consistency: ConsistencyOptions = {},
+  consistency: ReadOptions = {},
 ): Promise<readonly string[]> {
   if (PLAIN_NAME.test(text)) return [text];
   const pattern = topicPattern(text);

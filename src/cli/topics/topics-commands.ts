@@ -1,6 +1,5 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
-import { type Command, Option } from 'commander';
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
@@ -8,115 +7,81 @@ import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { namedServers, whereToAsk, withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import {
-  addGlobalOptions,
-  type GlobalOptions,
-  gather,
-  globalOptions,
-  MAX_INT32,
-  runs,
-  subcommand,
-  usageError,
-  wholeNumber,
-} from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { DRY_RUN, gather, MAX_INT32, option, storedAs, usageError, wholeNumber } from '../options.ts';
 import { parseReplicaLists } from './replica-lists.ts';
 import { checkUnit } from './setting-list.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
 import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
 
-interface CreateOptions extends GlobalOptions {
-  readonly topic: string;
-  readonly partitions?: number;
-  readonly replicationFactor?: number;
-  readonly replicaAssignment?: string;
-  /** Settings of the topic, as name=value. */
-  readonly settings: readonly string[];
-  readonly ifNotExists?: true;
-  readonly dryRun?: true;
-}
-interface DescribeOptions extends GlobalOptions, ConsistencyOptions, Partial<Record<PartitionFilter, true>> {
-  readonly topic?: string;
-  readonly topicId?: string;
-  readonly excludeInternal?: true;
-}
-interface DeleteOptions extends GlobalOptions, ConfirmOptions {
-  readonly topic: string;
-  readonly ifExists?: true;
-  readonly dryRun?: true;
-}
-interface AlterOptions extends GlobalOptions {
-  readonly topic: string;
-  readonly partitions: number;
-  readonly replicaAssignment?: string;
-  readonly ifExists?: true;
-  readonly dryRun?: true;
-}
-
 const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 
-export function addTopicsCommands(topics: Command, context: CliContext): void {
-  addGlobalOptions(topics.command('create').description('create a topic'), TOPIC_CONFIG)
-    .requiredOption('--topic <name>', 'the new topic')
-    .option('--partitions <n>', "number of partitions (default: the cluster's)", wholeNumber(1, MAX_INT32))
-    .option('--replication-factor <n>', "replicas of each partition (default: the cluster's)", wholeNumber(1, 32_767))
-    .option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, instead of the two options above')
-    .option('--if-not-exists', 'do nothing if the topic exists')
-    .option('--dry-run', 'check everything, change nothing')
-    .action((_options, command: Command) => create(context, createOptions(command)));
-
-  addConsistencyOption(subcommand(topics, 'list', 'list the topics'))
-    .option('--topic <name>', 'only topics that match this name or regular expression')
-    .option('--exclude-internal', 'hide internal topics')
-    .action(runs(context, list));
-
-  addConsistencyOption(subcommand(topics, 'describe', 'describe topics and their partitions'))
-    .option('--topic <name>', 'only topics that match this name or regular expression')
-    .option('--topic-id <id>', 'only the topic with this id')
-    .option('--under-replicated-partitions', 'only partitions with replicas out of sync')
-    .option('--unavailable-partitions', 'only partitions without a leader')
-    .option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum')
-    .option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas')
-    .option('--topics-with-overrides', 'only topics with settings of their own')
-    .option('--exclude-internal', 'hide internal topics')
-    .action(runs(context, describe));
-
-  addYesOption(subcommand(topics, 'delete', 'delete topics'))
-    .requiredOption('--topic <name>', 'the topics that match this name or regular expression')
-    .option('--if-exists', 'do nothing if the topic does not exist')
-    .option('--dry-run', 'show which topics would be deleted, delete none')
-    .action(runs(context, remove));
-
-  subcommand(topics, 'alter', 'add partitions to topics')
-    .requiredOption('--topic <name>', 'the topics that match this name or regular expression')
-    .requiredOption('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32))
-    .option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones')
-    .option('--if-exists', 'do nothing if the topic does not exist')
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, alter));
-}
-
 /** In all commands, --config is the configuration file. Here, a value with '=' is a setting of the topic, as in Kafka's tool. */
-const TOPIC_CONFIG = new Option(
-  '-c, --config <file|name=value>',
-  'configuration file; with =, a setting of the topic; repeatable',
-)
-  .helpGroup('Options:')
-  .argParser(gather);
+const TOPIC_CONFIG = storedAs(
+  'configs',
+  option('-c, --config <file|name=value>', 'configuration file; with =, a setting of the topic; repeatable', gather),
+);
 
-function createOptions(command: Command): CreateOptions {
-  const own = command.opts<{ readonly config?: readonly string[] }>().config ?? [];
-  const above = command.parent?.optsWithGlobals<GlobalOptions>().config;
-  const file = own.findLast((text) => !text.includes('=')) ?? above;
-  const { config: _mixed, ...rest } = globalOptions(command);
-  const settings = own.filter((text) => text.includes('='));
-  return { ...(rest as CreateOptions), settings, ...(file === undefined ? {} : { config: file }) };
-}
+const CREATE = [
+  TOPIC_CONFIG,
+  option('--topic <name>', 'the new topic').makeOptionMandatory(),
+  option('--partitions <n>', "number of partitions (default: the cluster's)", wholeNumber(1, MAX_INT32)),
+  option('--replication-factor <n>', "replicas of each partition (default: the cluster's)", wholeNumber(1, 32_767)),
+  option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, instead of the two options above'),
+  option('--if-not-exists', 'do nothing if the topic exists'),
+  DRY_RUN,
+] as const;
+type CreateOptions = OptionsOf<typeof CREATE>;
+
+const LIST = [
+  CONSISTENCY,
+  option('--topic <name>', 'only topics that match this name or regular expression'),
+  option('--exclude-internal', 'hide internal topics'),
+] as const;
+
+const DESCRIBE = [
+  CONSISTENCY,
+  option('--topic <name>', 'only topics that match this name or regular expression'),
+  option('--topic-id <id>', 'only the topic with this id'),
+  option('--under-replicated-partitions', 'only partitions with replicas out of sync'),
+  option('--unavailable-partitions', 'only partitions without a leader'),
+  option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
+  option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
+  option('--topics-with-overrides', 'only topics with settings of their own'),
+  option('--exclude-internal', 'hide internal topics'),
+] as const;
+type DescribeOptions = OptionsOf<typeof DESCRIBE>;
+
+const REMOVE = [
+  YES,
+  option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory(),
+  option('--if-exists', 'do nothing if the topic does not exist'),
+  option('--dry-run', 'show which topics would be deleted, delete none'),
+] as const;
+
+const ALTER = [
+  option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory(),
+  option('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32)).makeOptionMandatory(),
+  option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones'),
+  option('--if-exists', 'do nothing if the topic does not exist'),
+  DRY_RUN,
+] as const;
+type AlterOptions = OptionsOf<typeof ALTER>;
+
+export const TOPICS_COMMANDS = group(
+  command('create', 'create a topic', CREATE, create),
+  command('list', 'list the topics', LIST, list),
+  command('describe', 'describe topics and their partitions', DESCRIBE, describe),
+  command('delete', 'delete topics', REMOVE, remove),
+  command('alter', 'add partitions to topics', ALTER, alter),
+);
 
 async function create({ io, print }: CliContext, options: CreateOptions): Promise<void> {
   const topic = newTopic(options);
-  await withAdmin(io, options, async (admin) => {
+  const config = options.configs?.findLast((text) => !text.includes('='));
+  await withAdmin(io, config === undefined ? options : { ...options, config }, async (admin) => {
     if (/[._]/.test(topic.name)) {
       io.err(
         "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. " +
@@ -146,7 +111,8 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
 }
 
 function newTopic(options: CreateOptions): NewTopic {
-  const { replicaAssignment, partitions, replicationFactor } = options;
+  const { replicaAssignment, partitions, replicationFactor, configs = [] } = options;
+  const settings = configs.filter((text) => text.includes('='));
   if (replicaAssignment !== undefined && (partitions !== undefined || replicationFactor !== undefined)) {
     throw usageError('--replica-assignment cannot be used with --partitions or --replication-factor');
   }
@@ -156,7 +122,7 @@ function newTopic(options: CreateOptions): NewTopic {
     partitions: partitions ?? -1,
     replicationFactor: replicationFactor ?? -1,
     assignments: assignments?.map((replicas, partition) => ({ partition, replicas })) ?? null,
-    configs: options.settings.map((text) => {
+    configs: settings.map((text) => {
       const at = text.indexOf('=');
       if (at < 1) throw usageError(`--config '${text}' cannot be read: write name=value`);
       const setting = { name: text.slice(0, at).trim(), value: text.slice(at + 1).trim() };
@@ -166,7 +132,7 @@ function newTopic(options: CreateOptions): NewTopic {
   };
 }
 
-async function list({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const { topics } = await ask(io, options, { kind: 'ListTopics' });
   const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
   const kept = topics.filter(
@@ -225,7 +191,7 @@ async function selectTopics(admin: Admin, options: DescribeOptions): Promise<rea
   return (await matchingTopics(admin, options.topic, options)).map((name) => ({ name }));
 }
 
-async function remove({ io, print }: CliContext, options: DeleteOptions): Promise<void> {
+async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
   await withAdmin(io, options, async (admin) => {
     const names = await matchingOrNone(admin, options);
     // A name typed in full needs no confirmation. Matches of a regular expression do, because they may be unexpected.
@@ -282,7 +248,7 @@ async function partitionCounts(admin: Admin): Promise<Map<string, number>> {
   return new Map(topics.map(({ name, partitions }) => [name, partitions]));
 }
 
-async function matchingOrNone(admin: Admin, options: DeleteOptions | AlterOptions): Promise<readonly string[]> {
+async function matchingOrNone(admin: Admin, options: OptionsOf<typeof REMOVE>): Promise<readonly string[]> {
   try {
     return await matchingTopics(admin, options.topic);
   } catch (thrown) {
