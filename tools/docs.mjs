@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ERROR_NUMBERS } from '../dist/base/error.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
-import { DEFAULT_SWITCHES, NUMBER_SECTIONS } from '../dist/config/settings.js';
+import { SETTINGS } from '../dist/config/settings.js';
 import { OWN_BROKER_SETTINGS } from '../dist/controller/broker-settings.js';
 import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS } from '../dist/controller/other-configs.js';
 import { wantedOf } from '../dist/controller/setting-types.js';
@@ -111,27 +111,15 @@ export function stalePages() {
   return pages().flatMap(({ path, text, current }) => (text === current ? [] : [path]));
 }
 
-/** @param {'defaults' | 'timers' | 'limits' | 'policies' | 'groups' | 'log'} section */
+/** @param {import('../dist/config/settings.js').SectionName} section */
 function settingsTable(section) {
-  const numbers = Object.entries(NUMBER_SECTIONS[section]).map(
-    ([name, { default: value, min, max, unit, what, kafka }]) => {
-      const show = (/** @type {number} */ number) => (unit === 'bytes' ? size(number) : `${number}`);
-      return [code(name), show(value), `${show(min)} to ${show(max)}`, what, code(kafka?.key)];
-    },
-  );
-  const switches = section === 'defaults' ? Object.entries(DEFAULT_SWITCHES) : [];
   return table(
     ['setting', 'default', 'allowed', 'what it does', "Kafka's name"],
-    [
-      ...numbers,
-      ...switches.map(([name, { default: value, what, kafka }]) => [
-        code(name),
-        `${value}`,
-        'true, false',
-        what,
-        code(kafka.key),
-      ]),
-    ],
+    Object.entries(SETTINGS[section]).map(([name, { default: value, min, max, unit, what, kafka }]) => {
+      const show = unit === 'bytes' ? size : String;
+      const allowed = unit === 'switch' ? 'true, false' : `${show(min)} to ${show(max)}`;
+      return [code(name), show(value), allowed, what, code(kafka?.key)];
+    }),
   );
 }
 

@@ -1,10 +1,11 @@
 /** Checks the values of a configuration against each other. */
+
 import { controllerProblems, controllerWarnings } from './check-controllers.ts';
-import type { Timers } from './config.ts';
-import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
+import { type ConfigProblem, problem } from './config-problem.ts';
+import { valueAt } from './plain-data.ts';
 import type { ClusterFile, FileKind } from './schema.ts';
 import { securityProblems } from './security-problems.ts';
-import { TIMER_SETTINGS } from './settings.ts';
+import { HEADROOM_BYTES, type SettingPath } from './settings.ts';
 
 /** Problems make the file invalid; warnings are only printed. */
 export interface Findings {
@@ -12,94 +13,53 @@ export interface Findings {
   readonly warnings: readonly ConfigProblem[];
 }
 
-/** Fills in the defaults of timers that depend on other timers. */
-export function completeTimers(timers: ClusterFile['timers']): Timers {
-  const { fetchTimeoutMs, brokerSessionTimeoutMs } = timers;
-  const quarter = Math.max(1, Math.floor(fetchTimeoutMs / 4));
-  const third = Math.max(1, Math.floor(brokerSessionTimeoutMs / 3));
-  return {
-    ...timers,
-    fetchMaxWaitMs: timers.fetchMaxWaitMs ?? Math.min(TIMER_SETTINGS.fetchMaxWaitMs.default, quarter),
-    electionTimeoutMs: timers.electionTimeoutMs ?? Math.min(TIMER_SETTINGS.electionTimeoutMs.default, fetchTimeoutMs),
-    brokerHeartbeatIntervalMs:
-      timers.brokerHeartbeatIntervalMs ?? Math.min(TIMER_SETTINGS.brokerHeartbeatIntervalMs.default, third),
-  };
-}
-
 /** `base` is the directory for relative paths. */
 export function checkConfig(file: ClusterFile, base: string, kind: FileKind): Findings {
-  const problems = [
-    // Kafka does not compare these values, because the creator of a topic can choose the number of replicas.
-    ...(kind === 'yaml' ? replicaProblems(file) : []),
-    ...timerProblems(file),
-    ...sizeProblems(file),
-    ...groupProblems(file),
-    ...controllerProblems(file, base),
-    ...securityProblems(file),
-  ];
+  const problems = [...boundProblems(file, kind), ...controllerProblems(file, base), ...securityProblems(file)];
   return { problems, warnings: controllerWarnings(file) };
 }
 
-function timerProblems(file: ClusterFile): ConfigProblem[] {
-  const timers = completeTimers(file.timers);
+/** Checks the numbers whose ranges depend on other numbers. */
+function boundProblems(file: ClusterFile, kind: FileKind): ConfigProblem[] {
+  const { defaults, timers, limits, log, groups } = file;
   const problems: ConfigProblem[] = [];
-  const atMost = (name: keyof Timers, bound: number, boundText: string): void => {
-    if (timers[name] > bound) {
-      problems.push(problem(['timers', name], `is ${timers[name]}; allowed: at most ${bound}, ${boundText}`));
-    }
+  const refuse = (path: SettingPath, allowed: string): void => {
+    problems.push(problem(path, `is ${valueAt(file, path)}; allowed: ${allowed}`));
   };
-  atMost(
-    'fetchMaxWaitMs',
-    Math.floor(timers.fetchTimeoutMs / 4),
-    `a quarter of fetchTimeoutMs (${timers.fetchTimeoutMs})`,
-  );
-  atMost('electionTimeoutMs', timers.fetchTimeoutMs, 'that is fetchTimeoutMs');
-  atMost(
-    'brokerHeartbeatIntervalMs',
-    Math.floor(timers.brokerSessionTimeoutMs / 2),
-    `half of brokerSessionTimeoutMs (${timers.brokerSessionTimeoutMs}), so that one lost heartbeat does not fence a broker`,
-  );
-  return problems;
-}
+  const atMost = (path: SettingPath, bound: number, text: string): void => {
+    if (Number(valueAt(file, path)) > bound) refuse(path, `at most ${text}`);
+  };
+  const atLeast = (path: SettingPath, bound: number, why: string): void => {
+    if (Number(valueAt(file, path)) < bound) refuse(path, `at least ${bound}, that is ${why}`);
+  };
 
-function sizeProblems({ limits, log }: ClusterFile): ConfigProblem[] {
-  const problems: ConfigProblem[] = [];
-  const atLeast = (path: ConfigPath, value: number, bound: number, boundText: string): void => {
-    if (value < bound) problems.push(problem(path, `is ${value}; allowed: at least ${bound}, ${boundText}`));
-  };
-  atLeast(['limits', 'maxFetchBytes'], limits.maxFetchBytes, limits.maxBatchBytes, 'that is maxBatchBytes');
-  atLeast(['limits', 'maxUncommittedBytes'], limits.maxUncommittedBytes, limits.maxBatchBytes, 'that is maxBatchBytes');
-  const wire = limits.maxFetchBytes + 64 * 1024;
-  atLeast(['limits', 'maxRequestBytes'], limits.maxRequestBytes, wire, 'that is 64 KiB more than maxFetchBytes');
-  const segment = limits.maxBatchBytes + 64 * 1024;
-  atLeast(['log', 'segmentBytes'], log.segmentBytes, segment, 'that is 64 KiB more than maxBatchBytes');
-  if (log.preallocateBytes > log.segmentBytes) {
-    problems.push(
-      problem(
-        ['log', 'preallocateBytes'],
-        `is ${log.preallocateBytes}; allowed: at most segmentBytes (${log.segmentBytes})`,
-      ),
-    );
-  }
+  const { replicationFactor } = defaults;
+  // Kafka does not compare these values, because the creator of a topic can choose the number of replicas.
+  if (kind === 'yaml')
+    atMost(['defaults', 'minInsyncReplicas'], replicationFactor, `replicationFactor (${replicationFactor})`);
+
+  const { fetchTimeoutMs: fetch, brokerSessionTimeoutMs: session } = timers;
+  const [quarter, half] = [Math.floor(fetch / 4), Math.floor(session / 2)];
+  atMost(['timers', 'fetchMaxWaitMs'], quarter, `${quarter}, a quarter of fetchTimeoutMs (${fetch})`);
+  atMost(['timers', 'electionTimeoutMs'], fetch, `${fetch}, that is fetchTimeoutMs`);
+  const why = `half of brokerSessionTimeoutMs (${session}), so that one lost heartbeat does not fence a broker`;
+  atMost(['timers', 'brokerHeartbeatIntervalMs'], half, `${half}, ${why}`);
+
+  atLeast(['limits', 'maxFetchBytes'], limits.maxBatchBytes, 'maxBatchBytes');
+  atLeast(['limits', 'maxUncommittedBytes'], limits.maxBatchBytes, 'maxBatchBytes');
+  atLeast(['limits', 'maxRequestBytes'], limits.maxFetchBytes + HEADROOM_BYTES, '64 KiB more than maxFetchBytes');
+  atLeast(['log', 'segmentBytes'], limits.maxBatchBytes + HEADROOM_BYTES, '64 KiB more than maxBatchBytes');
+  atMost(['log', 'preallocateBytes'], log.segmentBytes, `segmentBytes (${log.segmentBytes})`);
   if (!Number.isInteger(Math.log2(log.stateHashIntervalRecords))) {
-    const why = 'a power of two, so that controllers with different values can be compared';
-    problems.push(problem(['log', 'stateHashIntervalRecords'], `is ${log.stateHashIntervalRecords}; allowed: ${why}`));
+    const allowed = 'a power of two, so that controllers with different values can be compared';
+    refuse(['log', 'stateHashIntervalRecords'], allowed);
+  }
+
+  for (const group of ['consumer', 'share', 'streams'] as const) {
+    for (const timer of ['SessionTimeoutMs', 'HeartbeatIntervalMs'] as const) {
+      const max = `${group}Max${timer}` as const;
+      atMost(['groups', `${group}Min${timer}`], groups[max], `${max} (${groups[max]})`);
+    }
   }
   return problems;
-}
-
-function groupProblems({ groups }: ClusterFile): ConfigProblem[] {
-  return (['consumer', 'share', 'streams'] as const).flatMap((kind) =>
-    (['SessionTimeoutMs', 'HeartbeatIntervalMs'] as const).flatMap((what) => {
-      const [min, max] = [`${kind}Min${what}`, `${kind}Max${what}`] as const;
-      if (groups[min] <= groups[max]) return [];
-      return problem(['groups', min], `is ${groups[min]}; allowed: at most ${max} (${groups[max]})`);
-    }),
-  );
-}
-
-function replicaProblems({ defaults }: ClusterFile): ConfigProblem[] {
-  if (defaults.minInsyncReplicas <= defaults.replicationFactor) return [];
-  const allowed = `at most replicationFactor (${defaults.replicationFactor})`;
-  return [problem(['defaults', 'minInsyncReplicas'], `is ${defaults.minInsyncReplicas}; allowed: ${allowed}`)];
 }

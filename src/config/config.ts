@@ -1,24 +1,39 @@
 /** The checked configuration: frozen, complete, with all defaults. */
+
 import type { NodeId } from '../base/ids.ts';
 import type { Role } from '../base/roles.ts';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../base/sasl.ts';
 import type { Endpoint } from '../raft/voters.ts';
 import type { Address } from './address.ts';
+import type { Values } from './settings.ts';
 
 /** The file that is read if no other one is named. */
 export const DEFAULT_CONFIG_FILE = './cluster.yaml';
 /** The environment variable with the default addresses for the command line. */
 export const BOOTSTRAP_SERVER = 'QUORATE_BOOTSTRAP_SERVER';
 
-/** The sections that a cluster and each of its nodes have. */
+/** The sections that a cluster and each of its nodes have. `settings.ts` explains their numbers and switches. */
 export interface Sections {
-  readonly quorum: QuorumConfig;
-  readonly defaults: TopicDefaults;
-  readonly timers: Timers;
-  readonly limits: Limits;
-  readonly policies: Policies;
+  readonly quorum: {
+    /** An observer asks to become a voter when it has caught up, unless an operator removed it. */
+    readonly autoJoin: boolean;
+  };
+  /** Defaults for new topics, and rules for all topics. */
+  readonly defaults: Values<'defaults'>;
+  /** Times in milliseconds. */
+  readonly timers: Values<'timers'>;
+  /** Limits of everything that could grow, in bytes or items. */
+  readonly limits: Values<'limits'>;
+  /** Rules for all clients. They replace Kafka's policy classes. */
+  readonly policies: Values<'policies'> & {
+    /** A regular expression that the whole name of a new topic must match; null: any name. */
+    readonly topicNamePattern: string | null;
+    /** Names of settings that no client may change. */
+    readonly fixedSettings: readonly string[];
+  };
   readonly groups: GroupRanges;
-  readonly log: LogConfig;
+  /** Sizes of the metadata log, when to take snapshots, and the level of the process's log lines. */
+  readonly log: Values<'log'> & { readonly level: LogLevel };
   readonly metrics: MetricsConfig;
   readonly security: SecurityConfig;
 }
@@ -52,94 +67,8 @@ export interface ControllerConfig {
   readonly endpoints: readonly Endpoint[];
 }
 
-/** How controllers become voters. */
-export interface QuorumConfig {
-  /** An observer asks to become a voter when it has caught up, unless an operator removed it. */
-  readonly autoJoin: boolean;
-}
-
-/** Defaults for new topics, and rules for all topics. */
-export interface TopicDefaults extends TopicNumbers {
-  /** By default, a partition without in-sync replicas may elect a leader that lacks records. */
-  readonly uncleanLeaderElection: boolean;
-  /** Topics can be deleted. */
-  readonly deleteTopicEnable: boolean;
-  /** Kafka's brokers have tiered storage, so topics may use it. */
-  readonly remoteStorageEnable: boolean;
-}
-
-export interface TopicNumbers {
-  readonly partitions: number;
-  readonly replicationFactor: number;
-  readonly minInsyncReplicas: number;
-}
-
-/** Times in milliseconds. `settings.ts` explains each. */
-export interface Timers {
-  readonly fetchTimeoutMs: number;
-  readonly fetchMaxWaitMs: number;
-  readonly electionTimeoutMs: number;
-  readonly electionJitterMs: number;
-  readonly flushBoundMs: number;
-  readonly noOpIntervalMs: number;
-  readonly brokerSessionTimeoutMs: number;
-  readonly brokerHeartbeatIntervalMs: number;
-  readonly leaderImbalanceCheckIntervalMs: number;
-  readonly quotaWindowMs: number;
-  readonly commandTimeoutMs: number;
-  readonly tokenMaxLifetimeMs: number;
-  readonly tokenExpiryTimeMs: number;
-  readonly tokenExpiryCheckIntervalMs: number;
-  readonly failedAuthenticationDelayMs: number;
-  readonly maxReauthMs: number;
-}
-
-/** Limits of everything that could grow, in bytes or items. `settings.ts` explains each. */
-export interface Limits {
-  readonly maxBatchBytes: number;
-  readonly maxFetchBytes: number;
-  readonly maxUncommittedBytes: number;
-  readonly maxRequestBytes: number;
-  readonly maxWaitingCommands: number;
-  readonly maxFollowStreams: number;
-  readonly quotaWindows: number;
-  readonly maxPartitionsPerRequest: number;
-}
-
-/** Rules for all clients. They replace Kafka's policy classes. */
-export interface Policies extends PolicyNumbers {
-  /** A regular expression that the whole name of a new topic must match; null: any name. */
-  readonly topicNamePattern: string | null;
-  /** Names of settings that no client may change. */
-  readonly fixedSettings: readonly string[];
-}
-
-export interface PolicyNumbers {
-  readonly minReplicationFactor: number;
-  readonly maxPartitionsPerTopic: number;
-}
-
 /** Allowed ranges for the settings of groups, like Kafka's `group.*`. Milliseconds. */
-export type GroupRanges = Readonly<Record<`${GroupKind}${'Min' | 'Max'}${GroupTimer}`, number>>;
-type GroupKind = 'consumer' | 'share' | 'streams';
-type GroupTimer = 'SessionTimeoutMs' | 'HeartbeatIntervalMs';
-
-/** Sizes of the metadata log, and when to take snapshots. */
-export interface LogSizes {
-  readonly segmentBytes: number;
-  readonly preallocateBytes: number;
-  readonly tailCacheBytes: number;
-  readonly snapshotIntervalBytes: number;
-  readonly snapshotIntervalRecords: number;
-  readonly snapshotIntervalMs: number;
-  readonly retentionBytes: number;
-  readonly stateHashIntervalRecords: number;
-}
-
-/** Settings of the metadata log, and of the process's log lines. */
-export interface LogConfig extends LogSizes {
-  readonly level: LogLevel;
-}
+export type GroupRanges = Values<'groups'>;
 
 export const METRICS_COMPAT = ['none', 'strimzi'] as const;
 

@@ -2,9 +2,10 @@
  * Reads the numbers and switches of a Kafka file. Every value that Kafka accepts is accepted. If Quorate does not support it, the
  * nearest supported value is used, with a warning.
  */
+
 import { shown } from './config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
-import { KAFKA_SYNONYMS, LIMIT_SETTINGS, type NumberSetting, TIMER_SETTINGS } from './settings.ts';
+import { HEADROOM_BYTES, KAFKA_SYNONYMS, type NumberSetting, SETTINGS } from './settings.ts';
 
 /** Sections in the shape of cluster.yaml. */
 type Sections = Record<string, Record<string, unknown>>;
@@ -19,20 +20,20 @@ const KAFKA_FETCH_TIMEOUT_MS = 2000;
 
 /** The least values. They must hold a fetch or a batch, whose sizes a Kafka file does not set. */
 const LEAST: Readonly<Record<string, number>> = {
-  'socket.request.max.bytes': LIMIT_SETTINGS.maxFetchBytes.default + 64 * 1024,
-  'metadata.log.segment.bytes': LIMIT_SETTINGS.maxBatchBytes.default + 64 * 1024,
+  'socket.request.max.bytes': SETTINGS.limits.maxFetchBytes.default + HEADROOM_BYTES,
+  'metadata.log.segment.bytes': SETTINGS.limits.maxBatchBytes.default + HEADROOM_BYTES,
 };
 
 export function readKafkaSettings(file: KafkaFile): Sections {
   const numbers = new Map<string, number>();
   for (const [key, { setting }] of KAFKA_SYNONYMS) {
-    const value = setting === null ? null : readNumber(file, key, setting);
+    const value = setting.unit === 'switch' ? null : readNumber(file, key, setting);
     if (value !== null) numbers.set(key, value);
   }
   fitTimers(file, numbers);
   const sections: Sections = {};
   for (const [key, { section, name, setting }] of KAFKA_SYNONYMS) {
-    const value = setting === null ? file.switch(key) : (numbers.get(key) ?? null);
+    const value = setting.unit === 'switch' ? file.switch(key) : (numbers.get(key) ?? null);
     if (value === null) continue;
     sections[section] = { ...sections[section], [name]: value };
     file.saidBy(`${section}.${name}`, key);
@@ -65,7 +66,7 @@ function readNumber(file: KafkaFile, key: string, setting: NumberSetting): numbe
 function fitTimers(file: KafkaFile, numbers: Map<string, number>): void {
   const election = numbers.get(ELECTION_TIMEOUT);
   if (election !== undefined) {
-    const ours = TIMER_SETTINGS.fetchTimeoutMs.default;
+    const ours = SETTINGS.timers.fetchTimeoutMs.default;
     const fetch = numbers.get(FETCH_TIMEOUT) ?? (election > ours ? KAFKA_FETCH_TIMEOUT_MS : ours);
     numbers.set(FETCH_TIMEOUT, fetch);
     if (election > fetch) {
@@ -74,7 +75,7 @@ function fitTimers(file: KafkaFile, numbers: Map<string, number>): void {
     }
   }
   const heartbeat = numbers.get(HEARTBEAT_INTERVAL);
-  const half = Math.floor((numbers.get(SESSION_TIMEOUT) ?? TIMER_SETTINGS.brokerSessionTimeoutMs.default) / 2);
+  const half = Math.floor((numbers.get(SESSION_TIMEOUT) ?? SETTINGS.timers.brokerSessionTimeoutMs.default) / 2);
   if (heartbeat === undefined || heartbeat <= half) return;
   giveWay(file, HEARTBEAT_INTERVAL, heartbeat, half, `half of ${SESSION_TIMEOUT}, and the most`);
   numbers.set(HEARTBEAT_INTERVAL, half);

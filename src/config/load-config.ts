@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import { type Address, parseAddress } from './address.ts';
-import { checkConfig, completeTimers } from './check-config.ts';
+import { checkConfig } from './check-config.ts';
 import { type Config, type ControllerConfig, DEFAULT_CONFIG_FILE, type SecurityConfig } from './config.ts';
 import { type ConfigProblem, type ConfigSource, configError, problemLines } from './config-problem.ts';
 import { overlayEnvironment } from './environment-settings.ts';
@@ -154,7 +154,7 @@ function finish(
   return {
     config: build(source.file, shape, extras),
     warnings: problemLines(source, [...findings.warnings, ...extras.warnings, ...overlaid.warnings]),
-    settings: (nodeId) => shownSettings({ ...shape, timers: completeTimers(shape.timers) }, source, nodeId),
+    settings: (nodeId) => shownSettings(shape, source, nodeId),
   };
 }
 
@@ -169,7 +169,6 @@ function build(file: string, shape: ClusterFile, extras: Extras): Config {
     ...shape,
     clusterId: shape.clusterId?.trim() ?? null,
     controllers: shape.controllers.map((entry) => controller(entry, base)).sort((a, b) => a.id - b.id),
-    timers: completeTimers(shape.timers),
     security: security(shape.security, base),
   });
 }

@@ -2,6 +2,7 @@
  * The schema of cluster.yaml. The error text of each value says what is allowed; `shapeProblems` puts the problem in front of it. Checks
  * that involve several values are in `check-config.ts`.
  */
+
 import { z } from 'zod';
 import { didYouMean } from '../base/closest-name.ts';
 import type { Role } from '../base/roles.ts';
@@ -15,23 +16,19 @@ import {
   QUORATE,
   SECRET_KEYS,
   type Sections,
-  type Timers,
 } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem, shown } from './config-problem.ts';
 import type { ListenerAddresses } from './listeners.ts';
-import { isMap, valueAt } from './plain-data.ts';
+import { isMap, put, valueAt } from './plain-data.ts';
 import {
-  allowedText,
-  DEFAULT_SETTINGS,
-  DEFAULT_SWITCHES,
-  GROUP_RANGES,
-  LIMIT_SETTINGS,
-  LOG_SETTINGS,
+  ALL_SETTINGS,
   type NumberSetting,
-  POLICY_SETTINGS,
   readNumber,
   readSize,
-  TIMER_SETTINGS,
+  SETTINGS,
+  type SectionName,
+  type Setting,
+  type Values,
 } from './settings.ts';
 
 /** An entry of `controllers:`, with addresses still as strings. */
@@ -43,26 +40,24 @@ export interface ControllerEntry {
   readonly advertised: ListenerAddresses;
 }
 
-/** A file that matches the schema. File paths are still as written. Missing settings have their defaults, except timers that depend on others. */
-export interface ClusterFile extends Omit<Sections, 'timers'> {
+/** A file that matches the schema. File paths are still as written. Missing settings have their defaults. */
+export interface ClusterFile extends Sections {
   readonly clusterId: string | null;
   readonly controllers: readonly ControllerEntry[];
-  readonly timers: Omit<Timers, FollowingTimer> & { readonly [K in FollowingTimer]: number | null };
 }
-
-/** Timers whose default depends on another timer; null: not given. */
-export type FollowingTimer = 'fetchMaxWaitMs' | 'electionTimeoutMs' | 'brokerHeartbeatIntervalMs';
 
 /** The kind of file decides what it must contain: a .properties file knows the directory of one node only. */
 export type FileKind = 'yaml' | 'properties';
 
-function wholeNumber(min: number, max: number, allowed: string): z.ZodType<number> {
-  return z.number(allowed).refine((value) => Number.isSafeInteger(value) && value >= min && value <= max, allowed);
-}
+/** Follows the range in the text that says what is allowed. */
+const UNIT_TEXTS = { milliseconds: ' (milliseconds)', bytes: ' (bytes), or a size such as 8 MiB', count: '' };
 
-function number(setting: NumberSetting): z.ZodType<number> {
-  const whole = wholeNumber(setting.min, setting.max, allowedText(setting));
-  return z.preprocess((value) => readNumber(setting.unit === 'bytes' ? readSize(value) : value), whole);
+function number({ min, max, unit }: Pick<NumberSetting, 'min' | 'max' | 'unit'>): z.ZodType<number> {
+  const allowed = `a whole number from ${min} to ${max}${UNIT_TEXTS[unit]}`;
+  return z.preprocess(
+    (value) => readNumber(unit === 'bytes' ? readSize(value) : value),
+    z.number(allowed).refine((value) => Number.isSafeInteger(value) && value >= min && value <= max, allowed),
+  );
 }
 
 function trueOrFalse(byDefault: boolean): z.ZodType<boolean> {
@@ -70,14 +65,16 @@ function trueOrFalse(byDefault: boolean): z.ZodType<boolean> {
   return z.preprocess(fromText, z.boolean('true or false')).default(byDefault);
 }
 
-function withDefault(setting: NumberSetting): z.ZodType<number> {
-  return number(setting).default(setting.default);
-}
-
-function withDefaults<K extends string>(settings: Readonly<Record<K, NumberSetting>>): Record<K, z.ZodType<number>> {
-  const shape = {} as Record<K, z.ZodType<number>>;
-  for (const name of Object.keys(settings) as K[]) shape[name] = withDefault(settings[name]);
-  return shape;
+/** The keys of a section that `settings.ts` declares. A setting that follows another one is null if it is not given. */
+function declared<S extends SectionName>(name: S) {
+  const schemaFor = (setting: Setting): z.ZodType => {
+    if (setting.unit === 'switch') return trueOrFalse(setting.default);
+    return number(setting)
+      .nullable()
+      .default(setting.follows === undefined ? setting.default : null);
+  };
+  const entries = Object.entries<Setting>(SETTINGS[name]).map(([key, each]) => [key, schemaFor(each)]);
+  return Object.fromEntries(entries) as { [Name in keyof Values<S>]: z.ZodType<Values<S>[Name]> };
 }
 
 /** A map with fixed keys. Errors for unknown keys list the known ones. */
@@ -117,7 +114,6 @@ const optionalFile = text(FILE_ALLOWED)
 const PRINCIPAL_ALLOWED = 'a principal such as User:name';
 const principal = z.string(PRINCIPAL_ALLOWED).regex(/^[A-Za-z]+:.+$/, PRINCIPAL_ALLOWED);
 
-const ID_ALLOWED = 'a whole number from 0 to 2147483647';
 const certificateFiles = {
   certificateFile: optionalFile,
   keyFile: optionalFile,
@@ -175,7 +171,7 @@ function isRegExp(source: string): boolean {
 function controllerEntry(kind: FileKind) {
   const dir = text('a path; a relative one starts at the directory of this file');
   return section({
-    id: z.preprocess(readNumber, wholeNumber(0, 2_147_483_647, ID_ALLOWED)),
+    id: number({ min: 0, max: 2_147_483_647, unit: 'count' }),
     dir: kind === 'yaml' ? dir : dir.nullable().default(null),
     http: address.nullable().default(null),
     listeners: byListener(address),
@@ -188,26 +184,16 @@ function clusterFile(kind: FileKind) {
     clusterId: text("the cluster's id, as `quorate storage random-uuid` makes one").nullable().default(null),
     controllers: z.array(controllerEntry(kind), 'a list of controllers').min(1, 'a list of at least one controller'),
     quorum: optionalSection({ autoJoin: trueOrFalse(false) }),
-    defaults: optionalSection({
-      ...withDefaults(DEFAULT_SETTINGS),
-      uncleanLeaderElection: trueOrFalse(DEFAULT_SWITCHES.uncleanLeaderElection.default),
-      deleteTopicEnable: trueOrFalse(DEFAULT_SWITCHES.deleteTopicEnable.default),
-      remoteStorageEnable: trueOrFalse(DEFAULT_SWITCHES.remoteStorageEnable.default),
-    }),
-    timers: optionalSection({
-      ...withDefaults(TIMER_SETTINGS),
-      fetchMaxWaitMs: number(TIMER_SETTINGS.fetchMaxWaitMs).nullable().default(null),
-      electionTimeoutMs: number(TIMER_SETTINGS.electionTimeoutMs).nullable().default(null),
-      brokerHeartbeatIntervalMs: number(TIMER_SETTINGS.brokerHeartbeatIntervalMs).nullable().default(null),
-    }),
-    limits: optionalSection(withDefaults(LIMIT_SETTINGS)),
+    defaults: optionalSection(declared('defaults')),
+    timers: optionalSection(declared('timers')),
+    limits: optionalSection(declared('limits')),
     policies: optionalSection({
-      ...withDefaults(POLICY_SETTINGS),
+      ...declared('policies'),
       topicNamePattern: text(PATTERN_ALLOWED).refine(isRegExp, PATTERN_ALLOWED).nullable().default(null),
       fixedSettings: z.array(text(SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED).default([]),
     }),
-    groups: optionalSection(withDefaults(GROUP_RANGES)),
-    log: optionalSection({ ...withDefaults(LOG_SETTINGS), level: oneOf(LOG_LEVELS).default('info') }),
+    groups: optionalSection(declared('groups')),
+    log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),
     security: optionalSection({
       listeners: z
@@ -251,7 +237,18 @@ const ONE_PARSE = { reportInput: false, jitless: true } as const;
 /** Checks the shape of plain data. A key without a value counts as missing, for example a section whose keys are all commented out. */
 export function checkShape(data: unknown, kind: FileKind): ClusterFile | readonly ConfigProblem[] {
   const result = schemaOf(kind).safeParse(emptyAsLeftOut(data), ONE_PARSE);
-  return result.success ? (result.data as ClusterFile) : shapeProblems(data, result.error.issues);
+  if (!result.success) return shapeProblems(data, result.error.issues);
+  return withFollowers(result.data);
+}
+
+/** Fills in the defaults that depend on other settings. */
+function withFollowers(file: ClusterFile): ClusterFile {
+  for (const { section, name, setting } of ALL_SETTINGS) {
+    if (setting.follows === undefined || valueAt(file, [section, name]) !== null) continue;
+    const most = Math.floor(Number(valueAt(file, [section, setting.follows.name])) / setting.follows.dividedBy);
+    put(file, [section, name], Math.min(Number(setting.default), Math.max(1, most)));
+  }
+  return file;
 }
 
 function emptyAsLeftOut(data: unknown): unknown {

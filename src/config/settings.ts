@@ -1,5 +1,7 @@
-/** All settings that are numbers or switches, each with its default, range, meaning and Kafka's name for it, if any. */
-import type { GroupRanges, Limits, LogSizes, PolicyNumbers, Timers, TopicDefaults, TopicNumbers } from './config.ts';
+/**
+ * All settings that are numbers or switches, each with its default, range, meaning and Kafka's name for it, if any. Their types, their
+ * schema, their environment variables and the tables in docs/settings.md follow from these declarations.
+ */
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -8,19 +10,33 @@ const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 /** Maximum number of partitions that one request may create in a topic. */
 const MAX_PARTITIONS = 10_000_000;
+/** A message is this much larger than the fetch that it must hold, and a segment than a batch. */
+export const HEADROOM_BYTES = 64 * KIB;
 
-export interface NumberSetting {
+export type Setting = NumberSetting | SwitchSetting;
+
+interface Described {
+  /** Its meaning, in one sentence. */
+  readonly what: string;
+  readonly kafka?: KafkaKey;
+  /** If the setting is not given, it is at most this fraction of another one in its section. */
+  readonly follows?: { readonly name: string; readonly dividedBy: number };
+}
+
+export interface NumberSetting extends Described {
+  readonly unit: 'milliseconds' | 'bytes' | 'count';
   readonly default: number;
   readonly min: number;
   readonly max: number;
-  readonly unit: 'milliseconds' | 'bytes' | 'count';
-  /** Its meaning, in one sentence. */
-  readonly what: string;
-  readonly kafka?: KafkaNumber;
+}
+
+interface SwitchSetting extends Described {
+  readonly unit: 'switch';
+  readonly default: boolean;
 }
 
 /** The corresponding key of a Kafka configuration. */
-export interface KafkaNumber {
+interface KafkaKey {
   readonly key: string;
   /** Multiply Kafka's value by this to get ours (default 1). */
   readonly factor?: number;
@@ -30,282 +46,236 @@ export interface KafkaNumber {
   readonly unlimited?: number;
 }
 
-const rangeIn =
-  (unit: NumberSetting['unit']) =>
-  (byDefault: number, min: number, max: number): Pick<NumberSetting, 'default' | 'min' | 'max' | 'unit'> => ({
+function numberIn(unit: NumberSetting['unit']) {
+  return (byDefault: number, min: number, max: number, described: Described): NumberSetting => ({
+    unit,
     default: byDefault,
     min,
     max,
-    unit,
+    ...described,
   });
-const milliseconds = rangeIn('milliseconds');
-const bytes = rangeIn('bytes');
-const count = rangeIn('count');
+}
+const milliseconds = numberIn('milliseconds');
+const bytes = numberIn('bytes');
+const count = numberIn('count');
 
-export const DEFAULT_SETTINGS: Readonly<Record<keyof TopicNumbers, NumberSetting>> = {
-  partitions: {
-    ...count(1, 1, 1_000_000),
-    what: 'Partitions of a new topic.',
-    kafka: { key: 'num.partitions', least: 1 },
-  },
-  replicationFactor: {
-    ...count(1, 1, 32),
-    what: 'Replicas of each partition of a new topic.',
-    kafka: { key: 'default.replication.factor' },
-  },
-  minInsyncReplicas: {
-    ...count(1, 1, 32),
-    what: 'In-sync replicas that a partition needs to accept writes.',
-    kafka: { key: 'min.insync.replicas', least: 1 },
-  },
-};
-
-/** A setting that is true or false. */
-export interface SwitchSetting {
-  readonly default: boolean;
-  readonly what: string;
-  /** The corresponding key of a Kafka configuration. */
-  readonly kafka: { readonly key: string };
+function trueOrFalse(byDefault: boolean, described: Described): SwitchSetting {
+  return { unit: 'switch', default: byDefault, ...described };
 }
 
-export const DEFAULT_SWITCHES: Readonly<Record<Exclude<keyof TopicDefaults, keyof TopicNumbers>, SwitchSetting>> = {
-  uncleanLeaderElection: {
-    default: false,
+const defaults = {
+  partitions: count(1, 1, 1_000_000, {
+    what: 'Partitions of a new topic.',
+    kafka: { key: 'num.partitions', least: 1 },
+  }),
+  replicationFactor: count(1, 1, 32, {
+    what: 'Replicas of each partition of a new topic.',
+    kafka: { key: 'default.replication.factor' },
+  }),
+  minInsyncReplicas: count(1, 1, 32, {
+    what: 'In-sync replicas that a partition needs to accept writes.',
+    kafka: { key: 'min.insync.replicas', least: 1 },
+  }),
+  uncleanLeaderElection: trueOrFalse(false, {
     what: 'A partition without in-sync replicas may elect a leader that lacks records.',
     kafka: { key: 'unclean.leader.election.enable' },
-  },
-  deleteTopicEnable: {
-    default: true,
+  }),
+  deleteTopicEnable: trueOrFalse(true, {
     what: 'Topics can be deleted.',
     kafka: { key: 'delete.topic.enable' },
-  },
-  remoteStorageEnable: {
-    default: false,
+  }),
+  remoteStorageEnable: trueOrFalse(false, {
     what: 'Topics may set remote.storage.enable. For Kafka brokers with tiered storage.',
     kafka: { key: 'remote.log.storage.system.enable' },
-  },
+  }),
 };
 
-export const TIMER_SETTINGS: Readonly<Record<keyof Timers, NumberSetting>> = {
-  fetchTimeoutMs: {
-    ...milliseconds(400, 20, HOUR_MS),
+const timers = {
+  fetchTimeoutMs: milliseconds(400, 20, HOUR_MS, {
     what: 'A follower whose fetches are not answered for this long looks for a new leader.',
     kafka: { key: 'controller.quorum.fetch.timeout.ms' },
-  },
-  fetchMaxWaitMs: {
-    ...milliseconds(100, 1, HOUR_MS),
+  }),
+  fetchMaxWaitMs: milliseconds(100, 1, HOUR_MS, {
     what: 'How long the leader holds a fetch while it has no new records. At most a quarter of fetchTimeoutMs.',
-  },
-  electionTimeoutMs: {
-    ...milliseconds(150, 10, HOUR_MS),
+    follows: { name: 'fetchTimeoutMs', dividedBy: 4 },
+  }),
+  electionTimeoutMs: milliseconds(150, 10, HOUR_MS, {
     what: 'An election without a winner ends after this time plus the jitter.',
     kafka: { key: 'controller.quorum.election.timeout.ms' },
-  },
-  electionJitterMs: {
-    ...milliseconds(150, 1, HOUR_MS),
+    follows: { name: 'fetchTimeoutMs', dividedBy: 1 },
+  }),
+  electionJitterMs: milliseconds(150, 1, HOUR_MS, {
     what: 'The longest random time added to each election timeout, so that candidates do not collide again and again.',
-  },
-  flushBoundMs: {
-    // Tolerate short stalls: the other voters continue to commit, and a change of leader costs more.
-    ...milliseconds(2000, 10, HOUR_MS),
+  }),
+  // Tolerate short stalls: the other voters continue to commit, and a change of leader costs more.
+  flushBoundMs: milliseconds(2000, 10, HOUR_MS, {
     what: 'A leader hands over leadership when one flush takes longer than this, if there are other voters.',
-  },
-  noOpIntervalMs: {
-    ...milliseconds(500, 0, HOUR_MS),
+  }),
+  noOpIntervalMs: milliseconds(500, 0, HOUR_MS, {
     what: 'How often an idle leader writes a no-op record, to check disk and quorum. 0: never.',
     kafka: { key: 'metadata.max.idle.interval.ms', least: 0 },
-  },
-  brokerSessionTimeoutMs: {
-    ...milliseconds(9000, 50, HOUR_MS),
+  }),
+  brokerSessionTimeoutMs: milliseconds(9000, 50, HOUR_MS, {
     what: 'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders.',
     kafka: { key: 'broker.session.timeout.ms' },
-  },
-  brokerHeartbeatIntervalMs: {
-    ...milliseconds(2000, 10, HOUR_MS),
+  }),
+  brokerHeartbeatIntervalMs: milliseconds(2000, 10, HOUR_MS, {
     what: 'How often brokers send heartbeats.',
     kafka: { key: 'broker.heartbeat.interval.ms' },
-  },
-  leaderImbalanceCheckIntervalMs: {
-    ...milliseconds(300_000, 0, 24 * HOUR_MS),
+    follows: { name: 'brokerSessionTimeoutMs', dividedBy: 3 },
+  }),
+  leaderImbalanceCheckIntervalMs: milliseconds(300_000, 0, 24 * HOUR_MS, {
     what: 'How often partitions get their preferred leaders back. 0: never.',
     kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, least: 1 },
-  },
-  quotaWindowMs: {
-    ...milliseconds(1000, 1000, HOUR_MS),
+  }),
+  quotaWindowMs: milliseconds(1000, 1000, HOUR_MS, {
     what: 'Length of a window for the quota controller_mutation_rate. See limits.quotaWindows.',
     kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, least: 1 },
-  },
-  commandTimeoutMs: {
-    ...milliseconds(30_000, 100, HOUR_MS),
+  }),
+  commandTimeoutMs: milliseconds(30_000, 100, HOUR_MS, {
     what: 'A command that takes longer fails with REQUEST_TIMED_OUT or OUTCOME_UNKNOWN.',
-  },
-  failedAuthenticationDelayMs: {
-    ...milliseconds(100, 0, 60_000),
+  }),
+  failedAuthenticationDelayMs: milliseconds(100, 0, 60_000, {
     what: 'How long a controller waits before it rejects a wrong password.',
     kafka: { key: 'connection.failed.authentication.delay.ms', least: 0 },
-  },
-  maxReauthMs: {
-    ...milliseconds(0, 0, 365 * 24 * HOUR_MS),
+  }),
+  maxReauthMs: milliseconds(0, 0, YEAR_MS, {
     what: "How often clients of Kafka's protocol must authenticate again. 0: never.",
     kafka: { key: 'connections.max.reauth.ms' },
-  },
-  tokenMaxLifetimeMs: {
-    ...milliseconds(7 * 24 * HOUR_MS, 1, 100 * YEAR_MS),
+  }),
+  tokenMaxLifetimeMs: milliseconds(7 * 24 * HOUR_MS, 1, 100 * YEAR_MS, {
     what: 'A delegation token expires after this long, however often it is renewed.',
     kafka: { key: 'delegation.token.max.lifetime.ms', least: 1 },
-  },
-  tokenExpiryTimeMs: {
-    ...milliseconds(24 * HOUR_MS, 1, 100 * YEAR_MS),
+  }),
+  tokenExpiryTimeMs: milliseconds(24 * HOUR_MS, 1, 100 * YEAR_MS, {
     what: 'A delegation token expires after this long, unless it is renewed.',
     kafka: { key: 'delegation.token.expiry.time.ms', least: 1 },
-  },
-  tokenExpiryCheckIntervalMs: {
-    ...milliseconds(HOUR_MS, 1000, YEAR_MS),
+  }),
+  tokenExpiryCheckIntervalMs: milliseconds(HOUR_MS, 1000, YEAR_MS, {
     what: 'How often expired delegation tokens are removed.',
     kafka: { key: 'delegation.token.expiry.check.interval.ms', least: 1 },
-  },
+  }),
 };
 
-export const LIMIT_SETTINGS: Readonly<Record<keyof Limits, NumberSetting>> = {
-  maxBatchBytes: {
-    ...bytes(8 * MIB, 64 * KIB, 8 * MIB),
+const limits = {
+  maxBatchBytes: bytes(8 * MIB, 64 * KIB, 8 * MIB, {
     what: 'Largest batch of records. A larger change becomes a transaction of several batches.',
-  },
-  maxFetchBytes: {
-    ...bytes(8 * MIB, 64 * KIB, 256 * MIB),
+  }),
+  maxFetchBytes: bytes(8 * MIB, 64 * KIB, 256 * MIB, {
     what: 'Largest answer to a fetch. At least maxBatchBytes.',
-  },
-  maxUncommittedBytes: {
-    ...bytes(64 * MIB, 64 * KIB, 4 * GIB),
+  }),
+  maxUncommittedBytes: bytes(64 * MIB, 64 * KIB, 4 * GIB, {
     what: 'Uncommitted records in the log, in bytes. Above that, commands are rejected. At least maxBatchBytes.',
-  },
-  maxRequestBytes: {
-    ...bytes(16 * MIB, 128 * KIB, 512 * MIB),
+  }),
+  maxRequestBytes: bytes(16 * MIB, 128 * KIB, 512 * MIB, {
     what: 'Largest message in either direction. At least 64 KiB more than maxFetchBytes.',
     kafka: { key: 'socket.request.max.bytes', least: 1 },
-  },
-  maxWaitingCommands: {
-    ...count(10_000, 1, 10_000_000),
+  }),
+  maxWaitingCommands: count(10_000, 1, 10_000_000, {
     what: 'Commands that may wait to be processed or committed.',
-  },
-  maxFollowStreams: {
-    ...count(1000, 1, 100_000),
+  }),
+  maxFollowStreams: count(1000, 1, 100_000, {
     what: 'Brokers and other clients that may follow the metadata at one controller.',
-  },
-  quotaWindows: {
-    ...count(11, 1, 100_000),
+  }),
+  quotaWindows: count(11, 1, 100_000, {
     what: 'After a pause, a client may use up the quota of this many windows (timers.quotaWindowMs) at once.',
     kafka: { key: 'controller.quota.window.num', least: 1 },
-  },
-  maxPartitionsPerRequest: {
-    ...count(10_000, 1, MAX_PARTITIONS),
+  }),
+  maxPartitionsPerRequest: count(10_000, 1, MAX_PARTITIONS, {
     what: 'New partitions that one request may create in a cluster of Kafka brokers.',
-  },
+  }),
 };
 
-export const POLICY_SETTINGS: Readonly<Record<keyof PolicyNumbers, NumberSetting>> = {
-  minReplicationFactor: {
-    ...count(1, 1, 32),
+const policies = {
+  minReplicationFactor: count(1, 1, 32, {
     what: 'Smallest number of replicas for the partitions of a new topic.',
-  },
-  maxPartitionsPerTopic: {
-    ...count(MAX_PARTITIONS, 1, MAX_PARTITIONS),
+  }),
+  maxPartitionsPerTopic: count(MAX_PARTITIONS, 1, MAX_PARTITIONS, {
     what: 'Largest number of partitions of a topic.',
-  },
+  }),
 };
 
 const SESSION = 'session timeout that a group may have.';
 const HEARTBEAT = 'time between heartbeats that a group may have.';
+const SHARE = 'The same for share groups.';
+const STREAMS = 'The same for groups of Streams.';
 
-export const GROUP_RANGES: Readonly<Record<keyof GroupRanges, NumberSetting>> = {
+const groups = {
   consumerMinSessionTimeoutMs: groupBound(45_000, `The shortest ${SESSION}`, 'consumer.min.session.timeout.ms'),
   consumerMaxSessionTimeoutMs: groupBound(60_000, `The longest ${SESSION}`, 'consumer.max.session.timeout.ms'),
   consumerMinHeartbeatIntervalMs: groupBound(5000, `The shortest ${HEARTBEAT}`, 'consumer.min.heartbeat.interval.ms'),
   consumerMaxHeartbeatIntervalMs: groupBound(15_000, `The longest ${HEARTBEAT}`, 'consumer.max.heartbeat.interval.ms'),
-  shareMinSessionTimeoutMs: groupBound(45_000, 'The same for share groups.', 'share.min.session.timeout.ms'),
-  shareMaxSessionTimeoutMs: groupBound(60_000, 'The same for share groups.', 'share.max.session.timeout.ms'),
-  shareMinHeartbeatIntervalMs: groupBound(5000, 'The same for share groups.', 'share.min.heartbeat.interval.ms'),
-  shareMaxHeartbeatIntervalMs: groupBound(15_000, 'The same for share groups.', 'share.max.heartbeat.interval.ms'),
-  streamsMinSessionTimeoutMs: groupBound(45_000, 'The same for groups of Streams.', 'streams.min.session.timeout.ms'),
-  streamsMaxSessionTimeoutMs: groupBound(60_000, 'The same for groups of Streams.', 'streams.max.session.timeout.ms'),
-  streamsMinHeartbeatIntervalMs: groupBound(
-    5000,
-    'The same for groups of Streams.',
-    'streams.min.heartbeat.interval.ms',
-  ),
-  streamsMaxHeartbeatIntervalMs: groupBound(
-    15_000,
-    'The same for groups of Streams.',
-    'streams.max.heartbeat.interval.ms',
-  ),
+  shareMinSessionTimeoutMs: groupBound(45_000, SHARE, 'share.min.session.timeout.ms'),
+  shareMaxSessionTimeoutMs: groupBound(60_000, SHARE, 'share.max.session.timeout.ms'),
+  shareMinHeartbeatIntervalMs: groupBound(5000, SHARE, 'share.min.heartbeat.interval.ms'),
+  shareMaxHeartbeatIntervalMs: groupBound(15_000, SHARE, 'share.max.heartbeat.interval.ms'),
+  streamsMinSessionTimeoutMs: groupBound(45_000, STREAMS, 'streams.min.session.timeout.ms'),
+  streamsMaxSessionTimeoutMs: groupBound(60_000, STREAMS, 'streams.max.session.timeout.ms'),
+  streamsMinHeartbeatIntervalMs: groupBound(5000, STREAMS, 'streams.min.heartbeat.interval.ms'),
+  streamsMaxHeartbeatIntervalMs: groupBound(15_000, STREAMS, 'streams.max.heartbeat.interval.ms'),
 };
 
 function groupBound(ms: number, what: string, key: string): NumberSetting {
-  return { ...milliseconds(ms, 1, 24 * HOUR_MS), what, kafka: { key: `group.${key}`, least: 1 } };
+  return milliseconds(ms, 1, 24 * HOUR_MS, { what, kafka: { key: `group.${key}`, least: 1 } });
 }
 
-export const LOG_SETTINGS: Readonly<Record<keyof LogSizes, NumberSetting>> = {
-  segmentBytes: {
-    ...bytes(128 * MIB, MIB, 2 * GIB - 1),
+const log = {
+  segmentBytes: bytes(128 * MIB, MIB, 2 * GIB - 1, {
     what: 'The log starts a new segment file at this size. More than maxBatchBytes.',
     kafka: { key: 'metadata.log.segment.bytes' },
-  },
-  preallocateBytes: {
-    ...bytes(4 * MIB, 64 * KIB, 2 * GIB - 1),
+  }),
+  preallocateBytes: bytes(4 * MIB, 64 * KIB, 2 * GIB - 1, {
     what: 'Disk space reserved ahead of the log end, so that a full disk is noticed early. At most segmentBytes.',
-  },
-  tailCacheBytes: {
-    ...bytes(32 * MIB, 0, 16 * GIB),
+  }),
+  tailCacheBytes: bytes(32 * MIB, 0, 16 * GIB, {
     what: 'How much of the newest log stays in memory for followers and brokers.',
-  },
-  snapshotIntervalBytes: {
-    ...bytes(20 * MIB, 64 * KIB, 16 * GIB),
+  }),
+  snapshotIntervalBytes: bytes(20 * MIB, 64 * KIB, 16 * GIB, {
     what: 'Take a snapshot when the log has grown by this much since the last one.',
     kafka: { key: 'metadata.log.max.record.bytes.between.snapshots', least: 1 },
-  },
-  snapshotIntervalRecords: {
-    ...count(1_000_000, 1000, 1_000_000_000),
+  }),
+  snapshotIntervalRecords: count(1_000_000, 1000, 1_000_000_000, {
     what: 'Take a snapshot after this many new records.',
-  },
-  snapshotIntervalMs: {
-    ...milliseconds(HOUR_MS, 1000, 365 * 24 * HOUR_MS),
+  }),
+  snapshotIntervalMs: milliseconds(HOUR_MS, 1000, YEAR_MS, {
     what: 'Take a snapshot when the last one is this old, if there are new records.',
     kafka: { key: 'metadata.log.max.snapshot.interval.ms', least: 0, unlimited: 0 },
-  },
-  retentionBytes: {
-    ...bytes(100 * MIB, 0, 1024 * GIB),
+  }),
+  retentionBytes: bytes(100 * MIB, 0, 1024 * GIB, {
     what: 'How much log to keep below the newest snapshot. A controller that is behind by less needs no snapshot.',
     kafka: { key: 'metadata.max.retention.bytes', unlimited: -1 },
-  },
-  stateHashIntervalRecords: {
-    ...count(2 ** 20, 1024, 2 ** 40),
+  }),
+  stateHashIntervalRecords: count(2 ** 20, 1024, 2 ** 40, {
     what: 'Controllers compare their states each time the log has grown by this many records. A power of two.',
-  },
+  }),
 };
 
-/** The sections of cluster.yaml that contain numbers. */
-export type NumberSection = 'defaults' | 'timers' | 'limits' | 'policies' | 'groups' | 'log';
-export const NUMBER_SECTIONS: Readonly<Record<NumberSection, Readonly<Record<string, NumberSetting>>>> = {
-  defaults: DEFAULT_SETTINGS,
-  timers: TIMER_SETTINGS,
-  limits: LIMIT_SETTINGS,
-  policies: POLICY_SETTINGS,
-  groups: GROUP_RANGES,
-  log: LOG_SETTINGS,
+/** By section of cluster.yaml, and by name. */
+export const SETTINGS = { defaults, timers, limits, policies, groups, log };
+export type SectionName = keyof typeof SETTINGS;
+
+/** The values of the settings in a section. */
+export type Values<S extends SectionName> = {
+  readonly [Name in keyof (typeof SETTINGS)[S]]: (typeof SETTINGS)[S][Name] extends NumberSetting ? number : boolean;
 };
 
-/** The allowed values of a setting, as text. */
-export function allowedText(setting: NumberSetting): string {
-  const range = `a whole number from ${setting.min} to ${setting.max}`;
-  switch (setting.unit) {
-    case 'milliseconds':
-      return `${range} (milliseconds)`;
-    case 'bytes':
-      return `${range} (bytes), or a size such as 8 MiB`;
-    case 'count':
-      return range;
-  }
+/** The section and name of a setting, such as `['timers', 'fetchTimeoutMs']`. */
+export type SettingPath = { [S in SectionName]: readonly [S, keyof Values<S>] }[SectionName];
+
+export interface PlacedSetting {
+  readonly section: SectionName;
+  readonly name: string;
+  readonly setting: Setting;
 }
+
+export const ALL_SETTINGS: readonly PlacedSetting[] = (Object.keys(SETTINGS) as SectionName[]).flatMap((section) =>
+  Object.entries<Setting>(SETTINGS[section]).map(([name, setting]) => ({ section, name, setting })),
+);
+
+/** Our settings by Kafka's key. */
+export const KAFKA_SYNONYMS: ReadonlyMap<string, PlacedSetting> = new Map(
+  ALL_SETTINGS.flatMap((placed) => (placed.setting.kafka === undefined ? [] : [[placed.setting.kafka.key, placed]])),
+);
 
 const SIZE = /^(\d+)\s*(B|KiB|MiB|GiB)$/;
 const SIZE_UNITS: Readonly<Record<string, number>> = { B: 1, KiB: KIB, MiB: MIB, GiB: GIB };
@@ -321,31 +291,3 @@ export function readSize(value: unknown): unknown {
   const match = SIZE.exec(value.trim());
   return match === null ? value : Number(match[1]) * (SIZE_UNITS[match[2] ?? ''] ?? Number.NaN);
 }
-
-/** Our setting for a Kafka key. */
-export interface KafkaSynonym {
-  readonly section: NumberSection;
-  readonly name: string;
-  /** null: a switch. */
-  readonly setting: NumberSetting | null;
-}
-
-/** For Kafka keys with another unit than ours: why the value cannot be used, in the unit of the key; null: it can. */
-export function unitProblem({ kafka, min, max }: NumberSetting, value: number): string | null {
-  const factor = kafka?.factor ?? 1;
-  if (factor === 1 || (value * factor >= min && value * factor <= max)) return null;
-  return `is ${value}; allowed: a whole number from ${min / factor} to ${max / factor} (seconds)`;
-}
-
-/** Our settings by Kafka's key. */
-export const KAFKA_SYNONYMS: ReadonlyMap<string, KafkaSynonym> = new Map([
-  ...(Object.keys(NUMBER_SECTIONS) as NumberSection[]).flatMap((section) =>
-    Object.entries<NumberSetting>(NUMBER_SECTIONS[section]).flatMap(([name, setting]): [string, KafkaSynonym][] =>
-      setting.kafka === undefined ? [] : [[setting.kafka.key, { section, name, setting }]],
-    ),
-  ),
-  ...Object.entries(DEFAULT_SWITCHES).map(([name, { kafka }]): [string, KafkaSynonym] => [
-    kafka.key,
-    { section: 'defaults', name, setting: null },
-  ]),
-]);

@@ -1,7 +1,8 @@
 /** Accepts Kafka's names in cluster.yaml: `controller.quorum.fetch.timeout.ms` under `timers:` means fetchTimeoutMs. */
+
 import { type ConfigPath, type ConfigProblem, type ConfigSource, problem } from './config-problem.ts';
 import { isMap } from './plain-data.ts';
-import { KAFKA_SYNONYMS, NUMBER_SECTIONS, unitProblem } from './settings.ts';
+import { KAFKA_SYNONYMS, SETTINGS, type Setting } from './settings.ts';
 
 export interface Renamed {
   readonly data: unknown;
@@ -16,24 +17,23 @@ export function renameSynonyms(data: unknown, source: ConfigSource): Renamed {
   const problems: ConfigProblem[] = [];
   const writtenAs = new Map<string, ConfigPath>();
   const renamed: Record<string, unknown> = { ...data };
-  for (const section of Object.keys(NUMBER_SECTIONS)) {
+  for (const section of Object.keys(SETTINGS)) {
     const given = data[section];
     if (!isMap(given)) continue;
     const ours: Record<string, unknown> = {};
     for (const [key, value] of Object.entries(given)) {
-      const synonym = KAFKA_SYNONYMS.get(key);
-      const name = synonym?.section === section ? synonym.name : key;
+      const known = KAFKA_SYNONYMS.get(key);
+      const synonym = known?.section === section ? known : undefined;
+      const name = synonym?.name ?? key;
       if (Object.hasOwn(ours, name)) {
         problems.push(problem([section, key], `says the same as another key of this section; allowed: one of the two`));
       }
-      const setting = name === key ? null : (synonym?.setting ?? null);
-      const factor = setting?.kafka?.factor ?? 1;
-      const wrong = setting !== null && typeof value === 'number' ? unitProblem(setting, value) : null;
+      const wrong = synonym === undefined ? null : unitProblem(synonym.setting, value);
       if (wrong !== null) {
         problems.push(problem([section, key], wrong));
         continue;
       }
-      ours[name] = typeof value === 'number' ? value * factor : value;
+      ours[name] = typeof value === 'number' ? value * (synonym?.setting.kafka?.factor ?? 1) : value;
       if (name !== key) writtenAs.set(`${section}.${name}`, [section, key]);
     }
     renamed[section] = ours;
@@ -50,4 +50,12 @@ export function renameSynonyms(data: unknown, source: ConfigSource): Renamed {
       variableAt: (path) => source.variableAt(translate(path)),
     },
   };
+}
+
+/** For Kafka keys with another unit than ours: why the value cannot be used, in the unit of the key; null: it can. */
+function unitProblem(setting: Setting, value: unknown): string | null {
+  const factor = setting.kafka?.factor;
+  if (factor === undefined || setting.unit === 'switch' || typeof value !== 'number') return null;
+  const [min, max] = [setting.min / factor, setting.max / factor];
+  return value >= min && value <= max ? null : `is ${value}; allowed: a whole number from ${min} to ${max} (seconds)`;
 }

@@ -5,7 +5,7 @@ import { QuorateError } from '../../src/base/error.ts';
 import { loadConfig, parseConfig } from '../../src/config/load-config.ts';
 import { nodeConfig } from '../../src/config/node-config.ts';
 import { settingKinds } from '../../src/config/schema.ts';
-import { KAFKA_SYNONYMS, NUMBER_SECTIONS } from '../../src/config/settings.ts';
+import { KAFKA_SYNONYMS, SETTINGS } from '../../src/config/settings.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 
 const dir = scratchForEachTest();
@@ -55,9 +55,9 @@ describe('the cluster.yaml of this repository', () => {
 describe('parseConfig', () => {
   test('defaults: nothing given: those of the settings table', () => {
     const { config } = parseConfig('cluster.yaml', ONE);
-    for (const [section, settings] of Object.entries(NUMBER_SECTIONS)) {
+    for (const [section, settings] of Object.entries(SETTINGS)) {
       for (const [name, setting] of Object.entries(settings)) {
-        const values = config[section as keyof typeof NUMBER_SECTIONS] as unknown as Record<string, number>;
+        const values = config[section as keyof typeof SETTINGS] as unknown as Record<string, number>;
         expect([name, values[name]]).toEqual([name, setting.default]);
       }
     }

@@ -3,7 +3,7 @@ import { accessSync, constants, existsSync, statfsSync, statSync } from 'node:fs
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import type { LogSizes, NodeConfig } from '../../config/config.ts';
+import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment-source.ts';
 import { holderOf } from '../../engine/storage/directory-lock.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
@@ -123,7 +123,7 @@ function spaceFinding({ dir, log }: NodeConfig): Finding {
 /** A new snapshot and a new segment need space in addition to the log. */
 export function judgeSpace(
   freeBytes: number,
-  log: Pick<LogSizes, 'segmentBytes' | 'preallocateBytes' | 'retentionBytes'>,
+  log: Pick<NodeConfig['log'], 'segmentBytes' | 'preallocateBytes' | 'retentionBytes'>,
 ): Finding {
   const wanted = 2 * log.segmentBytes + log.retentionBytes;
   const free = `${mib(freeBytes)} free`;

@@ -1,6 +1,6 @@
 /** What this controller reports to Kafka's tools: its configuration with Kafka's names, and its log level. */
 import { LOG_LEVELS, type NodeConfig } from '../../config/config.ts';
-import { DEFAULT_SWITCHES, KAFKA_SYNONYMS } from '../../config/settings.ts';
+import { KAFKA_SYNONYMS } from '../../config/settings.ts';
 import type { OwnNode, OwnSetting } from '../kafka/own-node.ts';
 import type { Logger } from './logger.ts';
 
@@ -26,14 +26,13 @@ export function ownNode(config: NodeConfig, logger: Logger): OwnNode {
 }
 
 function knownToKafka(config: NodeConfig): readonly OwnSetting[] {
-  const switches: Readonly<Record<string, { readonly default: boolean }>> = DEFAULT_SWITCHES;
   return [...KAFKA_SYNONYMS].flatMap(([key, { section, name, setting }]) => {
     const value = new Map<string, unknown>(Object.entries(config[section])).get(name);
     if (typeof value !== 'number' && typeof value !== 'boolean') return [];
-    const isDefault = value === (setting ?? switches[name])?.default;
+    const isDefault = value === setting.default;
     return {
       name: key,
-      value: String(typeof value === 'number' ? value / (setting?.kafka?.factor ?? 1) : value),
+      value: String(typeof value === 'number' ? value / (setting.kafka?.factor ?? 1) : value),
       isDefault,
     };
   });

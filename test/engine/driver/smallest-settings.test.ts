@@ -1,11 +1,11 @@
 /** Whatever a configuration may say, a controller runs with. */
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/config/load-config.ts';
-import { NUMBER_SECTIONS } from '../../../src/config/settings.ts';
+import { ALL_SETTINGS } from '../../../src/config/settings.ts';
 import { SingleNode } from './single-node.ts';
 
-const SETTINGS = Object.entries(NUMBER_SECTIONS).flatMap(([section, settings]) =>
-  Object.entries(settings).map(([name, { min }]) => [section, name, min] as const),
+const SETTINGS = ALL_SETTINGS.flatMap(({ section, name, setting }) =>
+  setting.unit === 'switch' ? [] : [[section, name, setting.min] as const],
 );
 /** What others have to follow, so that the file is valid. */
 const WITH_THEM: Readonly<Record<string, string>> = {
