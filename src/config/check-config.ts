@@ -1,22 +1,15 @@
 /** Checks the values of a configuration against each other. */
 
-import { controllerProblems, controllerWarnings } from './check-controllers.ts';
+import { controllerProblems } from './check-controllers.ts';
 import { type ConfigProblem, problem } from './config-problem.ts';
 import { valueAt } from './plain-data.ts';
 import type { ClusterFile, FileKind } from './schema.ts';
 import { securityProblems } from './security-problems.ts';
 import { HEADROOM_BYTES, type SettingPath } from './settings.ts';
 
-/** Problems make the file invalid; warnings are only printed. */
-export interface Findings {
-  readonly problems: readonly ConfigProblem[];
-  readonly warnings: readonly ConfigProblem[];
-}
-
 /** `base` is the directory for relative paths. */
-export function checkConfig(file: ClusterFile, base: string, kind: FileKind): Findings {
-  const problems = [...boundProblems(file, kind), ...controllerProblems(file, base), ...securityProblems(file)];
-  return { problems, warnings: controllerWarnings(file) };
+export function configProblems(file: ClusterFile, base: string, kind: FileKind): ConfigProblem[] {
+  return [...boundProblems(file, kind), ...controllerProblems(file, base), ...securityProblems(file)];
 }
 
 /** Checks the numbers whose ranges depend on other numbers. */

@@ -1,10 +1,11 @@
 /** Checks the controllers of a configuration against each other: ids, addresses and directories. */
+
 import { resolve } from 'node:path';
 import { type Address, addressText, isWildcardHost, parseAddress } from './address.ts';
 import { QUORATE } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
 import { type Listener, listenersOf } from './listeners.ts';
-import { foreignProblem, foreignSyntax } from './placeholders.ts';
+import { foreignPathProblem } from './placeholders.ts';
 import type { ClusterFile, ControllerEntry } from './schema.ts';
 
 /** `base` is the directory for relative paths. */
@@ -27,9 +28,14 @@ export function controllerProblems({ controllers }: ClusterFile, base: string): 
       const what = `${entry.id} is also the id of controllers[${twin}]; allowed: ids that differ`;
       problems.push(problem([...path, 'id'], what));
     }
-    problems.push(...listenerProblems(entry, path));
+    const listeners = listenersOf(entry.listeners, entry.advertised);
+    problems.push(
+      ...listenerProblems(listeners, path),
+      ...portProblems(listeners, path),
+      ...advertisedProblems(entry, listeners, path),
+    );
     // Controllers with the same host run on one machine. There, they can share neither an address nor a directory.
-    for (const { name, writtenAs, bound, reached } of listenersOf(entry.listeners, entry.advertised)) {
+    for (const { name, writtenAs, bound, reached } of listeners) {
       if (!isWildcardHost(bound.host)) {
         const by = `the ${name} listener of controller ${entry.id}`;
         take(sameFor(bound), `the address ${entry.listeners[writtenAs]}`, [...path, 'listeners', writtenAs], index, by);
@@ -40,13 +46,14 @@ export function controllerProblems({ controllers }: ClusterFile, base: string): 
         take(sameFor(reached), `the address ${told}`, [...path, 'advertised', name], index, by);
       }
     }
-    problems.push(...httpProblems(entry, path));
     const http = entry.http === null ? null : parseAddress(entry.http);
+    if (http !== null) problems.push(...httpProblems(http, listeners, path));
     if (http !== null && !isWildcardHost(http.host))
       take(sameFor(http), `the address ${entry.http}`, [...path, 'http'], index, `the http of controller ${entry.id}`);
-    problems.push(...directoryProblems(entry, path));
     if (entry.dir === null) continue;
-    const host = listenersOf(entry.listeners, entry.advertised)[0]?.reached?.host ?? '';
+    const foreign = foreignPathProblem(entry.dir);
+    if (foreign !== null) problems.push(problem([...path, 'dir'], foreign));
+    const host = listeners[0]?.reached?.host ?? '';
     const thing = `${resolve(base, entry.dir)} on ${host.toLowerCase()}`;
     take(thing, `the directory ${entry.dir} on ${host}`, [...path, 'dir'], index, `that of controller ${entry.id}`);
   }
@@ -54,10 +61,8 @@ export function controllerProblems({ controllers }: ClusterFile, base: string): 
 }
 
 /** HTTP needs its own port, because the others speak gRPC and Kafka's protocol. */
-function httpProblems(entry: ControllerEntry, path: ConfigPath): ConfigProblem[] {
-  const http = entry.http === null ? null : parseAddress(entry.http);
-  if (http === null) return [];
-  const other = listenersOf(entry.listeners, entry.advertised).find(
+function httpProblems(http: Address, listeners: readonly Listener[], path: ConfigPath): ConfigProblem[] {
+  const other = listeners.find(
     ({ bound }) =>
       bound.port === http.port &&
       (sameFor(bound) === sameFor(http) || isWildcardHost(bound.host) || isWildcardHost(http.host)),
@@ -66,18 +71,12 @@ function httpProblems(entry: ControllerEntry, path: ConfigPath): ConfigProblem[]
   return [problem([...path, 'http'], `has the port of ${other.writtenAs}; allowed: a port of its own`)];
 }
 
-function directoryProblems({ dir }: ControllerEntry, path: ConfigPath): ConfigProblem[] {
-  const foreign = dir === null ? null : foreignSyntax(dir);
-  return foreign === null ? [] : [problem([...path, 'dir'], foreignProblem(foreign))];
-}
-
 function sameFor(address: Address): string {
   return addressText(address).toLowerCase();
 }
 
-function listenerProblems(entry: ControllerEntry, path: ConfigPath): ConfigProblem[] {
+function listenerProblems(listeners: readonly Listener[], path: ConfigPath): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
-  const listeners = listenersOf(entry.listeners, entry.advertised);
   if (listeners.length === 0) {
     const why = `has no listener; allowed: ${QUORATE}: host:port, at which this controller is reached`;
     problems.push(problem([...path, 'listeners'], why));
@@ -88,7 +87,6 @@ function listenerProblems(entry: ControllerEntry, path: ConfigPath): ConfigProbl
     const allowed = `this, with advertised.${name}: host:port beside it`;
     problems.push(problem([...path, 'listeners', name], `${why}; allowed: ${allowed}`));
   }
-  problems.push(...portProblems(listeners, path), ...advertisedProblems(entry, listeners, path));
   return problems;
 }
 

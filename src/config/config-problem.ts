@@ -50,6 +50,13 @@ export interface ConfigSource {
   variableAt(path: ConfigPath): string | null;
 }
 
+/** A configuration before it is checked: plain data in the shape of cluster.yaml, and the problems found while it was read. */
+export interface WrittenConfig {
+  readonly data: unknown;
+  readonly source: ConfigSource;
+  readonly problems: readonly ConfigProblem[];
+}
+
 /** For example `controllers[0].listeners.QUORATE`. */
 export function pathText(path: ConfigPath): string {
   let text = '';

@@ -1,16 +1,21 @@
 /** Applies environment variables to the data of a file, in the shape of cluster.yaml. */
+
 import { closestName } from '../base/closest-name.ts';
-import { type ConfigPath, type ConfigProblem, type ConfigSource, pathText, problem } from './config-problem.ts';
+import {
+  type ConfigPath,
+  type ConfigProblem,
+  type ConfigSource,
+  pathText,
+  problem,
+  type WrittenConfig,
+} from './config-problem.ts';
 import { isForOthers, KNOWN_VARIABLES, type Meaning, meaningOf, PREFIX, variableName } from './environment-names.ts';
 import { readVariable } from './environment-value.ts';
 import type { Environment } from './placeholders.ts';
 import { isMap, put, valueAt } from './plain-data.ts';
 import { KAFKA_SYNONYMS, readNumber } from './settings.ts';
 
-export interface Overlaid {
-  readonly data: unknown;
-  readonly source: ConfigSource;
-  readonly problems: readonly ConfigProblem[];
+export interface Overlaid extends WrittenConfig {
   readonly warnings: readonly ConfigProblem[];
   /** A list could not be read, so other values may seem to be missing. */
   readonly isIncomplete: boolean;
@@ -93,13 +98,11 @@ class Overlay implements Overlaid {
   /** Only a warning, because another program may use the variable. */
   leaveOut(name: string, known: readonly string[]): void {
     const synonym = [...KAFKA_SYNONYMS].find(([key]) => variableName(key) === name)?.[1];
+    const bare = (variable: string): string => variable.slice(PREFIX.length);
     const meant =
       synonym === undefined
-        ? closestName(
-            name.slice(PREFIX.length),
-            known.map((other) => other.slice(PREFIX.length)),
-          )
-        : variableName(`${synonym.section}.${synonym.name}`).slice(PREFIX.length);
+        ? closestName(bare(name), known.map(bare))
+        : bare(variableName(`${synonym.section}.${synonym.name}`));
     const guess = meant === null ? '' : ` (did you mean ${PREFIX}${meant}?)`;
     this.warnings.push(problem([name], `is no setting, and is left out${guess}`));
   }

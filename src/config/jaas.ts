@@ -9,7 +9,7 @@ export interface LoginModule {
 
 /** A quoted string, a word, or one other character, after optional blanks and comments. */
 const TOKEN =
-  /(?:\s|\/\/[^\r\n]*|\/\*[\s\S]*?\*\/)*(?:"((?:\\[\s\S]|[^"\\\r\n])*)"|'((?:\\[\s\S]|[^'\\\r\n])*)'|([\w$.\u00a0-\uffff-]+)|(\S))/y;
+  /(?:\s|\/\/[^\r\n]*|\/\*[\s\S]*?\*\/)*(?:"((?:\\[\s\S]|[^"\\\r\n])*)"|'((?:\\[\s\S]|[^'\\\r\n])*)'|([\w$.\u00a0-\uffff-]+)|(\S))/gy;
 const ESCAPE = /\\([0-3]?[0-7]{1,2}|[\s\S])/g;
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', b: '\b', a: '\x07', v: '\v' };
 
@@ -40,14 +40,10 @@ export function readJaas(text: string): LoginModule | string {
 }
 
 function tokensOf(text: string): readonly Token[] {
-  const tokens: Token[] = [];
-  TOKEN.lastIndex = 0;
-  for (let match = TOKEN.exec(text); match !== null; match = TOKEN.exec(text)) {
-    const [, double, single, word, sign = null] = match;
+  return [...text.matchAll(TOKEN)].map(([, double, single, word, sign = null]) => {
     const quoted = double ?? single;
-    tokens.push({ text: quoted === undefined ? (word ?? null) : unescaped(quoted), sign });
-  }
-  return tokens;
+    return { text: quoted === undefined ? (word ?? null) : unescaped(quoted), sign };
+  });
 }
 
 function unescaped(quoted: string): string {

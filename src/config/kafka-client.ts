@@ -10,7 +10,8 @@ import { fileText } from './file-text.ts';
 import { readJaas } from './jaas.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { PROTOCOLS } from './kafka-keys.ts';
-import { readStores, withPaths } from './kafka-stores.ts';
+import { readStores } from './kafka-stores.ts';
+import { withPaths } from './listeners.ts';
 import type { Environment } from './placeholders.ts';
 
 export interface KafkaClient {

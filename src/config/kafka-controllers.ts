@@ -62,13 +62,8 @@ export function readKafkaControllers(file: KafkaFile, nodeId: number | null, aro
     const address = addressText(voter.address);
     const names = kafkaName === undefined ? [QUORATE] : [QUORATE, kafkaName];
     for (const name of names) file.saidBy(`controllers[${index}].listeners.${name}`, 'controller.quorum.voters');
-    return {
-      id: voter.id,
-      dir: null,
-      http: null,
-      listeners: Object.fromEntries(names.map((n) => [n, address])),
-      advertised: {},
-    };
+    const addresses = Object.fromEntries(names.map((name) => [name, address]));
+    return { id: voter.id, dir: null, http: null, listeners: addresses, advertised: {} };
   });
   return { controllers, bootstrapServers, listenerNames };
 }

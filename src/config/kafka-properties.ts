@@ -5,7 +5,7 @@
 
 import { closestName } from '../base/closest-name.ts';
 import type { Address } from './address.ts';
-import { type ConfigProblem, type ConfigSource, shown } from './config-problem.ts';
+import { type ConfigProblem, shown, type WrittenConfig } from './config-problem.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
 import { KafkaFile, shownKey } from './kafka-file.ts';
 import { isSecurityKey, TOKEN_MASTER_KEY, TOKEN_SECRET_KEY, USED_KEYS, ZOOKEEPER_MIGRATION_KEY } from './kafka-keys.ts';
@@ -22,10 +22,7 @@ import { ownId } from './own-id.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** The content of a Kafka file, in the shape of cluster.yaml. */
-export interface KafkaConfig {
-  readonly data: unknown;
-  readonly source: ConfigSource;
-  readonly problems: readonly ConfigProblem[];
+export interface KafkaConfig extends WrittenConfig {
   readonly warnings: readonly ConfigProblem[];
   readonly nodeId: number | null;
   readonly bootstrapServers: readonly Address[];
@@ -33,10 +30,8 @@ export interface KafkaConfig {
 
 /** `text` null: there is no file, but the variables of Kafka's container images. */
 export function readKafkaConfig(name: string, text: string | null, around: Surroundings): KafkaConfig {
-  const own = ownId(around);
   const file = new KafkaFile(name, text ?? '', saidAround(text, around), around.environment);
   const { problems, warnings } = file;
-  if (own !== null && 'message' in own) problems.push(own);
   if (!isForController(file)) {
     return { data: null, source: file.source(), problems, warnings, nodeId: null, bootstrapServers: [] };
   }

@@ -111,15 +111,13 @@ function written(file: KafkaFile, name: string, key: SslKey): string {
 /** `as`: its name in the configuration. `hasSasl`: clients use passwords. Then only the listener's own key can require certificates. */
 function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: boolean): ListenerSecurity {
   const keyOf = (key: SslKey): string => written(file, name, key);
-  const clientAuth = file.value(keyOf('ssl.client.auth')) ?? 'none';
   const clientAuthKey = keyOf('ssl.client.auth');
+  const clientAuth = file.value(clientAuthKey) ?? 'none';
   const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(clientAuth);
   if (hasSasl && protocol === 'mtls')
     file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
-  if (protocol === null) {
-    const message = `is ${shown(clientAuth)}; allowed: required (only clients with a certificate), none`;
-    file.refuse(keyOf('ssl.client.auth'), message);
-  }
+  if (protocol === null)
+    file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: required (only clients with a certificate), none`);
   const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
   if (file.has(hostCheck) && !file.isSet(hostCheck))
     file.warn(hostCheck, 'is empty, but controllers always check that a certificate names the host they connect to');

@@ -1,29 +1,17 @@
-/**
- * Finds the keys and certificates of a Kafka file: in a key store (PEM or PKCS12), or as PEM text in the file itself or from a
- * provider. Stores are read later, when they are needed.
- */
-import { resolve } from 'node:path';
-import { referenceToStore, referenceToText, withPath } from '../base/file-reference.ts';
+import { referenceToStore, referenceToText } from '../base/file-reference.ts';
 import type { CertificateFiles } from './config.ts';
 import { shown } from './config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import type { SslKey } from './kafka-keys.ts';
 
-/** The key of the file that each value comes from. */
-export interface StoreKeys {
-  readonly certificateFile: string;
-  readonly keyFile: string;
-  readonly caFile: string;
-}
-
 /** Java accepts JKS as the type of PKCS12 stores too, so the content of the store decides. */
 const TYPES = ['PEM', 'PKCS12', 'JKS'];
 
-/** `keyOf`: returns the key that counts for the listener. */
+/** `keyOf`: returns the key that counts for the listener. The result has in `keys` the key that each file comes from. */
 export function readStores(
   file: KafkaFile,
   keyOf: (key: SslKey) => string = (key) => key,
-): CertificateFiles & { readonly keys: StoreKeys } {
+): CertificateFiles & { readonly keys: Readonly<Record<string, string>> } {
   const own = readStore(file, 'keystore', keyOf);
   const chain = pemText(file, keyOf('ssl.keystore.certificate.chain'));
   const trusted = pemText(file, keyOf('ssl.truststore.certificates'));
@@ -65,16 +53,4 @@ function wrapped(text: string): string {
     (_, name: string, body: string) =>
       `-----BEGIN ${name}-----\n${(body.replace(/\s+/g, '').match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${name}-----\n`,
   );
-}
-
-/** Makes the paths absolute. `base` is the directory for relative ones. */
-export function withPaths<T extends CertificateFiles>(files: T, base: string): T {
-  const absolute = (file: string | null): string | null =>
-    file === null ? null : withPath(file, (path) => resolve(base, path));
-  return {
-    ...files,
-    certificateFile: absolute(files.certificateFile),
-    keyFile: absolute(files.keyFile),
-    caFile: absolute(files.caFile),
-  };
 }

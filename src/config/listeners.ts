@@ -1,7 +1,10 @@
-/** Works out which addresses a controller binds, and where others reach it. */
+/** Works out which addresses a controller binds, where others reach it, and which files protect its listeners. */
+
+import { resolve } from 'node:path';
+import { withPath } from '../base/file-reference.ts';
 import type { Endpoint } from '../raft/voters.ts';
 import { type Address, addressText, isWildcardHost, parseAddress } from './address.ts';
-import { QUORATE } from './config.ts';
+import { type CertificateFiles, type ListenerSecurity, QUORATE, type SecurityConfig } from './config.ts';
 
 /** Addresses as written, by listener name. */
 export type ListenerAddresses = Readonly<Record<string, string>>;
@@ -51,4 +54,25 @@ export function quorateAddresses(endpoints: readonly Endpoint[]): string[] {
 /** The name that Kafka brokers use: the first one other than QUORATE, or else QUORATE. */
 export function kafkaListenerName(endpoints: readonly Endpoint[]): string {
   return endpoints.find(({ name }) => name !== QUORATE)?.name ?? QUORATE;
+}
+
+/** Changes the protection of each listener. */
+export function mapListeners(
+  security: SecurityConfig,
+  change: (listener: ListenerSecurity) => ListenerSecurity,
+): SecurityConfig {
+  const changed = Object.entries(security.listeners).map(([name, listener]) => [name, change(listener)] as const);
+  return { ...security, listeners: { QUORATE: change(security.listeners.QUORATE), ...Object.fromEntries(changed) } };
+}
+
+/** Changes the name of each file that is given. */
+export function mapFiles<T extends CertificateFiles>(files: T, change: (file: string) => string): T {
+  const changed = (file: string | null): string | null => (file === null ? null : change(file));
+  const { certificateFile, keyFile, caFile } = files;
+  return { ...files, certificateFile: changed(certificateFile), keyFile: changed(keyFile), caFile: changed(caFile) };
+}
+
+/** Makes the paths absolute. `base` is the directory for relative ones. */
+export function withPaths<T extends CertificateFiles>(files: T, base: string): T {
+  return mapFiles(files, (file) => withPath(file, (path) => resolve(base, path)));
 }

@@ -40,11 +40,14 @@ export function fillIn(text: string, find: (inner: string) => Filled): Filled {
 
 const ONLY_ELSEWHERE = /^~[\w-]*(?=\/|$)|\$\w+|\$\(.*?\)|\{\{.*?\}\}|\{\w+\}|%\w+%/;
 
-/** Finds syntax of shells or templates in a path, where it would be taken literally; null: there is none. */
-export function foreignSyntax(path: string): string | null {
-  return ONLY_ELSEWHERE.exec(path)?.[0] ?? null;
+/** Rejects syntax of shells or templates in a path, where it would be taken literally; null: there is none. */
+export function foreignPathProblem(path: string): string | null {
+  const [part] = ONLY_ELSEWHERE.exec(path) ?? [];
+  if (part === undefined) return null;
+  return `has ${part}, which means nothing here; allowed: the path written out, or \${NAME} for a variable of the environment`;
 }
 
-export function foreignProblem(part: string): string {
-  return `has ${part}, which means nothing here; allowed: the path written out, or \${NAME} for a variable of the environment`;
+/** The variables in placeholders such as `${NAME}`. */
+export function mentionedIn(text: string): readonly string[] {
+  return [...text.matchAll(/\$\{(?:env:)?([A-Za-z_]\w*)/g)].flatMap(([, name]) => name ?? []);
 }

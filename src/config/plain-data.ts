@@ -38,3 +38,10 @@ export function listItems(text: string, separator = ','): string[] {
     .map((item) => item.trim())
     .filter((item) => item !== '');
 }
+
+export function deepFreeze<T extends object>(value: T): T {
+  for (const inner of Object.values(value)) {
+    if (typeof inner === 'object' && inner !== null) deepFreeze(inner);
+  }
+  return Object.freeze(value);
+}

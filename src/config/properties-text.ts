@@ -8,6 +8,9 @@ export interface Property {
   readonly valuePlace: Place;
 }
 
+/** Blanks, a key up to the first blank or separator that is not escaped, and the separator. */
+const KEY = /^[ \t\f]*((?:\\.?|[^ \t\f=:\\])*)[ \t\f]*[=:]?[ \t\f]*/s;
+
 /** All properties in the order of the text, including duplicates. */
 export function readProperties(text: string): readonly Property[] {
   const lines = text.split(/\r\n|\r|\n/);
@@ -23,13 +26,12 @@ export function readProperties(text: string): readonly Property[] {
       const next = lines[index] ?? '';
       logical = logical.slice(0, -1) + next.slice(leadingBlanks(next));
     }
-    const keyEnd = endOfKey(logical, indent);
-    const valueStart = startOfValue(logical, keyEnd);
+    const [beforeValue = '', key = ''] = KEY.exec(logical) ?? [];
     properties.push({
-      key: unescaped(logical.slice(indent, keyEnd)),
-      value: unescaped(logical.slice(valueStart)),
+      key: unescaped(key),
+      value: unescaped(logical.slice(beforeValue.length)),
       keyPlace: { line, column: indent + 1 },
-      valuePlace: { line, column: valueStart + 1 },
+      valuePlace: { line, column: beforeValue.length + 1 },
     });
   }
   return properties;
@@ -50,16 +52,6 @@ function leadingBlanks(line: string): number {
 
 function endsWithOpenBackslash(line: string): boolean {
   return (/\\*$/.exec(line)?.[0].length ?? 0) % 2 === 1;
-}
-
-function endOfKey(line: string, from: number): number {
-  let at = from;
-  while (at < line.length && !' \t\f=:'.includes(line.charAt(at))) at += line[at] === '\\' ? 2 : 1;
-  return Math.min(at, line.length);
-}
-
-function startOfValue(line: string, keyEnd: number): number {
-  return keyEnd + (/^[ \t\f]*[=:]?[ \t\f]*/.exec(line.slice(keyEnd))?.[0].length ?? 0);
 }
 
 function unescaped(text: string): string {

@@ -1,4 +1,5 @@
 /** Checks the values under `security:` against each other. The files themselves are checked when a node reads them. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { didYouMean } from '../base/closest-name.ts';
 import { readReference } from '../base/file-reference.ts';
@@ -13,7 +14,7 @@ import {
 } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
 import { listenersOf } from './listeners.ts';
-import { foreignProblem, foreignSyntax } from './placeholders.ts';
+import { foreignPathProblem } from './placeholders.ts';
 import type { ClusterFile, ControllerEntry } from './schema.ts';
 
 const FILE_KEYS = ['certificateFile', 'keyFile', 'keyPassword', 'caFile'] as const;
@@ -68,8 +69,8 @@ const PATH_KEYS = ['certificateFile', 'keyFile', 'caFile'] as const;
 
 function pathProblems(files: CertificateFiles, path: ConfigPath): ConfigProblem[] {
   return PATH_KEYS.flatMap((key) => {
-    const foreign = foreignSyntax((readReference(files[key] ?? '').path ?? '').replaceAll('{nodeId}', ''));
-    return foreign === null ? [] : [problem([...path, key], foreignProblem(foreign))];
+    const foreign = foreignPathProblem((readReference(files[key] ?? '').path ?? '').replaceAll('{nodeId}', ''));
+    return foreign === null ? [] : [problem([...path, key], foreign)];
   });
 }
 
@@ -80,13 +81,9 @@ function listenerProblems(listener: ListenerSecurity, path: ConfigPath): ConfigP
       problem([...path, key], 'is for tls and mtls; allowed: nothing, or protocol: mtls beside it'),
     );
   }
-  const needed =
-    protocol === 'mtls'
-      ? (['certificateFile', 'keyFile', 'caFile'] as const)
-      : (['certificateFile', 'keyFile'] as const);
-  return needed
-    .filter((key) => listener[key] === null)
-    .map((key) => problem([...path, key], `is not given, and ${protocol} needs it; allowed: ${PEM_FILE}`));
+  return PATH_KEYS.filter((key) => listener[key] === null && (key !== 'caFile' || protocol === 'mtls')).map((key) =>
+    problem([...path, key], `is not given, and ${protocol} needs it; allowed: ${PEM_FILE}`),
+  );
 }
 
 function clientProblems({ listeners, client }: SecurityConfig): ConfigProblem[] {
@@ -103,13 +100,9 @@ function clientProblems({ listeners, client }: SecurityConfig): ConfigProblem[] 
 /** Controllers that reject each other cannot form a quorum. */
 function lockedOut({ roles, superUsers }: SecurityConfig): ConfigProblem[] {
   if (roles.controller.length > 0 || superUsers.length > 0) return [];
+  const what = 'is empty, so controllers would reject each other';
   const allowed = 'the principals of all controllers, such as User:controller-*';
-  return [
-    problem(
-      ['security', 'roles', 'controller'],
-      `is empty, so controllers would reject each other; allowed: ${allowed}`,
-    ),
-  ];
+  return [problem(['security', 'roles', 'controller'], `${what}; allowed: ${allowed}`)];
 }
 
 /** Rules without authentication have no effect, but their author would rely on them. */
@@ -122,7 +115,7 @@ function uselessRules({ listeners, roles, superUsers, principalRules }: Security
   ];
 }
 
-function given(files: Pick<ListenerSecurity, (typeof FILE_KEYS)[number]>): (typeof FILE_KEYS)[number][] {
+function given(files: CertificateFiles): string[] {
   return FILE_KEYS.filter((key) => files[key] !== null);
 }
 

@@ -1,18 +1,17 @@
 /** Accepts Kafka's names in cluster.yaml: `controller.quorum.fetch.timeout.ms` under `timers:` means fetchTimeoutMs. */
 
-import { type ConfigPath, type ConfigProblem, type ConfigSource, problem } from './config-problem.ts';
+import {
+  type ConfigPath,
+  type ConfigProblem,
+  type ConfigSource,
+  problem,
+  type WrittenConfig,
+} from './config-problem.ts';
 import { isMap } from './plain-data.ts';
 import { KAFKA_SYNONYMS, SETTINGS, type Setting } from './settings.ts';
 
-export interface Renamed {
-  readonly data: unknown;
-  /** Maps our names to the places of Kafka's names. */
-  readonly source: ConfigSource;
-  readonly problems: readonly ConfigProblem[];
-}
-
-/** Replaces Kafka's names by ours, each only in the section where it belongs. */
-export function renameSynonyms(data: unknown, source: ConfigSource): Renamed {
+/** Replaces Kafka's names by ours, each only in the section where it belongs. The new source has their places. */
+export function renameSynonyms(data: unknown, source: ConfigSource): WrittenConfig {
   if (!isMap(data)) return { data, source, problems: [] };
   const problems: ConfigProblem[] = [];
   const writtenAs = new Map<string, ConfigPath>();

@@ -1,4 +1,5 @@
 /** Parses YAML, and remembers the place of every key and value. */
+
 import {
   type Document,
   isAlias,
@@ -12,7 +13,7 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
-import { QuorateError } from '../base/error.ts';
+import { messageOf, QuorateError } from '../base/error.ts';
 import { SECRET_KEYS } from './config.ts';
 import { type ConfigPath, type ConfigSource, type Place, pathText } from './config-problem.ts';
 import { type Environment, fillIn, fromEnvironment } from './placeholders.ts';
@@ -33,22 +34,16 @@ const ODD_BLANK = /^[^#\n]*?[\u00a0\u2000-\u200d\u202f\u3000]/m;
 export function readYaml(file: string, text: string, environment: Environment): YamlSource {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, version: '1.2', merge: true });
-  const [first] = document.errors;
-  if (first !== undefined) {
-    const odd = ODD_BLANK.exec(text);
-    if (odd !== null) {
-      const { line, col } = lines.linePos(odd.index + odd[0].length - 1);
-      const what =
-        'not valid YAML: this is not a normal space, but a special character, as in text copied from web pages';
-      throw new QuorateError('INVALID_ARGUMENT', `${file}:${line}:${col} ${what}; type it again`);
-    }
-    const place = lines.linePos(first.pos[0]);
-    throw new QuorateError(
-      'INVALID_ARGUMENT',
-      `${file}:${place.line}:${place.col} not valid YAML: ${said(first.message)}`,
-    );
+  const placeAt = (offset: number): Place => {
+    const { line, col } = lines.linePos(offset);
+    return { line, column: col };
+  };
+  const syntax = syntaxProblems(document, text);
+  const problems = syntax.length > 0 ? syntax : fillScalars(document, environment);
+  if (problems.length > 0) {
+    const texts = problems.map(([offset, what]) => `${file}:${placeAt(offset).line}:${placeAt(offset).column} ${what}`);
+    throw new QuorateError('INVALID_ARGUMENT', texts.join('\n'));
   }
-  fillScalars(file, document, lines, environment);
   const data = plainData(file, document);
   return {
     file,
@@ -56,11 +51,19 @@ export function readYaml(file: string, text: string, environment: Environment): 
     pathText,
     says: (path) => (valueAt(data, path) ?? null) !== null,
     variableAt: () => null,
-    placeOf(path: ConfigPath, atKey: boolean): Place {
-      const place = lines.linePos(offsetOf(document, path, atKey));
-      return { line: place.line, column: place.col };
-    },
+    placeOf: (path, atKey) => placeAt(offsetOf(document, path, atKey)),
   };
+}
+
+type Problem = readonly [offset: number, what: string];
+
+/** Only the first error, because the others often follow from it. */
+function syntaxProblems({ errors: [first] }: Document, text: string): readonly Problem[] {
+  if (first === undefined) return [];
+  const odd = ODD_BLANK.exec(text);
+  if (odd === null) return [[first.pos[0], `not valid YAML: ${said(first.message)}`]];
+  const what = 'this is not a normal space, but a special character, as in text copied from web pages';
+  return [[odd.index + odd[0].length - 1, `not valid YAML: ${what}; type it again`]];
 }
 
 /** Removes the quoted part of the file at the end of some messages, because it may be a password. */
@@ -68,12 +71,10 @@ function said(message: string): string {
   return message.replace(/(?<=\S): .*$/s, '');
 }
 
-function fillScalars(file: string, document: Document, lines: LineCounter, environment: Environment): void {
-  const problems: string[] = [];
-  const refuse = (node: Node, what: string): void => {
-    const { line, col } = lines.linePos(startOf(node) ?? 0);
-    problems.push(`${file}:${line}:${col} ${what}`);
-  };
+/** Replaces the placeholders in the document. */
+function fillScalars(document: Document, environment: Environment): readonly Problem[] {
+  const problems: Problem[] = [];
+  const refuse = (node: Node, what: string): void => void problems.push([startOf(node) ?? 0, what]);
   visit(document, {
     Pair(_key, { key, value }) {
       const isText = isScalar(key) && TEXT_KEYS.includes(String(key.value));
@@ -92,7 +93,7 @@ function fillScalars(file: string, document: Document, lines: LineCounter, envir
       else refuse(node, filled.problem);
     },
   });
-  if (problems.length > 0) throw new QuorateError('INVALID_ARGUMENT', problems.join('\n'));
+  return problems;
 }
 
 function plainData(file: string, document: Document): unknown {
@@ -100,7 +101,7 @@ function plainData(file: string, document: Document): unknown {
     return document.toJS();
   } catch (thrown) {
     // Unresolved aliases, and aliases that expand without limit, are found only here.
-    const why = thrown instanceof Error ? said(thrown.message) : String(thrown);
+    const why = said(messageOf(thrown));
     throw new QuorateError('INVALID_ARGUMENT', `${file}:1:1 not valid YAML: ${why}`);
   }
 }
