@@ -6,15 +6,16 @@ import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../config/co
 import { quorateAddresses } from '../config/listeners.ts';
 import { thisMachine } from '../config/surroundings.ts';
 import type { Command, Replies } from '../schema/commands/commands.ts';
-import type { Admin } from './admin.ts';
+import type { Admin, OpenAdminOptions } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
-import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions, usageError } from './options.ts';
+import { usageError } from './errors.ts';
+import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from './options.ts';
 import { shownToControllers } from './tls-options.ts';
 
 /** Longer than an election takes. */
 const PATIENCE_MS = 1500;
 
-/** Connects, runs `work`, and always closes the connection. `bootstrap`: the addresses to connect to. */
+/** Runs `work` with a connection to the cluster that the options name. `bootstrap`: the addresses that it connects to. */
 export async function withAdmin<T>(
   io: CliIo,
   options: GlobalOptions,
@@ -22,13 +23,28 @@ export async function withAdmin<T>(
 ): Promise<T> {
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
   const { bootstrap, config } = await whereToAsk(options);
-  const admin = await io.openAdmin({ bootstrap, timeoutMs, ...(await shownToControllers(options, config)) });
-  const done = new AbortController();
-  void tellWhyItWaits(io, admin, done.signal);
+  const shown = await shownToControllers(options, config);
+  return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
+    const done = new AbortController();
+    void tellWhyItWaits(io, admin, done.signal);
+    try {
+      return await work(admin, bootstrap);
+    } finally {
+      done.abort();
+    }
+  });
+}
+
+/** Connects to these controllers, runs `work`, and always closes the connection. */
+export async function withConnection<T>(
+  io: CliIo,
+  to: OpenAdminOptions,
+  work: (admin: Admin) => Promise<T>,
+): Promise<T> {
+  const admin = await io.openAdmin(to);
   try {
-    return await work(admin, bootstrap);
+    return await work(admin);
   } finally {
-    done.abort();
     await admin.close();
   }
 }

@@ -7,7 +7,8 @@ import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
 import type { CliIo } from './cli-io.ts';
 import type { OptionsOf } from './command.ts';
-import { option, usageError } from './options.ts';
+import { usageError } from './errors.ts';
+import { option } from './options.ts';
 
 export const YES = option('--yes', 'do not ask for confirmation');
 

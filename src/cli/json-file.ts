@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { messageOf } from '../base/error.ts';
 import { fileText } from '../config/file-text.ts';
-import { usageError } from './options.ts';
+import { usageError } from './errors.ts';
 
 /** `example` is a valid file, for the error message. */
 export function readJsonFile<T>(file: string, schema: ZodType<T>, example: string): T {

@@ -1,9 +1,12 @@
 /** Writes new files, and never overwrites existing ones. */
+
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { messageOf, QuorateError } from '../base/error.ts';
+import { messageOf } from '../base/error.ts';
+import type { Random } from '../base/random.ts';
+import { randomUuid } from '../base/uuid.ts';
 import { NodeDisk } from '../engine/storage/node-disk.ts';
-import { usageError } from './options.ts';
+import { stateError, usageError } from './errors.ts';
 
 /** Throws INVALID_ARGUMENT if the file exists or cannot be written. */
 export function writeNewFile(file: string, text: string): void {
@@ -18,13 +21,20 @@ export function isDirectory(path: string): boolean {
   return existsSync(path) && statSync(path).isDirectory();
 }
 
-/** Call this before the work for a large file begins. Throws STORAGE_STATE. */
-export function checkNotThere(path: string): void {
-  if (existsSync(path)) throw new QuorateError('STORAGE_STATE', `${path} exists already: choose another name`);
+export function checkDirectory(path: string): void {
+  if (!isDirectory(path)) throw usageError(`there is no directory ${path}`);
 }
 
-/** Writes the file under the name `part` until it is complete and flushed. Returns its size. Removes it after a failure. */
-export function writeNewLargeFile(path: string, part: string, bytes: Iterable<Uint8Array>): number {
+/** Call this before the work for a large file begins. */
+export function checkNewFile(path: string): void {
+  if (existsSync(path)) throw stateError(`${path} exists already: choose another name`);
+  checkDirectory(dirname(path));
+}
+
+/** Writes the file under another name until it is complete and flushed. Returns its size. Removes it after a failure. */
+export function writeNewLargeFile(path: string, bytes: Iterable<Uint8Array>, random: Random): number {
+  // A unique name, because another process may save to the same file.
+  const part = `${basename(path)}.${randomUuid(random)}.part`;
   const disk = new NodeDisk(dirname(path));
   let position = 0;
   try {
@@ -33,7 +43,7 @@ export function writeNewLargeFile(path: string, part: string, bytes: Iterable<Ui
       position += chunk.length;
     }
     disk.runSync([{ kind: 'flush', path: part }]);
-    checkNotThere(path);
+    checkNewFile(path);
   } catch (thrown) {
     disk.runSync([{ kind: 'remove', path: part }]);
     throw thrown;

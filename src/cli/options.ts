@@ -1,6 +1,5 @@
 /** Declares options and parses their values. Has the options that several commands share. */
 import { Argument, type InferOptions, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { QuorateError } from '../base/error.ts';
 import { addressText, parseAddressList } from '../config/address.ts';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
 
@@ -107,7 +106,12 @@ export function gather(text: string, before: readonly string[] | undefined): rea
   return [...(before ?? []), text];
 }
 
-/** An error for a wrong combination of options. */
-export function usageError(message: string): QuorateError {
-  return new QuorateError('INVALID_ARGUMENT', message);
+/** The first item that is there twice, to reject it; undefined: all differ. */
+export function repeated<T>(items: readonly T[]): T | undefined {
+  const seen = new Set<T>();
+  for (const item of items) {
+    if (seen.has(item)) return item;
+    seen.add(item);
+  }
+  return undefined;
 }

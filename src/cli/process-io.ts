@@ -1,4 +1,5 @@
 /** The real environment of the CLI: streams, signals, clock and connections. */
+
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -7,6 +8,7 @@ import { systemRandom } from '../client/system-random.ts';
 import { ownVersion } from '../server/node/own-version.ts';
 import { standardStream } from '../server/node/standard-stream.ts';
 import { writeWhole } from '../server/node/write-whole.ts';
+import type { Admin, OpenAdminOptions } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
 import { terminalQuestion } from './confirm.ts';
 import { typedLines } from './typed-lines.ts';
@@ -28,8 +30,8 @@ export function processIo(): CliIo {
     wallMs: () => Date.now(),
     monotonicMs: () => performance.now(),
     pause: (ms, over) => sleep(ms, undefined, over && { signal: over, ref: false }).catch(() => undefined),
-    // Loaded only by commands that need them. Other commands start four times as fast without them.
-    openAdmin: async (options) => (await import('./open-admin.ts')).openAdmin(options),
+    // These load their modules only when they are called. Other commands start four times as fast without them.
+    openAdmin,
     isServing: async (question) => (await import('../client/is-serving.ts')).isServing(question),
     openLogger: async (node) =>
       (await import('../server/node/logger.ts')).createLogger({
@@ -49,6 +51,16 @@ export function processIo(): CliIo {
       return signal;
     },
   };
+}
+
+/** Short, because users wait for the message that no controller answers. */
+const UNREACHABLE_AFTER_MS = 5000;
+
+/** The connection is made by the first command. */
+async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions): Promise<Admin> {
+  const { AdminClient } = await import('../client/admin-client.ts');
+  const unreachableAfterMs = Math.min(UNREACHABLE_AFTER_MS, timeoutMs);
+  return AdminClient.connect({ bootstrap, timeoutMs, unreachableAfterMs, ...(tls && { tls }), ...(sasl && { sasl }) });
 }
 
 /**

@@ -1,11 +1,17 @@
-import type { Config } from '../config/config.ts';
+import type { Config, NodeConfig } from '../config/config.ts';
 import { loadConfigOrDefault } from '../config/load-config.ts';
+import { nodeConfig } from '../config/node-config.ts';
 import type { CliIo } from './cli-io.ts';
-import type { GlobalOptions } from './options.ts';
+import type { GlobalOptions, NodeOptions } from './options.ts';
 
 /** Loads the configuration that the options name, or the default one. Prints warnings on standard error. */
 export function readConfig(io: CliIo, options: GlobalOptions): Config {
   const { config, warnings } = loadConfigOrDefault(options.config);
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   return config;
+}
+
+/** The configuration of the controller that the options name. */
+export function readNode(io: CliIo, options: NodeOptions): NodeConfig {
+  return nodeConfig(readConfig(io, options), options.nodeId ?? null);
 }

@@ -1,12 +1,14 @@
 /** TLS files and login of a command: from the command line, or else from the configuration. */
+
 import type { ClientTls } from '../client/client-tls.ts';
-import type { Config } from '../config/config.ts';
+import type { Sections } from '../config/config.ts';
 import { thisMachine } from '../config/surroundings.ts';
 import type { ShownToControllers } from './admin.ts';
-import { type GlobalOptions, usageError } from './options.ts';
+import { usageError } from './errors.ts';
+import type { GlobalOptions } from './options.ts';
 
 /** `config` is the configuration with the addresses of the cluster; null: they come from the command line. */
-export async function shownToControllers(options: GlobalOptions, config: Config | null): Promise<ShownToControllers> {
+export async function shownToControllers(options: GlobalOptions, config: Sections | null): Promise<ShownToControllers> {
   const { tlsCa, tlsCert, tlsKey, commandConfig } = options;
   if (commandConfig === undefined)
     return { tls: clientTls(options, config), sasl: config?.security.client.sasl ?? null };
@@ -17,7 +19,7 @@ export async function shownToControllers(options: GlobalOptions, config: Config 
 }
 
 /** null: plain text. */
-export function clientTls(options: GlobalOptions, config: Config | null): ClientTls | null {
+export function clientTls(options: GlobalOptions, config: Sections | null): ClientTls | null {
   const { tlsCa, tlsCert, tlsKey } = options;
   // The user passed the content of a file. An error that quotes it would print the key.
   if ([tlsCa, tlsCert, tlsKey].some((file) => file?.includes('-----BEGIN') === true)) {
@@ -37,7 +39,7 @@ export function clientTls(options: GlobalOptions, config: Config | null): Client
   return { caFile: tlsCa ?? configured?.caFile ?? null, ...own };
 }
 
-function configuredTls({ security }: Config): ClientTls | null {
+function configuredTls({ security }: Sections): ClientTls | null {
   const { listeners, client } = security;
   if (listeners.QUORATE.protocol === 'plaintext') return null;
   const { sasl: _, ...files } = client;

@@ -7,7 +7,7 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { addressText } from '../../config/address.ts';
 import type { CliIo } from '../cli-io.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 import { kafkaBrokerCommand, withoutParent, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 import { DevProcess } from './dev-process.ts';

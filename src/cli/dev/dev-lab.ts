@@ -3,7 +3,7 @@ import type { QuorateError } from '../../base/error.ts';
 import type { Lab, LabProcess, LabRequest } from '../../server/console/api.ts';
 import type { Route } from '../../server/http/http-route.ts';
 import { json } from '../../server/http/json-answer.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 import type { DevCluster } from './dev-cluster.ts';
 import type { DevProcess } from './dev-process.ts';
 

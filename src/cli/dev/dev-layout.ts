@@ -5,7 +5,7 @@ import type { Random } from '../../base/random.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import type { Config } from '../../config/config.ts';
 import { loadConfig, parseConfig } from '../../config/load-config.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 
 export interface DevOptions {
   readonly dir: string;

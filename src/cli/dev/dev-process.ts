@@ -1,6 +1,6 @@
 /** One process of `quorate dev`. It can be paused, disconnected, stopped and started again. */
 
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
 import { DevChild, type DevChildOptions } from './dev-child.ts';
 

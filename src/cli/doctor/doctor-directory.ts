@@ -1,16 +1,16 @@
 /** Checks a controller's directory: it must exist, belong to this user, match the configuration and have free space. */
+
 import { accessSync, constants, existsSync, statfsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
 import { holderOf } from '../../engine/storage/directory-lock.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
-import { identityProblem, readIdentity } from '../storage/format-node.ts';
+import { caught } from '../errors.ts';
+import { formatCommand, identityProblem, readIdentity } from '../storage/format-node.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 export interface DirectoryFindings {
@@ -44,15 +44,11 @@ function lackOfDirectory(config: NodeConfig): Finding | null {
   const { dir } = config;
   try {
     const found = statIfThere(dir);
-    if (found === null) return problem('directory', `${dir} does not exist: ${howToFormat(config)}`);
+    if (found === null) return problem('directory', `${dir} does not exist: run \`${formatCommand(config)}\``);
     return found.isDirectory() ? null : problem('directory', `${dir} is not a directory: move it away`);
   } catch (thrown) {
     return problem('directory', `${dir} cannot be read (${messageOf(thrown)}): check its path and permissions`);
   }
-}
-
-function howToFormat({ file, nodeId, clusterId }: NodeConfig): string {
-  return `run \`quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)}${configFlag(file)} --node-id ${nodeId}\``;
 }
 
 function accessProblem(dir: string): Finding | null {
@@ -61,10 +57,8 @@ function accessProblem(dir: string): Finding | null {
     try {
       accessSync(path, constants.R_OK | constants.W_OK | constants.X_OK);
     } catch (thrown) {
-      return problem(
-        'directory',
-        `this user cannot read and write in ${path} (${messageOf(thrown)}): change its owner or permissions`,
-      );
+      const what = `this user cannot read and write in ${path} (${messageOf(thrown)})`;
+      return problem('directory', `${what}: change its owner or permissions`);
     }
   }
   return null;
@@ -78,12 +72,12 @@ function ownerFinding(dir: string, owner: number): Finding {
 }
 
 function lookAtFormat(config: NodeConfig): { readonly finding: Finding; readonly clusterId: string | null } {
-  const { dir, clusterId, nodeId } = config;
+  const { dir, clusterId } = config;
   try {
     const identity = readIdentity(dir);
     if (identity === null)
-      return { finding: problem('format', `${dir} is not formatted: ${howToFormat(config)}`), clusterId };
-    const mismatch = identityProblem(identity, { dir, clusterId, nodeId });
+      return { finding: problem('format', `${dir} is not formatted: run \`${formatCommand(config)}\``), clusterId };
+    const mismatch = identityProblem(identity, config);
     if (mismatch !== null) return { finding: problem('format', mismatch), clusterId };
     const disk = new NodeDisk(dir);
     readFormatted(disk);
@@ -101,12 +95,9 @@ function lookAtFormat(config: NodeConfig): { readonly finding: Finding; readonly
 /** Why the quorum state is missing or corrupt, which prevents a start; null: it is fine. It must not be restored from a backup. */
 function ballotLoss(disk: NodeDisk): string | null {
   const todo = 'restore this node from the others (quorate storage repair), or, if it has never run, format it again';
-  try {
-    return loadQuorumState(disk) === null ? `${QUORUM_STATE} is missing: ${todo}` : null;
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError)) throw thrown;
-    return `${thrown.message}: ${todo}`;
-  }
+  const state = caught(() => loadQuorumState(disk));
+  if (state instanceof QuorateError) return `${state.message}: ${todo}`;
+  return state === null ? `${QUORUM_STATE} is missing: ${todo}` : null;
 }
 
 function lockFinding(dir: string, holder: number | null): Finding {

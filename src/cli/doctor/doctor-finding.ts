@@ -1,11 +1,9 @@
 /** The result of one check of `quorate doctor`. */
 
-export type FindingStatus = 'ok' | 'warning' | 'problem';
-
 export interface Finding {
   /** Stable name of the check. */
   readonly check: string;
-  readonly status: FindingStatus;
+  readonly status: 'ok' | 'warning' | 'problem';
   /** The result, and what to do if there is a problem. */
   readonly message: string;
 }

@@ -4,7 +4,6 @@ import { messageOf } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
-import type { Endpoint } from '../../raft/voters.ts';
 import type { Admin } from '../admin.ts';
 import { tryPort } from '../bind-error.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
@@ -49,7 +48,7 @@ async function lookAtPort(view: NetworkView, port: PortConfig): Promise<Finding>
 
 async function lookAtPeer(
   view: NetworkView,
-  { id, endpoints }: { readonly id: number; readonly endpoints: readonly Endpoint[] },
+  { id, endpoints }: NodeConfig['controllers'][number],
 ): Promise<readonly Finding[]> {
   const endpoint = endpoints.find(({ name }) => name === 'QUORATE');
   if (endpoint === undefined) return [];
@@ -80,7 +79,7 @@ async function lookAtPeer(
 
 async function lookAtClock(
   admin: Admin,
-  wallMs: NetworkView['wallMs'],
+  wallMs: () => number,
   who: string,
   address: string,
 ): Promise<readonly Finding[]> {

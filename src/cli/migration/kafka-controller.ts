@@ -2,7 +2,7 @@
  * Writes metadata for a controller of Apache Kafka: a snapshot, into a directory that Kafka's own tool has formatted and no
  * controller has used. Kafka's controllers begin their log after it.
  */
-import { QuorateError } from '../../base/error.ts';
+
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
@@ -22,11 +22,11 @@ import { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
 import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
-import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
 import type { Voter } from '../../raft/voters.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
-import { batchesOf } from './kafka-log.ts';
+import { stateError } from '../errors.ts';
+import { batchesOf, votersOf } from './kafka-log.ts';
 
 /** Id of the snapshot that `kafka-storage format` writes if the voters are in the log. */
 const FORMATTED: OffsetAndEpoch = { offset: offset(0), epoch: epoch(0) };
@@ -43,14 +43,12 @@ export interface MetadataForKafka {
 /** The cluster and node of the directory. Throws STORAGE_STATE if it is not formatted, or not new. */
 export function newKafkaDirectory(disk: Disk): MetaProperties {
   const properties = loadMetaProperties(disk);
-  if (properties === null)
-    throw new QuorateError('STORAGE_STATE', 'it has no meta.properties: format it with kafka-storage first');
+  if (properties === null) throw stateError('it has no meta.properties: format it with kafka-storage first');
   const used = disk.list(LOG_DIRECTORY).filter((name) => {
     const id = snapshotIdOf(name);
     return segmentBaseOffset(name) !== null || (id !== null && id.offset > 0);
   });
-  if (used.length > 0)
-    throw new QuorateError('STORAGE_STATE', `a controller has used it (${used[0]}): format an empty directory`);
+  if (used.length > 0) throw stateError(`a controller has used it (${used[0]}): format an empty directory`);
   return properties;
 }
 
@@ -106,13 +104,8 @@ export function writeLogForKafka(
   const leftOut: string[] = [];
   disk.runSync([{ kind: 'makeDirectory', path: '' }]);
   if (state !== null || voters !== null) {
-    const snapshot = {
-      id: start,
-      state: state ?? new MetadataState(),
-      lastContainedLogTimestampMs: lastAppendMs,
-      voters,
-    };
-    leftOut.push(...writeForKafka(disk, snapshot));
+    const head = { id: start, lastContainedLogTimestampMs: lastAppendMs, voters };
+    leftOut.push(...writeForKafka(disk, { ...head, state: state ?? new MetadataState() }));
   }
   const path = segmentPath(start.offset);
   disk.runSync([{ kind: 'makeDirectory', path: LOG_DIRECTORY }]);
@@ -153,15 +146,5 @@ function* storedBytes(encoder: SnapshotEncoder, state: MetadataState): Generator
 function votersIn(disk: Disk): readonly Voter[] | null {
   const path = snapshotPath(FORMATTED);
   if (disk.size(path) === null) return null;
-  const records = [...batchesOf(disk, path, false)].flatMap((batch) => (batch.control ? batch.records : []));
-  const found = records.find((record): record is Extract<KafkaControlRecord, { name: 'VotersRecord' }> => {
-    return record.name === 'VotersRecord';
-  });
-  if (found === undefined) return null;
-  return found.fields.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => ({
-    id: voterId,
-    directoryId: voterDirectoryId,
-    endpoints,
-    kraftVersion: { min: kRaftVersionFeature.minSupportedVersion, max: kRaftVersionFeature.maxSupportedVersion },
-  }));
+  return votersOf([...batchesOf(disk, path, false)].flatMap((batch) => (batch.control ? batch.records : [])));
 }

@@ -1,8 +1,12 @@
 /** Reads the batches in the files of a Kafka controller. */
+
 import { QuorateError } from '../../base/error.ts';
 import { ChunkedFile } from '../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { type DecodedKafkaBatch, readBatches } from '../../net/kafka/log/read-batches.ts';
+import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
+import type { Voter } from '../../raft/voters.ts';
+import { caught } from '../errors.ts';
 
 /** Offset and length, which come before the rest of a batch. */
 const PREFIX_BYTES = 12;
@@ -18,11 +22,12 @@ export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean): 
   for (let position = 0; position < file.size; ) {
     const length = lengthAt(file, position);
     const isWhole = length !== null && position + length <= file.size;
-    const batches = isWhole ? read(file, position, length) : 'the file ends within a batch';
-    if (typeof batches === 'string') {
+    const batches = isWhole ? caught(() => readBatches(file.at(position, length))) : null;
+    if (batches === null || batches instanceof QuorateError) {
       const isLast = !isWhole || position + length === file.size;
       if (mayBeTorn && isLast) return;
-      throw new QuorateError('CORRUPT', `${path}, position ${position}: ${batches}`);
+      const why = batches?.message ?? 'the file ends within a batch';
+      throw new QuorateError('CORRUPT', `${path}, position ${position}: ${why}`);
     }
     yield* batches;
     position += length ?? 0;
@@ -38,11 +43,14 @@ function lengthAt(file: ChunkedFile, position: number): number | null {
   return PREFIX_BYTES + Math.max(0, length);
 }
 
-function read(file: ChunkedFile, position: number, length: number): readonly DecodedKafkaBatch[] | string {
-  try {
-    return readBatches(file.at(position, length));
-  } catch (thrown) {
-    if (thrown instanceof QuorateError) return thrown.message;
-    throw thrown;
-  }
+/** The voters in the last of these records that has any; null: none has. */
+export function votersOf(records: readonly KafkaControlRecord[]): readonly Voter[] | null {
+  const found = records.findLast((record) => record.name === 'VotersRecord');
+  if (found === undefined) return null;
+  return found.fields.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => ({
+    id: voterId,
+    directoryId: voterDirectoryId,
+    endpoints,
+    kraftVersion: { min: kRaftVersionFeature.minSupportedVersion, max: kRaftVersionFeature.maxSupportedVersion },
+  }));
 }

@@ -2,9 +2,9 @@
  * Reads the metadata in the directory of a Kafka controller into a state: its newest snapshot, and the log after it. Records in the
  * log count even if they are not committed, as they would for the next leader. A transaction that is open at the end does not count.
  */
+
 import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import type { Uuid } from '../../base/uuid.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import type { TailRecord } from '../../engine/storage/log-tail.ts';
@@ -19,7 +19,9 @@ import type { SingleRecord } from '../../metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
-import { batchesOf } from './kafka-log.ts';
+import type { Voter } from '../../raft/voters.ts';
+import { stateError } from '../errors.ts';
+import { batchesOf, votersOf } from './kafka-log.ts';
 
 /** The first metadata.version whose records have everything that Quorate stores. */
 const LEAST_METADATA_VERSION = 17;
@@ -37,15 +39,9 @@ export interface KafkaMetadata {
   /** Brokers may still use ZooKeeper, so Kafka's controllers write to it too. */
   readonly isMigrating: boolean;
   /** The newest voters in snapshot and log; null: controller.quorum.voters has them. */
-  readonly voters: readonly KafkaVoter[] | null;
+  readonly voters: readonly Voter[] | null;
   /** From this offset on, each record in the log corresponds to exactly one of Quorate's. */
   readonly tailStart: number;
-}
-
-export interface KafkaVoter {
-  readonly id: number;
-  readonly directoryId: Uuid;
-  readonly endpoints: readonly { readonly name: string; readonly host: string; readonly port: number }[];
 }
 
 /**
@@ -54,20 +50,17 @@ export interface KafkaVoter {
  */
 export function readKafkaMetadata(disk: DiskReader, end: number = Number.POSITIVE_INFINITY): KafkaMetadata {
   const properties = loadMetaProperties(disk);
-  if (properties === null) throw new QuorateError('STORAGE_STATE', 'it has no meta.properties, so it is not formatted');
+  if (properties === null) throw stateError('it has no meta.properties, so it is not formatted');
   if (isMadeHere(disk)) {
     const what = "it is the directory of one of Quorate's controllers, not of Kafka's";
-    throw new QuorateError('STORAGE_STATE', `${what}: to save its metadata, use quorate snapshot save`);
+    throw stateError(`${what}: to save its metadata, use quorate snapshot save`);
   }
   const names = disk.list(LOG_DIRECTORY);
   const snapshots = names.map(snapshotIdOf).filter((id) => id !== null);
   const snapshotId = snapshots.sort((a, b) => a.offset - b.offset).at(-1) ?? null;
   const segments = names.filter((name) => segmentBaseOffset(name) !== null);
   if (snapshotId === null && segments.length === 0)
-    throw new QuorateError(
-      'STORAGE_STATE',
-      `it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`,
-    );
+    throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
   const fold = new KafkaFold();
   if (snapshotId !== null) fold.snapshot(snapshotId, batchesOf(disk, snapshotPath(snapshotId), false));
   for (const batch of logBatches(disk)) if (batch.endOffset <= end) fold.batch(batch);
@@ -107,15 +100,12 @@ const NO_OP = { kind: 'NoOp' } as const;
 export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
   if (isMigrating) {
     const what = 'its move from ZooKeeper is not finished, and Quorate writes nothing to ZooKeeper';
-    throw new QuorateError('STORAGE_STATE', `${what}: start Kafka's controllers, finish the move, and stop them`);
+    throw stateError(`${what}: start Kafka's controllers, finish the move, and stop them`);
   }
   const { metadataVersion } = state.features;
   if (metadataVersion >= LEAST_METADATA_VERSION) return;
   const what = `its metadata.version is ${metadataVersion}, and at least ${LEAST_METADATA_VERSION} is needed`;
-  throw new QuorateError(
-    'STORAGE_STATE',
-    `${what}: start Kafka's controllers, raise it with kafka-features, and stop them`,
-  );
+  throw stateError(`${what}: start Kafka's controllers, raise it with kafka-features, and stop them`);
 }
 
 /** Reads a single Kafka snapshot. Throws CORRUPT. */
@@ -134,7 +124,7 @@ class KafkaFold {
   #lastAppendMs = 0;
   #stateEnd = 0;
   #isMigrating = false;
-  #voters: readonly KafkaVoter[] | null = null;
+  #voters: readonly Voter[] | null = null;
   #tailStart = 0;
   /** A record since `#tailStart` does not correspond to exactly one of Quorate's, or the metadata.version is not known yet. */
   #hasForeign = true;
@@ -190,13 +180,10 @@ class KafkaFold {
   }
 
   #control(records: readonly KafkaControlRecord[]): void {
-    for (const record of records) {
-      if (record.name !== 'VotersRecord') continue;
-      this.#voters = record.fields.voters.map((voter) => {
-        return { id: voter.voterId, directoryId: voter.voterDirectoryId, endpoints: voter.endpoints };
-      });
-      this.#hasForeign = true;
-    }
+    const voters = votersOf(records);
+    if (voters === null) return;
+    this.#voters = voters;
+    this.#hasForeign = true;
   }
 
   /** A tail can begin here if no transaction is open, and the metadata.version is known. */

@@ -2,22 +2,20 @@
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
 import { loadKafkaBroker } from '../../config/kafka-broker.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo, RunningController } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
-import { NODE, option, usageError } from '../options.ts';
-import { readConfig } from '../read-config.ts';
+import { stateError, usageError } from '../errors.ts';
+import { NODE, option } from '../options.ts';
+import { readNode } from '../read-config.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
-import { checkIdentity, formatNode, readIdentity } from '../storage/format-node.ts';
+import { checkIdentity, formatCommand, formatNode, readIdentity } from '../storage/format-node.ts';
 import { planFormat, warnOfClusterId } from '../storage/format-plan.ts';
 
 /** Messages from `quorate dev` to the controllers that it has started. */
@@ -57,28 +55,23 @@ function checkFormatted(io: CliIo, config: NodeConfig, options: ControllerOption
   const { dir, file, nodeId } = config;
   const clusterId = options.clusterId?.trim() ?? config.clusterId;
   const identity = readIdentity(dir);
-  const broker = identity === null ? loadKafkaBroker(options.config) : null;
-  if (broker !== null) refuseKafkaMetadata(broker, dir, file);
-  if (identity === null && options.formatIfEmpty === true) {
-    if (clusterId === null) {
-      const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
-      throw new QuorateError(
-        'STORAGE_STATE',
-        `${what}. \`quorate storage random-uuid\` creates one; use the same for all controllers`,
-      );
-    }
-    // The controllers of the configuration are the first voters. If a quorum already works, this one follows it without a vote.
-    const plan = planFormat({ clusterId }, config, io.random);
-    warnOfClusterId(io, plan);
-    formatNode(plan, io.wallMs());
-    io.err(`Formatted ${dir} for controller ${nodeId} of cluster ${plan.clusterId}.\n`);
+  if (identity !== null) {
+    checkIdentity(identity, { dir, clusterId, nodeId });
     return;
   }
-  if (identity === null) {
-    const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)}${configFlag(file)} --node-id ${nodeId}`;
-    throw new QuorateError('STORAGE_STATE', `${dir} is not formatted. Run \`${how}\` first`);
+  const broker = loadKafkaBroker(options.config);
+  if (broker !== null) refuseKafkaMetadata(broker, dir, file);
+  if (options.formatIfEmpty !== true)
+    throw stateError(`${dir} is not formatted. Run \`${formatCommand({ file, nodeId, clusterId })}\` first`);
+  if (clusterId === null) {
+    const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
+    throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all controllers`);
   }
-  checkIdentity(identity, { dir, clusterId, nodeId });
+  // The controllers of the configuration are the first voters. If a quorum already works, this one follows it without a vote.
+  const plan = planFormat({ clusterId }, config, io.random);
+  warnOfClusterId(io, plan);
+  formatNode(plan, io.wallMs());
+  io.err(`Formatted ${dir} for controller ${nodeId} of cluster ${plan.clusterId}.\n`);
 }
 
 /** null: the controller was told to stop while it waited for disk space. */
@@ -105,7 +98,7 @@ export async function runController(
 ): Promise<void> {
   const { io } = context;
   const { interrupted } = io;
-  const written = nodeConfig(readConfig(io, options), options.nodeId ?? null);
+  const written = readNode(io, options);
   const config = options.http === undefined ? written : { ...written, http: options.http };
   if (options.clusterId !== undefined && options.formatIfEmpty !== true)
     throw usageError('--cluster-id needs --format-if-empty');

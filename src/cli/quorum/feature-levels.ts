@@ -1,5 +1,5 @@
 /** Reads feature levels from the command line: `name=level`, or a release of Kafka. */
-import { findMetadataVersion, metadataVersionName } from '../../config/metadata-versions.ts';
+import { DEFAULT_METADATA_VERSION, findMetadataVersion, metadataVersionName } from '../../config/metadata-versions.ts';
 import {
   ELIGIBLE_LEADER_REPLICAS,
   ELR_FEATURE,
@@ -9,12 +9,7 @@ import {
   OLDEST_METADATA_VERSION,
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
-import { usageError } from '../options.ts';
-
-export interface LevelOptions {
-  readonly releaseVersion?: string;
-  readonly feature?: readonly string[];
-}
+import { usageError } from '../errors.ts';
 
 /** Reads `name=level`. Each feature may occur once. */
 export function readFeatures(texts: readonly string[]): ReadonlyMap<string, number> {
@@ -28,12 +23,15 @@ export function readFeatures(texts: readonly string[]): ReadonlyMap<string, numb
 }
 
 /** The levels of a new cluster: those of the release, overridden by single features. */
-export function firstLevels(options: LevelOptions, defaultVersion: number): ReadonlyMap<string, number> {
-  const given = readFeatures(options.feature ?? []);
+export function firstLevels(
+  releaseVersion: string | undefined,
+  features: readonly string[],
+): ReadonlyMap<string, number> {
+  const given = readFeatures(features);
   const byFeature = given.get(METADATA_VERSION);
-  if (options.releaseVersion !== undefined && byFeature !== undefined)
+  if (releaseVersion !== undefined && byFeature !== undefined)
     throw usageError('Use --release-version instead of --feature metadata.version=X to avoid ambiguity');
-  const version = options.releaseVersion === undefined ? defaultVersion : readRelease(options.releaseVersion);
+  const version = releaseVersion === undefined ? DEFAULT_METADATA_VERSION : readRelease(releaseVersion);
   const metadataVersion = byFeature ?? version;
   const levels = new Map([[METADATA_VERSION, metadataVersion], ...levelsOfRelease(metadataVersion), ...given]);
   if ((levels.get(ELR_FEATURE) ?? 0) > 0 && metadataVersion < ELIGIBLE_LEADER_REPLICAS) {

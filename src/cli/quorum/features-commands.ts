@@ -10,7 +10,8 @@ import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
-import { gather, MAX_INT32, option, usageError, wholeNumber } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { gather, MAX_INT32, option, wholeNumber } from '../options.ts';
 import { readFeatures, readRelease } from './feature-levels.ts';
 
 const LEVELS = [

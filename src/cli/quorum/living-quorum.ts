@@ -1,48 +1,55 @@
 /** Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the newer epoch. */
-import { type ErrorCode, QuorateError } from '../../base/error.ts';
+
+import type { ErrorCode } from '../../base/error.ts';
+import { orWhy } from '../../client/health/survey.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
-import type { ShownToControllers } from '../admin.ts';
 import type { CliIo } from '../cli-io.ts';
+import { withConnection } from '../cluster-access.ts';
+import { stateError } from '../errors.ts';
+import type { GlobalOptions } from '../options.ts';
+import { shownToControllers } from '../tls-options.ts';
 
 /** Errors which mean that no controller answers, or that none knows a leader. */
 const SAYS_NOBODY_LEADS: readonly ErrorCode[] = ['UNREACHABLE', 'REQUEST_TIMED_OUT', 'NOT_CONTROLLER'];
 /** How long to wait for a controller that may still lead. */
 const LEADER_WAIT_MS = 3000;
 
-/**
- * Throws STORAGE_STATE, with the advice `todo`, if another configured controller knows a leader of this cluster. If `expects` accepts the
- * quorum, it does not throw.
- */
+interface NewQuorum {
+  readonly clusterId: string;
+  /** The advice in the error. */
+  readonly todo: string;
+  /** Whether the working quorum waits for this controller. Then there is no error. */
+  readonly expects?: (quorum: QuorumDescription) => boolean;
+}
+
+/** Throws STORAGE_STATE if another configured controller knows a leader of this cluster. */
 export async function refuseIfLed(
   io: CliIo,
-  { nodeId, controllers }: NodeConfig,
-  {
-    clusterId,
-    todo,
-    expects = () => false,
-    ...shown
-  }: ShownToControllers & {
-    readonly clusterId: string;
-    readonly todo: string;
-    readonly expects?: (quorum: QuorumDescription) => boolean;
-  },
+  options: GlobalOptions,
+  node: NodeConfig,
+  planned: NewQuorum,
 ): Promise<void> {
-  const others = controllers.filter(({ id }) => id !== nodeId);
-  const bootstrap = others.flatMap(({ endpoints }) => quorateAddresses(endpoints));
-  if (bootstrap.length === 0) return;
-  const admin = await io.openAdmin({ bootstrap, timeoutMs: LEADER_WAIT_MS, tls: shown.tls, sasl: shown.sasl });
-  let quorum: QuorumDescription;
-  try {
-    quorum = await admin.describeQuorum();
-  } catch (thrown) {
-    if (thrown instanceof QuorateError && SAYS_NOBODY_LEADS.includes(thrown.code)) return;
-    throw thrown;
-  } finally {
-    await admin.close();
-  }
-  if (quorum.clusterId !== clusterId || expects(quorum)) return;
+  const to = {
+    bootstrap: otherControllers(node),
+    timeoutMs: LEADER_WAIT_MS,
+    ...(await shownToControllers(options, node)),
+  };
+  if (to.bootstrap.length === 0) return;
+  const quorum = await withConnection(io, to, (admin) =>
+    orWhy(
+      () => admin.describeQuorum(),
+      ({ code }) => !SAYS_NOBODY_LEADS.includes(code),
+    ),
+  );
+  if (typeof quorum === 'string' || quorum.clusterId !== planned.clusterId || planned.expects?.(quorum) === true)
+    return;
   const what = `controller ${quorum.leaderId} leads epoch ${quorum.leaderEpoch}`;
-  throw new QuorateError('STORAGE_STATE', `${what}, so this quorum works; ${todo}`);
+  throw stateError(`${what}, so this quorum works; ${planned.todo}`);
+}
+
+/** The addresses of the other controllers in the configuration. */
+export function otherControllers({ nodeId, controllers }: NodeConfig): readonly string[] {
+  return controllers.filter(({ id }) => id !== nodeId).flatMap(({ endpoints }) => quorateAddresses(endpoints));
 }

@@ -11,7 +11,8 @@ import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { idNumber, option, usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { idNumber, option } from '../options.ts';
 
 const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
 const CONTROLLER = option('--controller-id <id>', 'the controller', idNumber).makeOptionMandatory();

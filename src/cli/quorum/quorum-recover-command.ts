@@ -1,9 +1,7 @@
 /** `quorate quorum recover`: creates a new quorum from one surviving directory after a majority is lost for good. Works offline. */
 
-import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -12,10 +10,10 @@ import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { idNumber, option, usageError } from '../options.ts';
-import { readConfig } from '../read-config.ts';
-import { checkIdentity, namingDirectory, readIdentity } from '../storage/format-node.ts';
-import { shownToControllers } from '../tls-options.ts';
+import { stateError, usageError } from '../errors.ts';
+import { idNumber, option } from '../options.ts';
+import { readNode } from '../read-config.ts';
+import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
 const RECOVER = [
@@ -35,29 +33,23 @@ export const QUORUM_RECOVER_COMMAND = command(
 async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {
   if ((options.dryRun === true) === (options.acceptDataLoss === true))
     throw usageError('give --dry-run to see what may be lost, or --accept-data-loss to do it');
-  const config = readConfig(io, options);
-  const node = nodeConfig(config, options.nodeId ?? null);
+  const node = readNode(io, options);
   const identity = readIdentity(node.dir);
-  if (identity === null) throw new QuorateError('STORAGE_STATE', `${node.dir} is not formatted: nothing to recover`);
+  if (identity === null) throw stateError(`${node.dir} is not formatted: nothing to recover`);
   checkIdentity(identity, node);
   const lock = lockDirectory(node.dir);
   try {
-    const disk = new NodeDisk(node.dir);
-    const plan = planRecovery(
-      namingDirectory(node.dir, () => foldDirectory(disk)),
-      node.endpoints,
-    );
+    const plan = planRecovery(inDirectory(node.dir, foldDirectory), node.endpoints);
     // If there is a leader, the quorum still works.
-    await refuseIfLed(io, node, {
+    await refuseIfLed(io, options, node, {
       clusterId: plan.found.metaProperties.clusterId,
-      ...(await shownToControllers(options, config)),
       todo: 'start this controller and let it catch up',
     });
     const done = options.acceptDataLoss === true;
     if (done) {
       const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;
       await confirm(io, options, `${what}. Changes after offset ${plan.found.end.offset} will be lost`, true);
-      recoverQuorum(disk, plan, io.wallMs());
+      recoverQuorum(new NodeDisk(node.dir), plan, io.wallMs());
     }
     print(planData(node, plan, done), () => [
       ...foundText(node, plan),

@@ -2,23 +2,21 @@
 
 import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
-import { type Config, type NodeConfig, QUORATE } from '../../config/config.ts';
-import { nodeConfig } from '../../config/node-config.ts';
+import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import type { CliContext } from '../cli-context.ts';
 import { runs } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { NODE, type NodeOptions } from '../options.ts';
-import { readConfig } from '../read-config.ts';
+import { readNode } from '../read-config.ts';
 
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
 export const READY_COMMAND = runs([NODE], ready);
 
 async function ready({ io, print, exitWith }: CliContext, options: NodeOptions): Promise<void> {
-  const config = readConfig(io, options);
-  const node = nodeConfig(config, options.nodeId ?? null);
+  const node = readNode(io, options);
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
-  const isReady = await io.isServing({ ...whereItListens(config, node), timeoutMs });
+  const isReady = await io.isServing({ ...whereItListens(node), timeoutMs });
   print({ nodeId: node.nodeId, ready: isReady }, () => [
     isReady
       ? `controller ${node.nodeId} is ready`
@@ -28,10 +26,9 @@ async function ready({ io, print, exitWith }: CliContext, options: NodeOptions):
 }
 
 /** With TLS, use the host name in the certificate. Otherwise avoid a DNS lookup. */
-function whereItListens({ security }: Config, node: NodeConfig): Pick<ServingQuestion, 'address' | 'tls'> {
+function whereItListens({ security, endpoints, ports: [bound] }: NodeConfig): Pick<ServingQuestion, 'address' | 'tls'> {
   const { protocol, caFile } = security.listeners.QUORATE;
-  const reached = node.endpoints.find(({ name }) => name === QUORATE);
-  const [bound] = node.ports;
+  const reached = endpoints.find(({ name }) => name === QUORATE);
   if (protocol !== 'plaintext' && reached !== undefined)
     return { address: addressText(reached), tls: { caFile: security.client.caFile ?? caFile } };
   const host = bound === undefined || isWildcardHost(bound.host) ? '127.0.0.1' : bound.host;

@@ -11,7 +11,8 @@ import {
 } from '../../metadata/security-records.ts';
 import type { AclFilter } from '../../schema/commands/commands.ts';
 import type { OptionsOf } from '../command.ts';
-import { gather, option, usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { gather, option } from '../options.ts';
 
 /** `match` and `any` are only for filters. */
 const PATTERN_CHOICES = ['literal', 'prefixed', 'match', 'any'] as const;

@@ -10,7 +10,8 @@ import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
-import { DRY_RUN, gather, option, usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { DRY_RUN, gather, option } from '../options.ts';
 import { aclsOf, ENTRY, filtersOf, RESOURCE, removalsOf } from './acl-options.ts';
 
 const LIST = [

@@ -1,10 +1,12 @@
 /** Functions that the `certs` commands share: writing certificate files, and the host names of a controller. */
+
 import { closeSync, existsSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { isWildcardHost } from '../../config/address.ts';
 import type { ControllerConfig } from '../../config/config.ts';
 import type { CertificateAndKey } from '../../net/tls/authority.ts';
+import { stateError } from '../errors.ts';
 
 export const DAY_MS = 86_400_000;
 /** New certificates are valid from this long before now, because the clocks of other machines may be behind. */
@@ -20,7 +22,7 @@ export function checkNothingThere(dir: string, files: readonly string[], instead
   const there = files.filter((file) => existsSync(join(dir, file)));
   if (there.length === 0) return;
   const what = `${dir} already has ${there.join(', ')}, and existing certificates are not overwritten`;
-  throw new QuorateError('STORAGE_STATE', `${what}: ${instead}, or move them away`);
+  throw stateError(`${what}: ${instead}, or move them away`);
 }
 
 /** Writes all files or none. Never overwrites a file, even if it was created in the meantime. */

@@ -3,7 +3,7 @@ import type { QuorateError } from '../../base/error.ts';
 import type { RecordOf } from '../../metadata/records.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security-records.ts';
 import { keysOf, newCredential } from '../../net/tls/scram-keys.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 
 const FORM = 'SCRAM-SHA-512=[name=alice,password=…]';
 const KEYS = ['name', 'password', 'iterations', 'salt', 'saltedpassword'] as const;

@@ -7,7 +7,8 @@ import type { CliContext } from '../cli-context.ts';
 import { execute } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { ask, CONSISTENCY } from '../consistency.ts';
-import { DRY_RUN, gather, option, usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { DRY_RUN, gather, option } from '../options.ts';
 import { readSettings } from '../topics/setting-list.ts';
 
 const TYPE_TEXTS: Readonly<Record<QuotaEntityType, string>> = {

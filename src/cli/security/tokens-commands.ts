@@ -8,7 +8,8 @@ import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, CONSISTENCY } from '../consistency.ts';
-import { argument, DRY_RUN, gather, option, usageError, wholeNumber } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { argument, DRY_RUN, gather, option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
 const MOST_MS = 3_153_600_000_000;

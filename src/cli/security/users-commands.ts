@@ -10,7 +10,8 @@ import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
-import { argument, option, usageError, wholeNumber } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { argument, option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
 const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];

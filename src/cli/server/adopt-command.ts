@@ -2,11 +2,9 @@
 
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { loadKafkaBroker } from '../../config/kafka-broker.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -14,14 +12,22 @@ import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import { stateError } from '../errors.ts';
 import { adoptedBase, lastEpochOf } from '../migration/kafka-adoption.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { argument, option } from '../options.ts';
-import { readConfig } from '../read-config.ts';
+import { readNode } from '../read-config.ts';
 import { KAFKA_FOLDER, kafkaMetadataIn } from '../storage/broker-directories.ts';
-import { checkIdentity, checkWritable, formatNode, namingDirectory, readIdentity } from '../storage/format-node.ts';
+import {
+  checkIdentity,
+  checkNotHeld,
+  checkWritable,
+  formatNode,
+  inDirectory,
+  readIdentity,
+} from '../storage/format-node.ts';
 import { planFormat } from '../storage/format-plan.ts';
-import { contentText } from '../storage/state-text.ts';
+import { nodeLines } from '../storage/state-text.ts';
 import { handBack } from './hand-back.ts';
 
 const ADOPT = [
@@ -35,7 +41,7 @@ export const ADOPT_COMMAND = runs(ADOPT, adopt);
 
 async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file: string): Promise<void> {
   const { io, print } = context;
-  const node = nodeConfig(readConfig(io, { ...options, config: file }), null);
+  const node = readNode(io, { ...options, config: file });
   const broker = loadKafkaBroker(file);
   if (options.back === true) return handBack(context, options, { node, broker, file });
   // The directory in which Kafka's own controller keeps its metadata.
@@ -43,26 +49,18 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file
   const source = kafkaMetadataIn(home, node.dir);
   if (source === null) {
     const what = `${home} has no metadata of Kafka's own controller`;
-    throw new QuorateError(
-      'STORAGE_STATE',
-      `${what}: there is nothing to adopt. A new node begins with \`quorate storage format\``,
-    );
+    throw stateError(`${what}: there is nothing to adopt. A new node begins with \`quorate storage format\``);
   }
-  const holder = javaHolderOf(home);
-  if (holder !== null)
-    throw new QuorateError('STORAGE_STATE', `process ${holder} uses ${home}: stop Kafka on this node first`);
-  const found = namingDirectory(source, () => readKafkaMetadata(new NodeDisk(source)));
+  checkNotHeld(home, javaHolderOf(home), 'stop Kafka on this node first');
+  const found = inDirectory(source, readKafkaMetadata);
   checkLevel(found);
-  const lastEpoch = namingDirectory(source, () => lastEpochOf(new NodeDisk(source), found));
+  const lastEpoch = inDirectory(source, (disk) => lastEpochOf(disk, found));
   const identity = readIdentity(source);
   if (identity !== null) checkIdentity(identity, { ...node, dir: source });
   checkWritable(home, 'write to');
   const { clusterId, end } = found;
   const kept = join(node.dir, KAFKA_FOLDER);
-  const lines = [
-    `Node ${node.nodeId} of cluster ${clusterId} has ${contentText(found.state)}.`,
-    `Its log ends at offset ${end.offset}, epoch ${end.epoch}.`,
-  ];
+  const lines = nodeLines(node.nodeId, clusterId, found);
   const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir: node.dir, kept };
   if (options.dryRun === true) {
     print({ ...data, dryRun: true }, () => [
@@ -75,11 +73,10 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file
   if (source === home) setAside(home, node.dir);
   // Remove what an interrupted attempt has left. Kafka's own log is already in `kept`.
   rmSync(join(node.dir, LOG_DIRECTORY), { recursive: true, force: true });
-  const disk = new NodeDisk(kept);
   const plan = planFormat({ clusterId, noInitialControllers: true }, node, io.random);
   const { metadataVersion } = found.state.features;
   const wanted = { ...plan, metadataVersion, voters: votersOf(found, node) };
-  formatNode(wanted, io.wallMs(), adoptedBase(disk, found), [], lastEpoch);
+  formatNode(wanted, io.wallMs(), { base: adoptedBase(new NodeDisk(kept), found), lastEpoch });
   print({ ...data, dryRun: false }, () => [
     ...lines,
     `Quorate's controller goes on with it in ${node.dir}. Kafka's own files are kept in ${kept}.`,

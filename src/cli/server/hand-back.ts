@@ -2,7 +2,6 @@
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { KafkaBroker } from '../../config/kafka-broker.ts';
@@ -14,12 +13,13 @@ import type { Voter } from '../../raft/voters.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, type YES } from '../confirm.ts';
+import { stateError, usageError } from '../errors.ts';
 import { writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
-import { type DRY_RUN, usageError } from '../options.ts';
+import type { DRY_RUN } from '../options.ts';
 import { BROKER_PROPERTIES, brokerHolder, KAFKA_FOLDER } from '../storage/broker-directories.ts';
-import { namingDirectory, readIdentity } from '../storage/format-node.ts';
-import { contentText } from '../storage/state-text.ts';
+import { checkNotHeld, inDirectory, readIdentity } from '../storage/format-node.ts';
+import { nodeLines } from '../storage/state-text.ts';
 
 /** Folder in the controller's directory that keeps the files of Quorate's controller after Kafka's has taken over. */
 const QUORATE_FOLDER = 'quorate';
@@ -37,36 +37,21 @@ export async function handBack(
   }
   const [home] = broker.dirs;
   if (readIdentity(node.dir) === null)
-    throw new QuorateError(
-      'STORAGE_STATE',
-      `${node.dir} has no controller of Quorate's: there is nothing to hand back`,
-    );
-  const pid = holderOf(node.dir) ?? brokerHolder(broker)?.pid;
-  if (pid !== undefined) throw new QuorateError('STORAGE_STATE', `process ${pid} uses ${home}: stop this node first`);
-  const from = new NodeDisk(node.dir);
-  const found = namingDirectory(node.dir, () => foldDirectory(from));
+    throw stateError(`${node.dir} has no controller of Quorate's: there is nothing to hand back`);
+  checkNotHeld(home, holderOf(node.dir) ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
+  const found = inDirectory(node.dir, foldDirectory);
   if (found.state.features.metadataVersion === 0) {
     const what = `${node.dir} has no metadata yet`;
-    throw new QuorateError(
-      'STORAGE_STATE',
-      `${what}: for a new cluster on Kafka alone, run kafka-storage format in empty directories`,
-    );
+    throw stateError(`${what}: for a new cluster on Kafka alone, run kafka-storage format in empty directories`);
   }
   const voters = kafkaVoters(found, node, broker.hasVoters);
-  const { end, state } = found;
-  const lines = [
-    `Node ${node.nodeId} of cluster ${found.metaProperties.clusterId} has ${contentText(state)}.`,
-    `Its log ends at offset ${end.offset}, epoch ${end.epoch}.`,
-  ];
+  const { end } = found;
+  const { clusterId } = found.metaProperties;
+  const lines = nodeLines(node.nodeId, clusterId, found);
   const kept = join(node.dir, QUORATE_FOLDER);
-  const data = {
-    nodeId: node.nodeId,
-    clusterId: found.metaProperties.clusterId,
-    endOffset: end.offset,
-    epoch: end.epoch,
-  };
+  const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir: home, kept };
   if (options.dryRun === true) {
-    print({ ...data, dir: home, kept, dryRun: true }, () => [
+    print({ ...data, dryRun: true }, () => [
       ...lines,
       `Kafka's own controller would go on with it in ${home}. Quorate's files would be kept in ${kept}.`,
     ]);
@@ -75,12 +60,12 @@ export async function handBack(
   await confirm(io, options, `${lines.join(' ')} Kafka's own controller takes it over`);
   const part = join(home, PART_FOLDER);
   rmSync(part, { recursive: true, force: true });
-  const leftOut = writeLogForKafka(new NodeDisk(part), from, voters, found.voters);
+  const leftOut = writeLogForKafka(new NodeDisk(part), new NodeDisk(node.dir), voters, found.voters);
   rmSync(join(home, LOG_DIRECTORY), { recursive: true, force: true });
   renameSync(join(part, LOG_DIRECTORY), join(home, LOG_DIRECTORY));
   rmSync(join(home, BROKER_PROPERTIES), { force: true });
   keep(node.dir, part);
-  print({ ...data, dir: home, kept, leftOut, dryRun: false }, () => [
+  print({ ...data, leftOut, dryRun: false }, () => [
     ...lines,
     `Kafka's own controller goes on with it in ${home}. Quorate's files are kept in ${kept}.`,
     ...leftOut.map((what) => `Left out: ${what}.`),
@@ -115,10 +100,7 @@ function kafkaVoters(
       former?.find(({ id }) => id === voter.id)?.directoryId ?? (dirs.length === 1 ? dirs[0] : undefined);
     if (directoryId === undefined) {
       const what = `the directory of Kafka's controller ${voter.id} is not known`;
-      throw new QuorateError(
-        'STORAGE_STATE',
-        `${what}: name all voters in controller.quorum.voters in the file of each node`,
-      );
+      throw stateError(`${what}: name all voters in controller.quorum.voters in the file of each node`);
     }
     return { ...voter, directoryId, endpoints: voter.endpoints.filter(({ name }) => name === node.kafkaListenerName) };
   });

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CliIo } from '../cli-io.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 import { javaProblem, javaProgram, KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../storage/kafka-release.ts';
 
 /** The command that runs a broker with this .properties file, program first. */

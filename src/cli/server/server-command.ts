@@ -1,7 +1,6 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
 
 import { once } from 'node:events';
-import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
@@ -11,7 +10,7 @@ import { bindError } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
-import { usageError } from '../options.ts';
+import { stateError, usageError } from '../errors.ts';
 import { type ControllerOptions, RUN, runController } from '../quorum/controller-command.ts';
 import { brokerHolder, formatBroker, formattedDirs } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
@@ -61,7 +60,7 @@ function checkFormatted(broker: KafkaBroker, clusterId: string | null, options: 
   if (formattedDirs(broker, clusterId).includes(first) || options.formatIfEmpty === true) return;
   const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)} --ignore-formatted`;
   const file = options.config === undefined ? '' : ` -c ${shellWord(options.config)}`;
-  throw new QuorateError('STORAGE_STATE', `${first} is not formatted for the broker. Run \`${how}${file}\` first`);
+  throw stateError(`${first} is not formatted for the broker. Run \`${how}${file}\` first`);
 }
 
 /** Throws if a directory or port is in use. Otherwise the broker would fail and be restarted again and again. */
@@ -81,8 +80,7 @@ async function untilUnused(io: CliIo, broker: KafkaBroker): Promise<void> {
   for (;;) {
     const holder = brokerHolder(broker);
     if (holder === null) return;
-    if (io.monotonicMs() > end)
-      throw new QuorateError('STORAGE_STATE', `process ${holder.pid} uses ${holder.dir}: stop it first`);
+    if (io.monotonicMs() > end) throw stateError(`process ${holder.pid} uses ${holder.dir}: stop it first`);
     await io.pause(POLL_MS);
   }
 }

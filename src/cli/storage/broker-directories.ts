@@ -1,7 +1,7 @@
 /** Formats the directories of a Kafka broker, and finds out which cluster, node and process they belong to. */
+
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { KafkaBroker } from '../../config/kafka-broker.ts';
@@ -10,6 +10,7 @@ import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { isMadeHere, kafkaMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
+import { stateError } from '../errors.ts';
 import { checkIdentity, checkWritable, isFormatted, readIdentity } from './format-node.ts';
 import { newDirectoryId } from './format-plan.ts';
 
@@ -51,7 +52,7 @@ export const KAFKA_FOLDER = 'kafka';
 export function refuseKafkaMetadata({ dirs: [first] }: KafkaBroker, dir: string, file: string): void {
   if (kafkaMetadataIn(first, dir) === null) return;
   const what = `${first} has the metadata of Kafka's own controller`;
-  throw new QuorateError('STORAGE_STATE', `${what}. To go on with it, run \`quorate adopt ${shellWord(file)}\``);
+  throw stateError(`${what}. To go on with it, run \`quorate adopt ${shellWord(file)}\``);
 }
 
 /**

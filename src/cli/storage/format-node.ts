@@ -1,19 +1,23 @@
 /** Formats a node's directory while no controller runs on it, and finds out which cluster and node it belongs to. */
+
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { configFlag } from '../../config/environment-source.ts';
 import { type FormatRequest, formatDirectory } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { KRAFT_VERSION, METADATA_VERSION } from '../../metadata/features.ts';
 import type { RecordOf } from '../../metadata/records.ts';
+import { caught, stateError } from '../errors.ts';
 import type { FormatPlan } from './format-plan.ts';
 
 /** The cluster and node of a directory; null: it is not formatted, or does not exist. Throws STORAGE_STATE if its file cannot be read. */
 export function readIdentity(dir: string): MetaProperties | null {
-  if (!isDirectory(dir)) return null;
-  return namingDirectory(dir, () => loadMetaProperties(new NodeDisk(dir)));
+  return isDirectory(dir) ? inDirectory(dir, loadMetaProperties) : null;
 }
 
 export function isFormatted(dir: string): boolean {
@@ -48,26 +52,20 @@ export function checkIdentity(found: MetaProperties, wanted: WantedIdentity): vo
   throw new QuorateError(found.clusterId === wanted.clusterId ? 'STORAGE_STATE' : 'INCONSISTENT_CLUSTER_ID', problem);
 }
 
-/** Formats a new directory, completely or not at all. `wallMs`: now. `users`: of a new cluster. `lastEpoch`: the node may have voted in it. */
+/** Formats a new directory, completely or not at all. `wallMs`: now. `users`: of a new cluster. */
 export function formatNode(
-  plan: FormatPlan,
+  { dir, clusterId, nodeId, directoryId, metadataVersion, features, voters }: FormatPlan,
   wallMs: number,
-  base?: FormatRequest['base'],
-  users: readonly RecordOf<'UserScramCredential'>[] = [],
-  lastEpoch?: FormatRequest['lastEpoch'],
+  {
+    users = [],
+    ...more
+  }: Pick<FormatRequest, 'base' | 'lastEpoch'> & { users?: readonly RecordOf<'UserScramCredential'>[] } = {},
 ): void {
-  checkWritable(plan.dir);
-  const { clusterId, nodeId, directoryId, metadataVersion, voters } = plan;
-  namingDirectory(plan.dir, () =>
-    formatDirectory(new NodeDisk(plan.dir), {
-      properties: { clusterId, nodeId, directoryId },
-      bootstrapRecords: [...firstRecords(metadataVersion, plan.features), ...users],
-      metadataVersion,
-      voters,
-      wallMs,
-      ...(base === undefined ? {} : { base }),
-      ...(lastEpoch === undefined ? {} : { lastEpoch }),
-    }),
+  checkWritable(dir);
+  const properties = { clusterId, nodeId, directoryId };
+  const bootstrapRecords = [...firstRecords(metadataVersion, features), ...users];
+  inDirectory(dir, (disk) =>
+    formatDirectory(disk, { properties, bootstrapRecords, metadataVersion, voters, wallMs, ...more }),
   );
 }
 
@@ -107,12 +105,21 @@ function isDirectory(path: string): boolean {
   }
 }
 
-/** Adds the directory to errors: those of `engine/storage` only name files within it. */
-export function namingDirectory<T>(dir: string, work: () => T): T {
-  try {
-    return work();
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError)) throw thrown;
-    throw new QuorateError(thrown.code, `${dir}: ${messageOf(thrown)}`, { cause: thrown });
-  }
+/** Works on the files in a directory. Adds the directory to errors: those of `engine/storage` only name files within it. */
+export function inDirectory<T>(dir: string, work: (disk: NodeDisk) => T): T {
+  const result = caught(() => work(new NodeDisk(dir)));
+  if (result instanceof QuorateError)
+    throw new QuorateError(result.code, `${dir}: ${result.message}`, { cause: result });
+  return result;
+}
+
+/** Throws if a process uses the directory. `pid` null: none does. */
+export function checkNotHeld(dir: string, pid: number | null, todo: string): void {
+  if (pid !== null) throw stateError(`process ${pid} uses ${dir}: ${todo}`);
+}
+
+/** The command that formats the directory of this node, to suggest it. */
+export function formatCommand({ file, nodeId, clusterId }: Pick<NodeConfig, 'file' | 'nodeId' | 'clusterId'>): string {
+  const id = clusterId === null ? '<cluster id>' : shellWord(clusterId);
+  return `quorate storage format -t ${id}${configFlag(file)} --node-id ${nodeId}`;
 }

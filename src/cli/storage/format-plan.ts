@@ -13,19 +13,34 @@ import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import type { CliIo } from '../cli-io.ts';
-import { MAX_INT32, usageError } from '../options.ts';
+import type { OptionsOf } from '../command.ts';
+import { usageError } from '../errors.ts';
+import { gather, MAX_INT32, NODE, option, repeated, storedAs } from '../options.ts';
 import { firstLevels } from '../quorum/feature-levels.ts';
 
-export interface FormatOptions {
-  readonly clusterId?: string;
-  readonly ignoreFormatted?: true;
-  readonly releaseVersion?: string;
-  readonly feature?: readonly string[];
-  readonly standalone?: true;
-  readonly initialControllers?: string;
-  /** commander's form of --no-initial-controllers. */
-  readonly noInitialControllers?: true;
-}
+export const FIRST_VOTERS = [
+  option('-s, --standalone', 'make this the only voter; add others later'),
+  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+] as const;
+
+/** Under its usual name, commander would take it for the opposite of --initial-controllers. */
+const JOINS_LATER = storedAs(
+  'noInitialControllers',
+  option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
+);
+
+export const FORMAT = [
+  NODE,
+  option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes'),
+  option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
+  option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
+  option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
+  option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather),
+  ...FIRST_VOTERS,
+  JOINS_LATER,
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+export type FormatOptions = OptionsOf<typeof FORMAT>;
 
 /** One directory to format. */
 export interface FormatPlan {
@@ -48,7 +63,7 @@ export function planFormat(options: FormatOptions, node: NodeConfig, random: Ran
     throw usageError('give only one of --standalone, --initial-controllers and --no-initial-controllers');
   }
   const clusterId = readClusterId(options.clusterId, node);
-  const features = firstLevels(options, DEFAULT_METADATA_VERSION);
+  const features = firstLevels(options.releaseVersion, options.feature ?? []);
   const voters = readVoters(options, node, random);
   const self = voters?.find((voter) => voter.id === node.nodeId);
   const isDynamic = chosen.some((option) => option !== undefined);
@@ -95,21 +110,15 @@ export function warnOfClusterId(io: Pick<CliIo, 'err'>, { clusterId }: FormatPla
 
 function readVoters(options: FormatOptions, node: NodeConfig, random: Random): readonly Voter[] | null {
   const { nodeId: id, endpoints } = node;
+  const kraftVersion = SUPPORTED_KRAFT_VERSIONS;
   if (options.noInitialControllers === true) return null;
-  if (options.standalone === true) {
-    return [{ id, directoryId: newDirectoryId(random), endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS }];
-  }
+  if (options.standalone === true) return [{ id, directoryId: newDirectoryId(random), endpoints, kraftVersion }];
   if (options.initialControllers !== undefined) {
     return parseInitialControllers(options.initialControllers, node.kafkaListenerName);
   }
   refuseUnknownVoters(node);
   // Machines can be formatted independently: the first leader records the directory id of each voter when it connects (D15).
-  return node.controllers.map((controller) => ({
-    id: controller.id,
-    directoryId: null,
-    endpoints: controller.endpoints,
-    kraftVersion: SUPPORTED_KRAFT_VERSIONS,
-  }));
+  return node.controllers.map((each) => ({ id: each.id, directoryId: null, endpoints: each.endpoints, kraftVersion }));
 }
 
 /** Rejects a file that names other controllers, but no voters: each controller would form a quorum of its own. */
@@ -126,13 +135,10 @@ export function parseInitialControllers(text: string, kafkaListenerName: string)
   const voters = listItems(text).map((item) => parseInitialController(item, kafkaListenerName));
   if (voters.length === 0) throw usageError('No initial controllers specified: write id@host:port:directoryId,…');
   voters.sort((a, b) => a.id - b.id);
-  for (const [index, voter] of voters.entries()) {
-    const next = voters[index + 1];
-    if (next?.id === voter.id) throw usageError(`Initial controllers name node id ${voter.id} twice`);
-    if (voters.some((other) => other !== voter && other.directoryId === voter.directoryId)) {
-      throw usageError(`Initial controllers name directory id ${voter.directoryId} twice`);
-    }
-  }
+  const id = repeated(voters.map((voter) => voter.id));
+  if (id !== undefined) throw usageError(`Initial controllers name node id ${id} twice`);
+  const directoryId = repeated(voters.map((voter) => voter.directoryId));
+  if (directoryId !== undefined) throw usageError(`Initial controllers name directory id ${directoryId} twice`);
   return voters;
 }
 

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync }
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 
 /** The release that `quorate dev --kafka` runs. */
 export const KAFKA_VERSION = '4.4.0';

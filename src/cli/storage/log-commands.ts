@@ -5,7 +5,7 @@
 
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
@@ -16,6 +16,7 @@ import {
   snapshotPath,
 } from '../../engine/storage/layout.ts';
 import {
+  type Damage,
   listSegments,
   type WalkedBatch,
   type WalkItem,
@@ -28,8 +29,9 @@ import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
+import { caught, usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { option, usageError, wholeNumber } from '../options.ts';
+import { option, wholeNumber } from '../options.ts';
 import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';
 import { DIRECTORY, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
 
@@ -56,38 +58,25 @@ export const LOG_COMMANDS = group(
 
 function dump(context: CliContext, options: DumpOptions): void {
   const { printItem, exitWith } = context;
+  const printDamage = (damage: Damage): void => {
+    printItem({ kind: 'damage', ...damage }, () => damageText(damage));
+    exitWith(EXIT_CODES.failed);
+  };
   for (const item of chosen(walked(context, options), options)) {
-    switch (item.kind) {
-      case 'file':
-        break;
-      case 'batch':
-        if (printBatch(context, options, item)) break;
-        exitWith(EXIT_CODES.failed);
-        break;
-      case 'damage':
-        printItem({ kind: 'damage', ...item.damage }, () => damageText(item.damage));
-        exitWith(EXIT_CODES.failed);
-        break;
-      case 'tail':
-        printItem({ kind: 'tail', ...item.tail }, () => tailText(item.tail));
+    if (item.kind === 'damage') printDamage(item.damage);
+    else if (item.kind === 'tail') printItem({ kind: 'tail', ...item.tail }, () => tailText(item.tail));
+    else if (item.kind === 'batch') {
+      const shown = caught(() => dumpedBatch(item, options.unfold === true));
+      if (shown instanceof QuorateError) printDamage(damageOf(item, shown));
+      else printItem(shown, () => batchText(shown));
     }
   }
 }
 
-/** Returns false if the records cannot be read. */
-function printBatch({ printItem }: CliContext, options: DumpOptions, batch: WalkedBatch): boolean {
-  try {
-    const shown = dumpedBatch(batch, options.unfold === true);
-    printItem(shown, () => batchText(shown));
-    return true;
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError) || thrown.code !== 'MALFORMED_MESSAGE') throw thrown;
-    const { path, position, header } = batch;
-    const what = `its records cannot be read: ${messageOf(thrown)}`;
-    const damage = { path, position, offset: header.baseOffset, what };
-    printItem({ kind: 'damage', ...damage }, () => damageText(damage));
-    return false;
-  }
+/** For a batch whose records cannot be decoded. Throws other errors on. */
+function damageOf({ path, position, header }: WalkedBatch, error: QuorateError): Damage {
+  if (error.code !== 'MALFORMED_MESSAGE') throw error;
+  return { path, position, offset: header.baseOffset, what: `its records cannot be read: ${error.message}` };
 }
 
 /** Reads the requested files, beginning a little before the requested offset. */

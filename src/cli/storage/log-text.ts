@@ -1,6 +1,5 @@
 /** What `quorate log` shows of batches, damage and files: as data, and as text. */
 
-import { assertNever } from '../../base/assert.ts';
 import type { Offset } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log-inspection.ts';
@@ -32,7 +31,7 @@ export interface DumpedBatch extends Omit<WalkedBatch['header'], 'length' | 'rec
 
 /** Decodes a batch. `unfold`: expand bulk records into single ones. Throws MALFORMED_MESSAGE. */
 export function dumpedBatch({ path, position, header, bytes }: WalkedBatch, unfold: boolean): DumpedBatch {
-  const { length, ...fields } = header;
+  const { length, recordCount: _, ...shown } = header;
   const decoded = decodeBatch(bytes);
   const placed =
     decoded.kind === 'control'
@@ -44,7 +43,6 @@ export function dumpedBatch({ path, position, header, bytes }: WalkedBatch, unfo
     const { type, data } = recordData(record);
     return { offset, type, data: plain(data) as Record<string, unknown> };
   });
-  const { recordCount: _, ...shown } = fields;
   return { kind: 'batch', file: path, position, sizeBytes: length, ...shown, records };
 }
 
@@ -59,13 +57,11 @@ function foldedRecords(batch: RecordBatch) {
 
 export function batchText(batch: DumpedBatch): string {
   const { baseOffset, endOffset, epoch, position, file, sizeBytes, metadataVersion, durableEndOffset } = batch;
-  const flags = [batch.control ? 'control' : '', batch.transactional ? 'transaction' : ''].filter(
-    (flag) => flag !== '',
-  );
   const parts = [
     endOffset - baseOffset === 1 ? `offset ${baseOffset}` : `offsets ${baseOffset} to ${endOffset - 1}`,
     `epoch ${epoch}`,
-    ...flags,
+    ...(batch.control ? ['control'] : []),
+    ...(batch.transactional ? ['transaction'] : []),
     `appended ${timeText(batch.appendTimeMs)}`,
     `metadata.version ${metadataVersion}`,
     `durable ${durableEndOffset}`,
@@ -118,8 +114,6 @@ function content(file: FileFound): string {
       return `closed cleanly at offset ${file.endOffset}`;
     case 'unfinished':
       return `${file.sizeBytes} bytes, being written or left by a crash`;
-    default:
-      return assertNever(file);
   }
 }
 

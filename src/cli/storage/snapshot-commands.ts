@@ -3,13 +3,11 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { QuorateError } from '../../base/error.ts';
+import type { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
-import { randomUuid } from '../../base/uuid.ts';
 import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import { baseSnapshotId } from '../../engine/storage/base-snapshot.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
@@ -21,15 +19,15 @@ import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
+import { stateError } from '../errors.ts';
 import { type MetadataForKafka, newKafkaDirectory, writeForKafka } from '../migration/kafka-controller.ts';
 import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
-import { checkNotThere, isDirectory, writeNewLargeFile } from '../new-file.ts';
-import { argument, type GlobalOptions, NODE, option, usageError } from '../options.ts';
+import { checkDirectory, checkNewFile, isDirectory, writeNewLargeFile } from '../new-file.ts';
+import { argument, type GlobalOptions, NODE, option } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
-import { readConfig } from '../read-config.ts';
-import { shownToControllers } from '../tls-options.ts';
-import { checkWritable, formatNode, namingDirectory } from './format-node.ts';
-import { planFormat } from './format-plan.ts';
+import { readNode } from '../read-config.ts';
+import { checkNotHeld, checkWritable, formatNode, inDirectory } from './format-node.ts';
+import { FIRST_VOTERS, planFormat } from './format-plan.ts';
 import { contentText } from './state-text.ts';
 
 const SAVE = [argument('<file>', 'must not exist yet')] as const;
@@ -49,8 +47,7 @@ const RESTORE = [
   argument('<file>', 'the saved file, the same for every controller'),
   NODE,
   option('-t, --cluster-id <id>', "the old cluster's id, so that its brokers can rejoin"),
-  option('-s, --standalone', 'make this the only voter; add others later'),
-  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+  ...FIRST_VOTERS,
   option(
     '--above <offset-epoch>',
     'last known position of the old cluster, if it was recovered or restored after the file was saved',
@@ -82,12 +79,10 @@ function position(text: string): OffsetAndEpoch {
 
 async function save({ io, print }: CliContext, options: GlobalOptions, file: string): Promise<void> {
   const path = resolve(file);
-  checkNotThere(path);
-  if (!isDirectory(dirname(path))) throw usageError(`there is no directory ${dirname(path)}`);
+  checkNewFile(path);
   const saved = await withAdmin(io, options, async (admin) => {
     const { endOffset, epoch, missingSecrets, bytes } = await admin.snapshot();
-    // A unique name, because another process may save to the same file.
-    const sizeBytes = writeNewLargeFile(path, `${basename(path)}.${randomUuid(io.random)}.part`, bytes);
+    const sizeBytes = writeNewLargeFile(path, bytes, io.random);
     return { file: path, endOffset, epoch, sizeBytes, missingSecrets };
   });
   print(saved, () => [
@@ -124,17 +119,15 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
   }
   const toSet = missing.length === 0 ? [] : [`Set these again afterwards: ${missing.map(secretText).join(', ')}.`];
   for (const secret of missing) saved.state.apply(removalOf(secret), saved.state.appliedEndOffset);
-  const config = readConfig(io, options);
-  const node = nodeConfig(config, options.nodeId ?? null);
+  const node = readNode(io, options);
   const { metadataVersion } = summaryOf(saved.state);
   const plan = { ...planFormat(options, node, io.random), metadataVersion };
   if (isDirectory(plan.dir) && readdirSync(plan.dir).some((name) => !OF_AN_EMPTY_DIRECTORY.includes(name))) {
     const what = `${plan.dir} is not empty`;
-    throw new QuorateError('STORAGE_STATE', `${what}: a restore never overwrites; move it away, or choose another dir`);
+    throw stateError(`${what}: a restore never overwrites; move it away, or choose another dir`);
   }
-  await refuseIfLed(io, node, {
+  await refuseIfLed(io, options, node, {
     clusterId: plan.clusterId,
-    ...(await shownToControllers(options, config)),
     todo: 'a restore would undo all changes since this file was saved. For a lost disk, see docs/change-the-quorum.md; to restore the whole cluster, stop every controller first',
   });
   const base = baseOf(saved, options.above ?? null);
@@ -147,7 +140,7 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
     ]);
     return;
   }
-  formatNode(plan, io.wallMs(), base);
+  formatNode(plan, io.wallMs(), { base });
   const { dir, clusterId, nodeId, directoryId, voters } = plan;
   const data = { dir, clusterId, nodeId, directoryId, metadataVersion, voters, from: saved.id, base: base.id };
   const ids = (voters ?? []).map(({ id }) => id).join(', ');
@@ -162,40 +155,28 @@ async function restore({ io, print }: CliContext, options: OptionsOf<typeof REST
 
 function read(file: string): SavedSnapshot {
   const path = resolve(file);
-  return namingDirectory(dirname(path), () => readSavedSnapshot(new NodeDisk(dirname(path)), basename(path)));
+  return inDirectory(dirname(path), (disk) => readSavedSnapshot(disk, basename(path)));
 }
 
 /** `quorate snapshot import`: saves the metadata of Apache Kafka's own controllers to a file. */
 function importKafka({ io, print }: CliContext, options: OptionsOf<typeof IMPORT>, from: string, file: string): void {
   const [directory, path] = [resolve(from), resolve(file)];
-  checkNotThere(path);
-  if (!isDirectory(dirname(path))) throw usageError(`there is no directory ${dirname(path)}`);
-  if (!isDirectory(directory)) throw usageError(`there is no directory ${directory}`);
+  checkNewFile(path);
+  checkDirectory(directory);
   const holder = javaHolderOf(directory);
   if (holder !== null) {
     const what = `process ${holder} still uses ${directory}`;
-    throw new QuorateError('STORAGE_STATE', `${what}: stop all of Kafka's controllers first; brokers may keep running`);
+    throw stateError(`${what}: stop all of Kafka's controllers first; brokers may keep running`);
   }
-  const found = namingDirectory(directory, () => readKafkaMetadata(new NodeDisk(directory)));
+  const found = inDirectory(directory, readKafkaMetadata);
   checkLevel(found);
   const { clusterId, nodeId, end, state, lastAppendMs } = found;
   const isDry = options.dryRun === true;
   const head = { endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
-  const part = `${basename(path)}.${randomUuid(io.random)}.part`;
-  const sizeBytes = isDry ? null : writeNewLargeFile(path, part, savedSnapshotBytes(state, head));
+  const sizeBytes = isDry ? null : writeNewLargeFile(path, savedSnapshotBytes(state, head), io.random);
   const lastAppend = timeText(lastAppendMs);
-  const summary = summaryOf(state);
-  const data = {
-    file: path,
-    clusterId,
-    nodeId,
-    endOffset: end.offset,
-    epoch: end.epoch,
-    lastAppend,
-    sizeBytes,
-    ...summary,
-  };
-  print({ ...data, dryRun: isDry }, () => [
+  const data = { file: path, clusterId, nodeId, endOffset: end.offset, epoch: end.epoch, lastAppend, sizeBytes };
+  print({ ...data, ...summaryOf(state), dryRun: isDry }, () => [
     `Controller ${nodeId} of cluster ${clusterId} has ${contentText(state)}.`,
     `Its log ends at offset ${end.offset}, epoch ${end.epoch}; last append: ${lastAppend}.`,
     ...(isDry
@@ -212,14 +193,12 @@ function importKafka({ io, print }: CliContext, options: OptionsOf<typeof IMPORT
 /** `quorate snapshot export`: writes a cluster's metadata for controllers of Apache Kafka. The way back from `snapshot import`. */
 function exportToKafka({ print }: CliContext, _options: GlobalOptions, source: string, target: string): void {
   const [from, directory] = [resolve(source), resolve(target)];
-  if (!isDirectory(directory)) throw usageError(`there is no directory ${directory}`);
-  const disk = new NodeDisk(directory);
-  const { clusterId, nodeId } = namingDirectory(directory, () => newKafkaDirectory(disk));
-  const holder = javaHolderOf(directory);
-  if (holder !== null) throw new QuorateError('STORAGE_STATE', `process ${holder} uses ${directory}: stop it first`);
+  checkDirectory(directory);
+  const { clusterId, nodeId } = inDirectory(directory, newKafkaDirectory);
+  checkNotHeld(directory, javaHolderOf(directory), 'stop it first');
   const { seen, state, lastContainedLogTimestampMs } = isDirectory(from) ? ofController(from, clusterId) : ofFile(from);
   const id = baseSnapshotId(seen);
-  const leftOut = writeForKafka(disk, { id, state, lastContainedLogTimestampMs });
+  const leftOut = writeForKafka(new NodeDisk(directory), { id, state, lastContainedLogTimestampMs });
   const data = { directory, clusterId, nodeId, from: seen, base: id, leftOut };
   print(data, () => [
     `${directory} has ${contentText(state)} for controller ${nodeId} of cluster ${clusterId}.`,
@@ -242,15 +221,11 @@ function ofFile(path: string): Source {
 }
 
 function ofController(directory: string, clusterId: string): Source {
-  const holder = holderOf(directory);
-  if (holder !== null)
-    throw new QuorateError('STORAGE_STATE', `process ${holder} uses ${directory}: stop all controllers first`);
-  const { metaProperties, end, state, lastAppendMs } = namingDirectory(directory, () =>
-    foldDirectory(new NodeDisk(directory)),
-  );
+  checkNotHeld(directory, holderOf(directory), 'stop all controllers first');
+  const { metaProperties, end, state, lastAppendMs } = inDirectory(directory, foldDirectory);
   if (metaProperties.clusterId !== clusterId) {
     const clusters = `${directory} belongs to cluster ${metaProperties.clusterId}, the other directory to ${clusterId}`;
-    throw new QuorateError('STORAGE_STATE', `${clusters}: format that with -t ${shellWord(metaProperties.clusterId)}`);
+    throw stateError(`${clusters}: format that with -t ${shellWord(metaProperties.clusterId)}`);
   }
   return { seen: end, state, lastContainedLogTimestampMs: lastAppendMs ?? 0 };
 }
@@ -268,5 +243,5 @@ function lackText(missing: readonly string[]): string {
 
 /** The error of a command that needs complete metadata. */
 function lacksSecrets(file: string, missing: readonly string[], todo: string): QuorateError {
-  return new QuorateError('STORAGE_STATE', `${file} was saved with the role readOnly: ${lackText(missing)}; ${todo}`);
+  return stateError(`${file} was saved with the role readOnly: ${lackText(missing)}; ${todo}`);
 }

@@ -1,9 +1,23 @@
-/** Summarizes the content of a state in one line. */
+/** Summarizes metadata for people. */
+
 import { metadataVersionName } from '../../config/metadata-versions.ts';
+import type { FoldedDirectory } from '../../engine/storage/folded-directory.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 
 export function contentText(state: Parameters<typeof summaryOf>[0]): string {
   const { topics, partitions, brokers, metadataVersion } = summaryOf(state);
   const release = metadataVersionName(metadataVersion);
   return `${topics} topics with ${partitions} partitions, ${brokers} brokers, metadata.version ${release}`;
+}
+
+/** Says what a node has when it moves between Kafka's controller and Quorate's. */
+export function nodeLines(
+  id: number,
+  clusterId: string,
+  { state, end }: Pick<FoldedDirectory, 'state' | 'end'>,
+): string[] {
+  return [
+    `Node ${id} of cluster ${clusterId} has ${contentText(state)}.`,
+    `Its log ends at offset ${end.offset}, epoch ${end.epoch}.`,
+  ];
 }

@@ -5,11 +5,9 @@
 
 import { QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
-import type { Config, NodeConfig } from '../../config/config.ts';
+import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment-source.ts';
-import { quorateAddresses } from '../../config/listeners.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
@@ -19,11 +17,15 @@ import { type Verification, verifyDirectory } from '../../engine/storage/verify-
 import type { VoterSet } from '../../raft/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
+import { withConnection } from '../cluster-access.ts';
 import { command, type OptionsOf } from '../command.ts';
-import { idNumber, option, usageError } from '../options.ts';
-import { readConfig } from '../read-config.ts';
+import { caught, stateError, usageError } from '../errors.ts';
+import { idNumber, option } from '../options.ts';
+import { otherControllers } from '../quorum/living-quorum.ts';
+import { readNode } from '../read-config.ts';
 import { shownToControllers } from '../tls-options.ts';
-import { checkIdentity, checkWritable } from './format-node.ts';
+import { checkIdentity, checkWritable, inDirectory } from './format-node.ts';
 import { repairRefusal, roleOf } from './repair-verdict.ts';
 
 /** How long to wait for the leader. */
@@ -49,17 +51,16 @@ async function repair({ io, print }: CliContext, options: RepairOptions): Promis
   const does = options.yes === true;
   if ((options.dryRun === true) === does)
     throw usageError('give --dry-run to see what would be done, or --yes to do it');
-  const config = readConfig(io, options);
-  const node = nodeConfig(config, options.nodeId ?? null);
+  const node = readNode(io, options);
   checkWritable(node.dir, 'repair');
   const lock = lockDirectory(node.dir);
   try {
     const disk = new NodeDisk(node.dir);
-    const plan = plannedFor(node.dir, disk, randomUuid(io.random));
+    const plan = plannedFor(node.dir, randomUuid(io.random));
     checkIdentity(plan.identity, node);
-    const quorum = await askLeader({ io }, node, options, config);
+    const quorum = await askLeader(io, node, options);
     const refusal = repairRefusal(plan.identity, quorum, () => ownVoters(disk));
-    if (refusal !== null) throw new QuorateError('STORAGE_STATE', `${refusal}. Nothing was changed`);
+    if (refusal !== null) throw stateError(`${refusal}. Nothing was changed`);
     const found = verifyDirectory(disk);
     if (does) repairDirectory(disk, plan, { wallMs: io.wallMs(), metadataVersion: DEFAULT_METADATA_VERSION });
     print(dataOf(node, plan, quorum, found, does), () => [
@@ -74,66 +75,46 @@ async function repair({ io, print }: CliContext, options: RepairOptions): Promis
   }
 }
 
-function plannedFor(dir: string, disk: NodeDisk, newDirectoryId: Uuid): RepairPlan {
-  try {
-    return planRepair(disk, newDirectoryId);
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError)) throw thrown;
-    if (thrown.code !== 'CORRUPT') throw new QuorateError(thrown.code, `${dir}: ${thrown.message}`, { cause: thrown });
-    const what = `${dir}: ${thrown.message}. So its controller and its vote are not known`;
-    const todo = 'Nothing was changed: treat it as a lost disk (docs/change-the-quorum.md)';
-    throw new QuorateError('STORAGE_STATE', `${what}. ${todo}`, { cause: thrown });
-  }
+function plannedFor(dir: string, newDirectoryId: Uuid): RepairPlan {
+  const plan = caught(() => inDirectory(dir, (disk) => planRepair(disk, newDirectoryId)));
+  if (!(plan instanceof QuorateError)) return plan;
+  if (plan.code !== 'CORRUPT') throw plan;
+  const todo = 'Nothing was changed: treat it as a lost disk (docs/change-the-quorum.md)';
+  throw stateError(`${plan.message}. So its controller and its vote are not known. ${todo}`, { cause: plan });
 }
 
 /**
  * Throws if there is no leader: then the quorum may have to be recovered from this directory. What the leader commits now, while this
  * controller is stopped, is on a majority without it, and so is everything before.
  */
-async function askLeader(
-  { io }: Pick<CliContext, 'io'>,
-  node: NodeConfig,
-  options: RepairOptions,
-  config: Config,
-): Promise<QuorumDescription> {
-  const named = options.bootstrapServer ?? options.bootstrapController;
-  const others = node.controllers.filter(({ id }) => id !== node.nodeId);
-  const bootstrap = named ?? others.flatMap(({ endpoints }) => quorateAddresses(endpoints));
+async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): Promise<QuorumDescription> {
+  const bootstrap = options.bootstrapServer ?? options.bootstrapController ?? otherControllers(node);
   const keep = 'this directory may hold data that no other has: leave it as it is, and see docs/disaster.md';
   if (bootstrap.length === 0) {
     const what = `${node.file} has no other controller than ${node.nodeId}, so there is no leader to repair it from`;
-    throw new QuorateError('STORAGE_STATE', `${what}; ${keep}`);
+    throw stateError(`${what}; ${keep}`);
   }
   const timeoutMs = options.timeout === undefined ? LEADER_WAIT_MS : options.timeout * 1000;
-  const shown = await shownToControllers(options, config);
+  const shown = await shownToControllers(options, node);
   try {
-    const admin = await io.openAdmin({ bootstrap, timeoutMs, ...shown });
-    try {
+    return await withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
       await admin.execute({ kind: 'CheckHealth' });
-      return await admin.describeQuorum();
-    } finally {
-      await admin.close();
-    }
+      return admin.describeQuorum();
+    });
   } catch (thrown) {
     // Wrong files or options say nothing about the quorum.
     if (!(thrown instanceof QuorateError) || thrown.code === 'INVALID_ARGUMENT') throw thrown;
-    throw new QuorateError(
-      'STORAGE_STATE',
-      `no leader can commit without this controller (${thrown.message}); ${keep}`,
-      { cause: thrown },
-    );
+    const what = `no leader can commit without this controller (${thrown.message})`;
+    throw stateError(`${what}; ${keep}`, { cause: thrown });
   }
 }
 
 /** The newest voters that can be read from the directory, or else the first ones; empty: neither can be read. */
 function ownVoters(disk: NodeDisk): VoterSet {
   for (const read of [() => foldDirectory(disk).voters, () => readFormatted(disk).bootstrapVoters ?? []]) {
-    try {
-      return read();
-    } catch (thrown) {
-      // The directory is probably damaged: that is why it is repaired.
-      if (!(thrown instanceof QuorateError)) throw thrown;
-    }
+    const voters = caught(read);
+    // An error is no surprise: the directory is repaired because it is damaged.
+    if (!(voters instanceof QuorateError)) return voters;
   }
   return [];
 }
@@ -201,16 +182,13 @@ function doneText({ asideDirectory, newDirectoryId, auditFile }: RepairPlan): st
   ];
 }
 
-function nextText(node: NodeConfig, { identity }: RepairPlan, quorum: QuorumDescription): string[] {
-  const id = identity.nodeId;
-  const steps = [
-    `quorate controller${configFlag(node.file)} --node-id ${id}`,
-    `quorate quorum describe --replication${configFlag(node.file)}    # until it is an Observer with Lag 0`,
-  ];
-  if (roleOf(identity, quorum) === 'voter')
-    steps.push(
-      `quorate quorum replace-controller --controller-id ${id}${configFlag(node.file)}    # makes it a voter again`,
-    );
-  steps.push(`quorate cluster health${configFlag(node.file)}`);
-  return steps.map((step, index) => `  ${index + 1}. ${step}`);
+function nextText({ file, nodeId }: NodeConfig, { identity }: RepairPlan, quorum: QuorumDescription): string[] {
+  const flag = configFlag(file);
+  const replace = `quorate quorum replace-controller --controller-id ${nodeId}${flag}    # makes it a voter again`;
+  return [
+    `quorate controller${flag} --node-id ${nodeId}`,
+    `quorate quorum describe --replication${flag}    # until it is an Observer with Lag 0`,
+    ...(roleOf(identity, quorum) === 'voter' ? [replace] : []),
+    `quorate cluster health${flag}`,
+  ].map((step, index) => `  ${index + 1}. ${step}`);
 }

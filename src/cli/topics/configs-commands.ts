@@ -13,7 +13,8 @@ import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
-import { DRY_RUN, gather, option, usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { DRY_RUN, gather, option } from '../options.ts';
 import { readSettings } from './setting-list.ts';
 
 /** Entity types by the names that Kafka's tool uses. */

@@ -14,9 +14,10 @@ import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { readJsonFile } from '../json-file.ts';
-import { idNumber, MAX_INT32, option, usageError } from '../options.ts';
+import { idNumber, MAX_INT32, option } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
 
 const TYPES = ['preferred', 'unclean'] as const;

@@ -3,7 +3,7 @@ import { failure, succeeded } from '../../base/error.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { ask, type ReadOptions } from '../consistency.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 import { textTable } from '../text-table.ts';
 
 export async function explainBroker({ io, print }: CliContext, options: ReadOptions, id: number): Promise<void> {

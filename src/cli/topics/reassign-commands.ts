@@ -7,9 +7,10 @@ import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { writeNewFile } from '../new-file.ts';
-import { idNumber, option, usageError } from '../options.ts';
+import { idNumber, option } from '../options.ts';
 import {
   comingReplicas,
   type Difference,

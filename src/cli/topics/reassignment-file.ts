@@ -3,8 +3,9 @@
 import { z } from 'zod';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
+import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';
-import { MAX_INT32, option, usageError } from '../options.ts';
+import { MAX_INT32, option } from '../options.ts';
 import type { TopicPartition } from './described-partitions.ts';
 
 export const PLAN_FILE = option(

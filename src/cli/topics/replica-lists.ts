@@ -1,5 +1,5 @@
 /** Reads `1:2,2:3`: the replicas of each partition, in the format of Kafka's tools. */
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 
 export function parseReplicaLists(text: string): readonly (readonly number[])[] {
   const lists = text.split(',').map((list) =>

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/error.ts';
 import { readProperties } from '../../config/properties-text.ts';
+import { usageError } from '../errors.ts';
 import { plainNumber } from '../meant-words.ts';
-import { usageError } from '../options.ts';
 
 export interface TypedSetting {
   readonly name: string;

@@ -2,7 +2,7 @@
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../admin.ts';
 import { questionOf, type ReadOptions } from '../consistency.ts';
-import { usageError } from '../options.ts';
+import { usageError } from '../errors.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;
 
