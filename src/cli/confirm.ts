@@ -8,7 +8,7 @@ import { isatty } from 'node:tty';
 import type { CliIo } from './cli-io.ts';
 import type { OptionsOf } from './command.ts';
 import { usageError } from './errors.ts';
-import { option } from './options.ts';
+import { option, outputFormat } from './options.ts';
 
 export const YES = option('--yes', 'do not ask for confirmation');
 
@@ -23,20 +23,14 @@ export async function confirm(
   isNamed = false,
 ): Promise<void> {
   if (options.yes === true) return;
-  if (isNamed && !io.mustConfirm) {
-    // Scripts that ask for JSON parse the standard error of these commands when they fail.
-    const isJson = options.json === true || options.output === 'json';
-    if (io.ask === null && !isJson) io.err(`${what}\n`);
-    return;
-  }
   if (io.ask === null) {
-    if (io.mustConfirm) {
-      const todo = 'QUORATE_CONFIRM=always requires a confirmation, and there is no terminal: add --yes';
-      throw usageError(`nothing was changed. ${what}. ${todo}`);
-    }
-    io.err(`${what}\n`);
+    const todo = 'QUORATE_CONFIRM=always requires a confirmation, and there is no terminal: add --yes';
+    if (io.mustConfirm) throw usageError(`nothing was changed. ${what}. ${todo}`);
+    // Scripts that ask for JSON parse the standard error of commands with a typed name when they fail.
+    if (!isNamed || outputFormat(options) !== 'json') io.err(`${what}\n`);
     return;
   }
+  if (isNamed && !io.mustConfirm) return;
   const answer = await io.ask(`${what}. Go on? [y/N] `);
   if (!/^\s*(y|yes)\s*$/i.test(answer)) throw usageError('nothing was changed');
 }

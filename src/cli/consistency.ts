@@ -1,8 +1,9 @@
 /** The option `--consistency`, for all commands that read metadata. */
 
 import type { Question, QuestionReply, ReadCommand, Replies } from '../schema/commands/commands.ts';
+import type { Admin } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
-import { execute } from './cluster-access.ts';
+import { withAdmin } from './cluster-access.ts';
 import type { OptionsOf } from './command.ts';
 import { option } from './options.ts';
 
@@ -19,13 +20,19 @@ export function questionOf({ consistency }: ReadOptions): Question {
   return consistency === undefined ? {} : { consistency };
 }
 
+/** Connects for one question. */
+export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, question: C): Promise<Replies[C['kind']]> {
+  return withAdmin(io, options, (admin) => askOn(io, admin, options, question));
+}
+
 /** Asks the cluster, and says who has answered if that was not the leader. */
-export async function ask<C extends ReadCommand>(
+export async function askOn<C extends ReadCommand>(
   io: CliIo,
+  admin: Admin,
   options: ReadOptions,
   question: C,
 ): Promise<Replies[C['kind']]> {
-  const reply = await execute(io, options, { ...question, ...questionOf(options) });
+  const reply = await admin.execute({ ...question, ...questionOf(options) });
   tellReadFrom(io, options, reply);
   return reply;
 }

@@ -24,6 +24,11 @@ export function addressText(address: Address): string {
   return `${address.host.includes(':') ? `[${address.host}]` : address.host}:${address.port}`;
 }
 
+/** `NAME://host:port`, as in Kafka's files. */
+export function endpointText(endpoint: Address & { readonly name: string }): string {
+  return `${endpoint.name}://${addressText(endpoint)}`;
+}
+
 /** Whether the host means all interfaces of the machine, however its zeros are written. Such an address can be bound, but not advertised. */
 export function isWildcardHost(host: string): boolean {
   return /^[0:.]*$/.test(host);

@@ -3,47 +3,41 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
 
 export interface DevChildOptions {
-  /** Such as `controller-1` or `broker-101`. */
-  readonly name: string;
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];
   /** The program is not JavaScript. */
-  readonly foreign?: true;
+  readonly foreign: boolean;
   /** The output is appended to this file; null: only `onLine` gets it. */
   readonly logFile: string | null;
   /** Called with each line of output. */
   readonly onLine: ((line: string) => void) | null;
   /** Called once when the process has ended. `how` says it in words. */
-  readonly onEnd: (child: DevChild, how: string) => void;
+  readonly onEnd: (how: string) => void;
 }
 
 export class DevChild {
-  readonly name: string;
-  readonly args: readonly string[];
   readonly #process: ChildProcess;
   readonly #ended: Promise<void>;
   #hasEnded = false;
 
   constructor(options: DevChildOptions) {
-    this.name = options.name;
-    this.args = options.args;
     // `detached`: Ctrl-C in the terminal must reach only dev, which then stops all processes in order.
     // `execArgv`: the flags that bin/quorate gives to Node.
-    const [command = '', ...args] =
-      options.foreign === true ? options.args : [process.execPath, ...process.execArgv, ...options.args];
+    const [command = '', ...args] = options.foreign
+      ? options.args
+      : [process.execPath, ...process.execArgv, ...options.args];
     this.#process = spawn(command, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
     const log = options.logFile === null ? null : createWriteStream(options.logFile, { flags: 'a' });
     // A full disk must not stop this process too.
     log?.on('error', () => undefined);
-    const streams = [this.#process.stdout, this.#process.stderr];
-    for (const stream of streams) stream?.on('data', lineSplitter(log, options));
+    for (const stream of [this.#process.stdout, this.#process.stderr]) stream?.on('data', lineSplitter(log, options));
     this.#process.stdin?.on('error', () => undefined);
     this.#ended = new Promise((resolve) => {
       const end = (how: string): void => {
         if (this.#hasEnded) return;
         this.#hasEnded = true;
         log?.end();
-        options.onEnd(this, how);
+        options.onEnd(how);
         resolve();
       };
       this.#process.once('error', (error) => end(`could not be started: ${error.message}`));
@@ -57,10 +51,6 @@ export class DevChild {
     return this.#process.pid;
   }
 
-  get hasEnded(): boolean {
-    return this.#hasEnded;
-  }
-
   /** Stops the process with SIGTERM, and kills it after `patienceMs`. Returns whether it stopped in time. */
   async stop(patienceMs: number): Promise<boolean> {
     if (this.#hasEnded) return true;
@@ -68,15 +58,11 @@ export class DevChild {
     let wasPatient = true;
     const timer = setTimeout(() => {
       wasPatient = false;
-      this.kill();
+      this.signal('SIGKILL');
     }, patienceMs);
     await this.#ended;
     clearTimeout(timer);
     return wasPatient;
-  }
-
-  kill(): void {
-    this.signal('SIGKILL');
   }
 
   signal(signal: NodeJS.Signals): void {

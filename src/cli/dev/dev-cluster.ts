@@ -1,4 +1,5 @@
 /** The processes of `quorate dev`. Controllers start before brokers, and stop after them. */
+
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,16 +7,17 @@ import { fileURLToPath } from 'node:url';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { addressText } from '../../config/address.ts';
+import type { Admin } from '../admin.ts';
 import type { CliIo } from '../cli-io.ts';
+import { withConnection } from '../cluster-access.ts';
 import { usageError } from '../errors.ts';
-import { kafkaBrokerCommand, withoutParent, writeKafkaBroker } from './dev-kafka.ts';
+import { FOLLOWING_PARENT, kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
-import { DevProcess } from './dev-process.ts';
+import { DevProcess, STOP_PATIENCE_MS } from './dev-process.ts';
 
 export const CLI_FILE: string = fileURLToPath(packageFile('bin/quorate'));
 const BROKER_FILE = fileURLToPath(packageFile('examples/log-broker/log-broker'));
 const START_PATIENCE_MS = 60_000;
-const STOP_PATIENCE_MS = 15_000;
 const POLL_MS = 50;
 
 export interface DevClusterOptions {
@@ -31,7 +33,6 @@ export interface DevClusterOptions {
 export class DevCluster {
   readonly #options: DevClusterOptions;
   readonly #processes: DevProcess[] = [];
-  readonly #watchers = new Set<() => void>();
   #isStopping = false;
 
   constructor(options: DevClusterOptions) {
@@ -42,16 +43,6 @@ export class DevCluster {
     return this.#processes;
   }
 
-  get bootstrap(): readonly string[] {
-    return this.#options.layout.config.controllers.flatMap(({ endpoints }) => endpoints.slice(0, 1).map(addressText));
-  }
-
-  /** Calls back whenever the state of a process changes, until the returned function is called. */
-  watch(changed: () => void): () => void {
-    this.#watchers.add(changed);
-    return () => this.#watchers.delete(changed);
-  }
-
   /** Returns when the active controller answers and all brokers are unfenced, or when the user interrupts. */
   async start(): Promise<void> {
     const { config, configFile, brokers } = this.#options.layout;
@@ -60,35 +51,26 @@ export class DevCluster {
       const http = ['--http', `127.0.0.1:${this.#options.httpPorts.get(id)}`];
       this.#add('controller', id, [...args, ...http, '--exit-with-parent']);
     }
-    await this.#until('no active controller answers', async () =>
-      this.#withAdmin(async (admin) => {
-        await admin.describeQuorum();
-        return true;
-      }),
-    );
+    await this.#until('no active controller answers', async (admin) => Boolean(await admin.describeQuorum()));
     if (this.#options.classPath === null && brokers.length > 0 && !existsSync(BROKER_FILE)) {
       throw usageError(`${BROKER_FILE} does not exist: use --brokers 0`);
     }
     for (const broker of brokers) this.#addBroker(broker);
-    await this.#until('not all brokers are unfenced', async () =>
-      this.#withAdmin(async (admin) => {
-        const reply = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
-        const unfenced = reply.brokers.flatMap((broker) =>
-          'code' in broker || broker.fenced ? [] : [broker.brokerId],
-        );
-        return brokers.every(({ id }) => unfenced.includes(id));
-      }),
-    );
+    await this.#until('not all brokers are unfenced', async (admin) => {
+      const reply = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
+      const unfenced = reply.brokers.flatMap((broker) => ('code' in broker || broker.fenced ? [] : [broker.brokerId]));
+      return brokers.every(({ id }) => unfenced.includes(id));
+    });
   }
 
   /** Stops the brokers first, so that they can hand over their partitions, and then the controllers. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     for (const kind of ['broker', 'controller']) {
-      const group = this.#processes.filter((process) => process.kind === kind);
+      const group = this.#processes.filter(({ status }) => status.kind === kind);
       await Promise.all(
         group.map(async (process) => {
-          if (await process.stop(STOP_PATIENCE_MS)) return;
+          if (await process.stop()) return;
           const patience = `${STOP_PATIENCE_MS / 1000} seconds`;
           this.#options.io.err(`${process.name} did not stop within ${patience} and was killed\n`);
         }),
@@ -106,15 +88,15 @@ export class DevCluster {
   }
 
   #brokerArgs(broker: DevBroker): string[] {
-    const { minInsyncReplicas } = this.#options.layout.config.defaults;
+    const { config, bootstrap } = this.#options.layout;
     return [
-      ...[BROKER_FILE, 'run', '--id', String(broker.id), '--bootstrap', this.bootstrap.join(',')],
+      ...[BROKER_FILE, 'run', '--id', String(broker.id), '--bootstrap', bootstrap.join(',')],
       ...['--listener', addressText({ host: '127.0.0.1', port: broker.port }), '--dir', broker.dir],
-      ...['--min-insync-replicas', String(minInsyncReplicas), '--exit-with-parent'],
+      ...['--min-insync-replicas', String(config.defaults.minInsyncReplicas), '--exit-with-parent'],
     ];
   }
 
-  #add(kind: 'controller' | 'broker', id: number, args: readonly string[], foreign?: true): void {
+  #add(kind: 'controller' | 'broker', id: number, args: readonly string[], foreign = false): void {
     const { io, layout, isVerbose } = this.#options;
     const name = `${kind}-${id}`;
     const process = new DevProcess({
@@ -122,52 +104,37 @@ export class DevCluster {
       kind,
       id,
       args,
-      ...(foreign && { foreign }),
+      foreign,
       logFile: layout.logFile(name),
       onLine: isVerbose ? (line) => io.err(`[${name}] ${line}\n`) : null,
-      onLost: ({ args: command }, how) => {
+      onLost: (how) => {
         if (this.#isStopping) return;
-        const own = foreign === true ? withoutParent(command) : command.filter((arg) => arg !== '--exit-with-parent');
+        const own = foreign ? args.slice(FOLLOWING_PARENT.length) : args.filter((arg) => arg !== '--exit-with-parent');
         const where = `its output is in ${layout.logFile(name)}`;
         io.err(`${name} ${how}; ${where}; start it again with: ${commandLine(own)}\n`);
-      },
-      onChange: () => {
-        for (const changed of this.#watchers) changed();
       },
     });
     this.#processes.push(process);
   }
 
-  async #withAdmin(work: (admin: Awaited<ReturnType<CliIo['openAdmin']>>) => Promise<boolean>): Promise<boolean> {
-    const admin = await this.#options.io.openAdmin({
-      bootstrap: this.bootstrap,
-      timeoutMs: 2000,
-      tls: null,
-      sasl: null,
-    });
-    try {
-      return await work(admin);
-    } finally {
-      await admin.close();
-    }
-  }
-
   /** Repeats the check until it succeeds. Failures are expected; after the time limit, the last one is reported. */
-  async #until(whatIsMissing: string, isSo: () => Promise<boolean>): Promise<void> {
+  async #until(whatIsMissing: string, isSo: (admin: Admin) => Promise<boolean>): Promise<void> {
+    const { io, layout } = this.#options;
+    const to = { bootstrap: layout.bootstrap, timeoutMs: 2000, tls: null, sasl: null };
     const end = performance.now() + START_PATIENCE_MS;
     let lastFailure = '';
-    while (!this.#options.io.interrupted.aborted) {
+    while (!io.interrupted.aborted) {
       try {
-        if (await isSo()) return;
+        if (await withConnection(io, to, isSo)) return;
       } catch (thrown) {
         lastFailure = ` (${messageOf(thrown)})`;
       }
-      const dead = this.#processes.filter(({ ended }) => ended !== null).map(({ name }) => name);
+      const dead = this.#processes.filter(({ status }) => status.ended !== null).map(({ name }) => name);
       if (dead.length > 0)
         throw new QuorateError('UNKNOWN_SERVER_ERROR', `${dead.join(', ')} ended while the cluster was starting`);
       if (performance.now() > end) {
         const what = `after ${START_PATIENCE_MS / 1000} seconds ${whatIsMissing}${lastFailure}`;
-        throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${this.#options.layout.dir}/logs`);
+        throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${layout.dir}/logs`);
       }
       await sleep(POLL_MS);
     }

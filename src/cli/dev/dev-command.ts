@@ -8,7 +8,6 @@ import { addressText } from '../../config/address.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
-import { consolePage } from '../../server/http/console-page.ts';
 import { bindError, tryPort } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -20,7 +19,7 @@ import { formatNode, isFormatted } from '../storage/format-node.ts';
 import { planFormat } from '../storage/format-plan.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../storage/kafka-release.ts';
 import { CLI_FILE, DevCluster } from './dev-cluster.ts';
-import { DevConsole } from './dev-console.ts';
+import { openConsole } from './dev-console.ts';
 import { DEV_DEFAULTS, DEV_KAFKA_DIR, type DevLayout, planDevLayout, writeDevLayout } from './dev-layout.ts';
 
 /** Distance between the port of the first controller and its HTTP port. */
@@ -53,7 +52,7 @@ export const DEV_COMMAND = runs(DEV, dev);
 async function dev(context: CliContext, flags: DevFlags): Promise<void> {
   const { io } = context;
   const dir = flags.dir ?? (flags.kafka === true ? DEV_KAFKA_DIR : DEV_DEFAULTS.dir);
-  const layout = planDevLayout({ controllers: undefined, basePort: undefined, ...flags, dir }, io.random);
+  const layout = planDevLayout({ ...flags, dir }, io.random);
   checkPlaintext(layout);
   await checkPorts(layout);
   const classPath = flags.kafka === true ? await kafkaFor(io) : null;
@@ -61,10 +60,9 @@ async function dev(context: CliContext, flags: DevFlags): Promise<void> {
   formatControllers(io, layout);
   const { interrupted } = io;
   const httpPorts = await httpPortsOf(layout);
-  const port = flags.consolePort ?? (await freePort(firstPort(layout) - 1));
+  const port = flags.consolePort ?? (await freePort(layout.basePort - 1));
   const cluster = new DevCluster({ io, layout, classPath, isVerbose: flags.verbose === true, httpPorts });
-  const page = consolePage();
-  const console = await DevConsole.open({ io, cluster, page, port, httpPorts });
+  const console = await openConsole(io, cluster, port, httpPorts);
   try {
     await cluster.start();
     if (!interrupted.aborted) await announce(context, layout, cluster, console.url, flags);
@@ -75,15 +73,11 @@ async function dev(context: CliContext, flags: DevFlags): Promise<void> {
   }
 }
 
-function firstPort({ config }: DevLayout): number {
-  return config.controllers[0]?.endpoints[0]?.port ?? DEV_DEFAULTS.basePort;
-}
-
 /** The HTTP port of each controller, by id. */
 async function httpPortsOf(layout: DevLayout): Promise<ReadonlyMap<number, number>> {
   const ports = new Map<number, number>();
   for (const [index, { id, http }] of layout.config.controllers.entries())
-    ports.set(id, http?.port ?? (await freePort(firstPort(layout) + HTTP_PORT_DISTANCE + index)));
+    ports.set(id, http?.port ?? (await freePort(layout.basePort + HTTP_PORT_DISTANCE + index)));
   return ports;
 }
 
@@ -140,19 +134,20 @@ async function announce(
   url: string,
   flags: DevFlags,
 ): Promise<void> {
-  for (const { name, pid } of cluster.processes) io.err(`${name}: pid ${pid}, output in ${layout.logFile(name)}\n`);
-  const flag = (await isDefaultCluster(cluster.bootstrap)) ? '' : ` -c ${relative(process.cwd(), layout.configFile)}`;
+  const processes = cluster.processes.map(({ status }) => status);
+  for (const { name, pid } of processes) io.err(`${name}: pid ${pid}, output in ${layout.logFile(name)}\n`);
+  const flag = (await isDefaultCluster(layout.bootstrap)) ? '' : ` -c ${relative(process.cwd(), layout.configFile)}`;
   const tryThis = `${ownName()} topics create --topic t --partitions 6 --replication-factor ${Math.max(1, Math.min(3, layout.brokers.length))}${flag}`;
   const kafka = flags.kafka === true ? layout.brokers.map(({ port }) => `127.0.0.1:${port}`) : [];
   const data = {
     ready: true,
     clusterId: layout.config.clusterId,
-    controllers: cluster.bootstrap,
+    controllers: layout.bootstrap,
     brokers: layout.brokers.map(({ id }) => id),
     ...(kafka.length > 0 && { kafka }),
     dir: layout.dir,
     configFile: layout.configFile,
-    pids: Object.fromEntries(cluster.processes.map(({ name, pid }) => [name, pid])),
+    pids: Object.fromEntries(processes.map(({ name, pid }) => [name, pid])),
     console: url,
   };
   print(data, () => [

@@ -2,10 +2,13 @@
  * Serves the console of `quorate dev` at an address that does not depend on any controller. It forwards the page's requests to a controller
  * that answers, and handles requests for the lab itself.
  */
+
+import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
-import { Port } from '../../net/port/port.ts';
+import { Port, type Takers } from '../../net/port/port.ts';
+import { consolePage } from '../../server/http/console-page.ts';
 import { HttpListener } from '../../server/http/http-listener.ts';
-import type { HttpAnswer, HttpEvents, HttpRequest, Route, SendEvent } from '../../server/http/http-route.ts';
+import type { HttpAnswer, HttpRequest, Route, SendEvent } from '../../server/http/http-route.ts';
 import { CONSOLE_HEADER } from '../../server/http/same-site.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { DevCluster } from './dev-cluster.ts';
@@ -20,50 +23,31 @@ const BROKERS_PATIENCE_MS = 10_000;
 const TICK_PATIENCE_MS = 2_500;
 const RETRY_MS = 200;
 
-export interface DevConsoleOptions {
-  readonly io: CliIo;
-  readonly cluster: DevCluster;
-  /** The built page. */
-  readonly page: readonly Route[];
-  readonly port: number;
-  /** The HTTP port of each controller, by id. */
-  readonly httpPorts: ReadonlyMap<number, number>;
-}
-
-export class DevConsole {
-  readonly #listener: HttpListener;
-  readonly #port: Port;
-
-  private constructor(listener: HttpListener, port: Port) {
-    this.#listener = listener;
-    this.#port = port;
-  }
-
-  static async open({ io, cluster, page, port, httpPorts }: DevConsoleOptions): Promise<DevConsole> {
-    const gateway = new Gateway(cluster, httpPorts);
-    const listener = new HttpListener({
-      routes: [...labRoutes(cluster), ...gateway.routes(), ...page],
-      names: new Set(),
-      log: (_level, _event, { path, reason }) => io.err(`console: ${String(path)}: ${String(reason)}\n`),
-    });
-    const takers = {
-      grpc: ({ socket }: { readonly socket: { destroy(): unknown } }) => void socket.destroy(),
-      kafka: ({ socket }: { readonly socket: { destroy(): unknown } }) => void socket.destroy(),
-      http: ({ socket }: Parameters<NonNullable<Parameters<typeof Port.open>[0]['takers']['http']>>[0]) =>
-        listener.take(socket, null),
-    };
-    const bound = await Port.open({ host: HOST, port, tls: null, mutual: false, takers, log: () => {} });
-    return new DevConsole(listener, bound);
-  }
-
-  get url(): string {
-    return `http://${HOST}:${this.#port.number}/`;
-  }
-
-  close(): void {
-    this.#port.close();
-    this.#listener.close();
-  }
+/** `httpPorts`: the HTTP port of each controller, by id. */
+export async function openConsole(
+  io: CliIo,
+  cluster: DevCluster,
+  port: number,
+  httpPorts: ReadonlyMap<number, number>,
+): Promise<{ readonly url: string; close(): void }> {
+  const listener = new HttpListener({
+    routes: [...labRoutes(cluster), ...new Gateway(cluster, httpPorts).routes(), ...consolePage()],
+    names: new Set(),
+    log: (_level, _event, { path, reason }) => io.err(`console: ${String(path)}: ${String(reason)}\n`),
+  });
+  const takers: Takers = {
+    grpc: ({ socket }) => void socket.destroy(),
+    kafka: ({ socket }) => void socket.destroy(),
+    http: ({ socket }) => listener.take(socket, null),
+  };
+  const bound = await Port.open({ host: HOST, port, tls: null, mutual: false, takers, log: () => {} });
+  return {
+    url: `http://${HOST}:${bound.number}/`,
+    close() {
+      bound.close();
+      listener.close();
+    },
+  };
 }
 
 /** Forwards requests to controllers. */
@@ -80,15 +64,15 @@ class Gateway {
 
   routes(): readonly Route[] {
     return [
-      { method: 'GET', path: '/api/events', role: null, handle: () => this.#events() },
-      { method: 'GET', path: '/api/*', role: null, handle: (request) => this.#pass('GET', '/api/', request) },
-      { method: 'POST', path: '/api/*', role: null, handle: (request) => this.#pass('POST', '/api/', request) },
+      { method: 'GET', path: '/api/events', role: null, handle: () => ({ events: (send) => this.#events(send) }) },
+      { method: 'GET', path: '/api/*', role: null, handle: (request) => this.#pass('GET', request) },
+      { method: 'POST', path: '/api/*', role: null, handle: (request) => this.#pass('POST', request) },
     ];
   }
 
-  async #pass(method: string, folder: string, { parameters, query, body }: HttpRequest): Promise<HttpAnswer> {
+  async #pass(method: string, { parameters, query, body }: HttpRequest): Promise<HttpAnswer> {
     const search = query.size === 0 ? '' : `?${query.toString()}`;
-    const path = `${folder}${parameters['*']}${search}`;
+    const path = `/api/${parameters['*']}${search}`;
     const change = {
       method,
       headers: { 'content-type': 'application/json', [CONSOLE_HEADER]: '1' },
@@ -109,36 +93,31 @@ class Gateway {
     throw new QuorateError('UNREACHABLE', 'no controller answers: start one in the lab');
   }
 
-  /** Events from one controller at a time. */
-  #events(): HttpEvents {
-    return {
-      events: (send) => {
-        const ending = new AbortController();
-        void this.#relay(send, ending.signal);
-        return () => ending.abort();
-      },
-    };
+  /** Sends events from one controller at a time, until the returned function is called. */
+  #events(send: SendEvent): () => void {
+    const ending = new AbortController();
+    void this.#relay(send, ending.signal);
+    return () => ending.abort();
   }
 
   async #relay(send: SendEvent, ended: AbortSignal): Promise<void> {
     while (!ended.aborted) {
       for (const id of this.#inOrder()) await this.#relayFrom(id, send, ended);
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      await sleep(RETRY_MS);
     }
   }
 
   /** Returns when the controller is silent or has ended, or the client has disconnected. */
   async #relayFrom(id: number, send: SendEvent, ended: AbortSignal): Promise<void> {
     const silence = new AbortController();
-    let timer = setTimeout(() => silence.abort(), TICK_PATIENCE_MS);
+    const timer = setTimeout(() => silence.abort(), TICK_PATIENCE_MS);
     try {
       const signal = AbortSignal.any([ended, silence.signal]);
       const { body, ok } = await fetch(`http://${HOST}:${this.#ports.get(id)}/api/events`, { signal });
       if (!ok || body === null) return;
       let rest = '';
       for await (const chunk of body.pipeThrough(new TextDecoderStream())) {
-        clearTimeout(timer);
-        timer = setTimeout(() => silence.abort(), TICK_PATIENCE_MS);
+        timer.refresh();
         const events = (rest + chunk).split('\n\n');
         rest = events.pop() ?? '';
         for (const text of events) passOn(text, send);
@@ -163,9 +142,8 @@ class Gateway {
 
   /** Controllers that can answer. A disconnected one has old data, so it is used only if there is no other. */
   #inOrder(): readonly number[] {
-    const running = this.#cluster.processes.filter(
-      ({ kind, ended, isPaused }) => kind === 'controller' && ended === null && !isPaused,
-    );
+    const all = this.#cluster.processes.map(({ status }) => status);
+    const running = all.filter(({ kind, state }) => kind === 'controller' && state === 'running');
     const reached = running.filter(({ isCutOff }) => !isCutOff);
     return (reached.length > 0 ? reached : running)
       .map(({ id }) => id)

@@ -2,7 +2,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
-import { addressText } from '../../config/address.ts';
 import { formatForBroker } from '../storage/broker-directories.ts';
 import { isFormatted } from '../storage/format-node.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
@@ -23,12 +22,11 @@ export const FOLLOWING_PARENT: readonly string[] = ['sh', '-c', WITH_PARENT, 'sh
 
 /** Writes a broker's server.properties, and formats its directory on the first start. Returns the file. */
 export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: Random): string {
-  const { config, brokers } = layout;
+  const { config, bootstrap, brokers } = layout;
   const logs = join(broker.dir, 'logs');
   mkdirSync(logs, { recursive: true });
   if (!isFormatted(logs)) formatForBroker(logs, { clusterId: config.clusterId ?? '', nodeId: broker.id }, random);
   const replicas = Math.min(3, brokers.length);
-  const controllers = config.controllers.flatMap(({ endpoints }) => endpoints.slice(0, 1).map(addressText));
   const lines = [
     "# An unmodified Kafka broker whose controllers are Quorate's. Written by `quorate dev --kafka` at each start.",
     'process.roles=broker',
@@ -36,7 +34,7 @@ export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: R
     `listeners=PLAINTEXT://127.0.0.1:${broker.port}`,
     '# The listener name of the controllers, and the address of the first one.',
     'controller.listener.names=QUORATE',
-    `controller.quorum.bootstrap.servers=${controllers.join(',')}`,
+    `controller.quorum.bootstrap.servers=${bootstrap.join(',')}`,
     `log.dirs=${logs}`,
     `min.insync.replicas=${config.defaults.minInsyncReplicas}`,
     `offsets.topic.replication.factor=${replicas}`,
@@ -54,9 +52,4 @@ export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: R
 /** The command that runs a broker, program first. */
 export function kafkaBrokerCommand(classPath: string, propertiesFile: string): readonly string[] {
   return [...FOLLOWING_PARENT, 'java', HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
-}
-
-/** The command for a user who starts the broker by hand. */
-export function withoutParent(command: readonly string[]): readonly string[] {
-  return command.slice(FOLLOWING_PARENT.length);
 }

@@ -1,20 +1,18 @@
 /** The lab of `quorate dev`: its processes, and the actions that the console offers for them. */
 import type { QuorateError } from '../../base/error.ts';
-import type { Lab, LabProcess, LabRequest } from '../../server/console/api.ts';
+import type { Lab, LabRequest } from '../../server/console/api.ts';
 import type { Route } from '../../server/http/http-route.ts';
 import { json } from '../../server/http/json-answer.ts';
 import { usageError } from '../errors.ts';
 import type { DevCluster } from './dev-cluster.ts';
 import type { DevProcess } from './dev-process.ts';
 
-const STOP_PATIENCE_MS = 15_000;
-
 /** Starts an action without waiting for it. The states show the result. */
 const ACTIONS: Readonly<Record<LabRequest['action'], (process: DevProcess) => unknown>> = {
   pause: (process) => process.pause(true),
   continue: (process) => process.pause(false),
   kill: (process) => process.kill(),
-  stop: (process) => process.stop(STOP_PATIENCE_MS),
+  stop: (process) => process.stop(),
   start: (process) => process.start(),
   'cut-off': (process) => process.cutOff(true),
   reconnect: (process) => process.cutOff(false),
@@ -37,12 +35,7 @@ export function labRoutes(cluster: DevCluster): readonly Route[] {
 }
 
 function labOf({ processes }: DevCluster): Lab {
-  return { processes: processes.map(described) };
-}
-
-function described(process: DevProcess): LabProcess {
-  const { name, kind, id, pid, isCutOff, isPaused, ended } = process;
-  return { name, kind, id, pid, isCutOff, ended, state: ended !== null ? 'ended' : isPaused ? 'paused' : 'running' };
+  return { processes: processes.map(({ status }) => status) };
 }
 
 function requestOf(cluster: DevCluster, body: unknown): { process: DevProcess; action: LabRequest['action'] } {

@@ -1,18 +1,20 @@
 /** The directory of `quorate dev`, and the cluster.yaml that it contains. */
+
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import type { Config } from '../../config/config.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
 import { loadConfig, parseConfig } from '../../config/load-config.ts';
 import { usageError } from '../errors.ts';
 
 export interface DevOptions {
   readonly dir: string;
   /** undefined: the value in the directory's configuration, or else the default. */
-  readonly controllers: number | undefined;
+  readonly controllers?: number | undefined;
   readonly brokers: number;
-  readonly basePort: number | undefined;
+  readonly basePort?: number | undefined;
 }
 
 export const DEV_DEFAULTS = { dir: './data', controllers: 3, brokers: 3, basePort: 19091 } as const;
@@ -29,6 +31,10 @@ export interface DevLayout {
   /** The content of `configFile` if it is not written yet; null: it exists. */
   readonly newText: string | null;
   readonly config: Config;
+  /** The address of each controller. */
+  readonly bootstrap: readonly string[];
+  /** The port of the first controller. */
+  readonly basePort: number;
   readonly brokers: readonly DevBroker[];
   /** Path of the log file of a process. */
   logFile(name: string): string;
@@ -47,13 +53,16 @@ export function planDevLayout(options: DevOptions, random: Random): DevLayout {
   const configFile = join(dir, 'cluster.yaml');
   const newText = existsSync(configFile) ? null : clusterYaml(options, random);
   const { config } = newText === null ? loadConfig(configFile) : parseConfig(configFile, newText);
-  checkFlags(options, config, configFile);
   const basePort = config.controllers[0]?.endpoints[0]?.port ?? DEV_DEFAULTS.basePort;
+  checkFlag('--controllers', options.controllers, config.controllers.length, `${configFile} has`);
+  checkFlag('--base-port', options.basePort, basePort, `${configFile} begins at`);
   return {
     dir,
     configFile,
     newText,
     config,
+    bootstrap: config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints)),
+    basePort,
     brokers: Array.from({ length: options.brokers }, (_, index) => ({
       id: FIRST_BROKER_ID + index,
       port: basePort + BROKER_PORT_DISTANCE + index,
@@ -72,19 +81,9 @@ export function writeDevLayout(layout: DevLayout): void {
 }
 
 /** The voters and their addresses were fixed when the directory was formatted. Other values need another directory. */
-function checkFlags(options: DevOptions, config: Config, file: string): void {
-  const count = config.controllers.length;
-  if (options.controllers !== undefined && options.controllers !== count) {
-    throw usageError(
-      `--controllers ${options.controllers}, but ${file} has ${count}: remove the option, or use another --dir`,
-    );
-  }
-  const port = config.controllers[0]?.endpoints[0]?.port;
-  if (options.basePort !== undefined && options.basePort !== port) {
-    throw usageError(
-      `--base-port ${options.basePort}, but ${file} begins at ${port}: remove the option, or use another --dir`,
-    );
-  }
+function checkFlag(flag: string, given: number | undefined, fixed: number, where: string): void {
+  if (given === undefined || given === fixed) return;
+  throw usageError(`${flag} ${given}, but ${where} ${fixed}: remove the option, or use another --dir`);
 }
 
 function clusterYaml(options: DevOptions, random: Random): string {

@@ -1,25 +1,26 @@
 /** One process of `quorate dev`. It can be paused, disconnected, stopped and started again. */
 
+import type { LabProcess } from '../../server/console/api.ts';
 import { usageError } from '../errors.ts';
 import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
 import { DevChild, type DevChildOptions } from './dev-child.ts';
 
-export interface DevProcessOptions extends Omit<DevChildOptions, 'onEnd'> {
+export const STOP_PATIENCE_MS = 15_000;
+
+interface DevProcessOptions extends Omit<DevChildOptions, 'onEnd'> {
+  /** Such as `controller-1` or `broker-101`. */
+  readonly name: string;
   readonly kind: 'controller' | 'broker';
   readonly id: number;
   /** Called when the process ended unexpectedly. */
-  readonly onLost: (process: DevProcess, how: string) => void;
-  /** Called when the state changes. */
-  readonly onChange: () => void;
+  readonly onLost: (how: string) => void;
 }
 
 export class DevProcess {
   readonly name: string;
-  readonly kind: 'controller' | 'broker';
-  readonly id: number;
-  readonly args: readonly string[];
   readonly #options: DevProcessOptions;
   #child: DevChild;
+  /** How the process ended, as text; null: it is running. */
   #ended: string | null = null;
   #isPaused = false;
   #isCutOff = false;
@@ -28,28 +29,16 @@ export class DevProcess {
   /** Starts the process. */
   constructor(options: DevProcessOptions) {
     this.name = options.name;
-    this.kind = options.kind;
-    this.id = options.id;
-    this.args = options.args;
     this.#options = options;
     this.#child = this.#spawn();
   }
 
-  get pid(): number | null {
-    return this.#ended === null ? (this.#child.pid ?? null) : null;
-  }
-
-  /** How the process ended, as text; null: it is running. */
-  get ended(): string | null {
-    return this.#ended;
-  }
-
-  get isPaused(): boolean {
-    return this.#isPaused;
-  }
-
-  get isCutOff(): boolean {
-    return this.#isCutOff;
+  get status(): LabProcess {
+    const { name, kind, id } = this.#options;
+    const ended = this.#ended;
+    const pid = ended === null ? (this.#child.pid ?? null) : null;
+    const state = ended !== null ? 'ended' : this.#isPaused ? 'paused' : 'running';
+    return { name, kind, id, pid, isCutOff: this.#isCutOff, ended, state };
   }
 
   start(): void {
@@ -57,37 +46,34 @@ export class DevProcess {
     this.#ended = null;
     this.#isWanted = true;
     this.#child = this.#spawn();
-    this.#options.onChange();
   }
 
   /** Pauses the process, as if the machine were suspended. */
   pause(isPaused: boolean): void {
     this.#running().signal(isPaused ? 'SIGSTOP' : 'SIGCONT');
     this.#isPaused = isPaused;
-    this.#options.onChange();
   }
 
   /** Disconnects the controller from all others, or reconnects it. */
   cutOff(isCutOff: boolean): void {
-    if (this.kind !== 'controller') throw usageError('only controllers can be cut off');
+    if (this.#options.kind !== 'controller') throw usageError('only controllers can be cut off');
     this.#running().tell(isCutOff ? CUT_OFF : RECONNECT);
     this.#isCutOff = isCutOff;
-    this.#options.onChange();
   }
 
   /** Kills the process at once, like a power failure. */
   kill(): void {
     this.#isWanted = false;
-    this.#running().kill();
+    this.#running().signal('SIGKILL');
   }
 
   /** Stops the process normally. Returns false if it did not stop in time and was killed. */
-  async stop(patienceMs: number): Promise<boolean> {
+  async stop(): Promise<boolean> {
     if (this.#ended !== null) return true;
     this.#isWanted = false;
     // A paused process does not react to signals.
     if (this.#isPaused) this.pause(false);
-    return this.#child.stop(patienceMs);
+    return this.#child.stop(STOP_PATIENCE_MS);
   }
 
   #running(): DevChild {
@@ -98,12 +84,11 @@ export class DevProcess {
   #spawn(): DevChild {
     return new DevChild({
       ...this.#options,
-      onEnd: (_child, how) => {
+      onEnd: (how) => {
         this.#ended = how;
         this.#isPaused = false;
         this.#isCutOff = false;
-        if (this.#isWanted) this.#options.onLost(this, how);
-        this.#options.onChange();
+        if (this.#isWanted) this.#options.onLost(how);
       },
     });
   }

@@ -1,9 +1,10 @@
 /** `quorate brokers …`: lists, describes and unregisters brokers. */
 
 import { QuorateError, succeeded } from '../../base/error.ts';
-import { addressText } from '../../config/address.ts';
+import { endpointText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { execute } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -85,7 +86,7 @@ async function unregister({ io, print }: CliContext, options: OptionsOf<typeof U
 }
 
 async function describedBrokers(
-  io: CliContext['io'],
+  io: CliIo,
   options: ReadOptions,
   brokerIds: readonly number[] | null,
 ): Promise<readonly BrokerDescription[]> {
@@ -103,7 +104,7 @@ function stateOf(broker: BrokerDescription): string {
 }
 
 function listenersText(broker: BrokerDescription): string {
-  return broker.listeners.map((listener) => `${listener.name}://${addressText(listener)}`).join(',') || '-';
+  return broker.listeners.map(endpointText).join(',') || '-';
 }
 
 function brokerData(broker: BrokerDescription): unknown {

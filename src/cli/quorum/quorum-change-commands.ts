@@ -49,49 +49,45 @@ function parseDirectoryId(text: string): Uuid {
 }
 
 async function add(context: CliContext, options: OptionsOf<typeof ADD>): Promise<void> {
-  const done = await withAdmin(context.io, options, async (admin) => {
+  const { controllerId, controllerDirectoryId } = options;
+  await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
-    refuseIfVoter(quorum, options.controllerId, options.controllerDirectoryId);
-    const observer = observerNamed(quorum, options.controllerId, options.controllerDirectoryId);
+    refuseIfVoter(quorum, controllerId, controllerDirectoryId);
+    const observer = observerNamed(quorum, controllerId, controllerDirectoryId);
     await admin.changeVoters(addition(observer), { dryRun: options.dryRun === true });
-    return observer;
+    const what = `${nameOf(observer)} ${options.dryRun ? 'may become' : 'is'} a voter`;
+    report(context, options, { added: keyOf(observer) }, what);
   });
-  report(context, options, { added: keyOf(done) }, `${nameOf(done)} ${options.dryRun ? 'may become' : 'is'} a voter`);
 }
 
 async function remove(context: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
-  const done = await withAdmin(context.io, options, async (admin) => {
+  await withAdmin(context.io, options, async (admin) => {
     const voter = voterNamed(await admin.describeQuorum(), options.controllerId, options.controllerDirectoryId);
     if (options.dryRun !== true) await confirm(context.io, options, `${nameOf(voter)} will lose its vote`, true);
     await admin.changeVoters(removal(voter), { dryRun: options.dryRun === true });
-    return voter;
+    const what = `${nameOf(voter)} ${options.dryRun ? 'may be removed' : 'is no longer a voter'}`;
+    report(context, options, { removed: keyOf(voter) }, what);
   });
-  report(
-    context,
-    options,
-    { removed: keyOf(done) },
-    `${nameOf(done)} ${options.dryRun ? 'may be removed' : 'is no longer a voter'}`,
-  );
 }
 
 /** A replacement with another id is added before the old voter is removed. With the same id, the old voter must be removed first. */
 async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>): Promise<void> {
   const { controllerId, newControllerId = controllerId } = options;
-  const done = await withAdmin(context.io, options, async (admin) => {
+  await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
     const voter = voterNamed(quorum, controllerId, undefined);
     const observer = observerNamed(quorum, newControllerId, undefined);
     refuseIfGone(voter, observer);
     if (options.dryRun !== true)
       await confirm(context.io, options, `${nameOf(observer)} will take the place of ${nameOf(voter)}`, true);
-    const steps = [addition(observer), removal(voter)];
-    if (newControllerId === controllerId) steps.reverse();
-    await carryOut(admin, steps, options.dryRun === true);
-    return { voter, observer };
+    const [added, removed] = [addition(observer), removal(voter)];
+    const [first, second] = newControllerId === controllerId ? [removed, added] : [added, removed];
+    await admin.changeVoters(first, { dryRun: options.dryRun === true });
+    // A dry run can check only the first change.
+    if (options.dryRun !== true) await finish(admin, first, second);
+    const what = `${nameOf(observer)} ${options.dryRun ? 'may take' : 'has taken'} the place of ${nameOf(voter)}`;
+    report(context, options, { removed: keyOf(voter), added: keyOf(observer) }, what);
   });
-  const { voter, observer } = done;
-  const what = `${nameOf(observer)} ${options.dryRun ? 'may take' : 'has taken'} the place of ${nameOf(voter)}`;
-  report(context, options, { removed: keyOf(voter), added: keyOf(observer) }, what);
 }
 
 /**
@@ -108,25 +104,15 @@ function refuseIfGone(voter: ReplicaDescription, observer: ReplicaDescription): 
   );
 }
 
-/** Makes the changes in order. A dry run can check only the first. */
-async function carryOut(admin: Admin, steps: readonly VoterChange[], dryRun: boolean): Promise<void> {
-  const [first, ...others] = steps;
-  if (first === undefined) return;
-  await admin.changeVoters(first, { dryRun });
-  if (dryRun) return;
-  for (const step of others) {
-    try {
-      await admin.changeVoters(step, { dryRun });
-    } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) throw thrown;
-      const done =
-        first.kind === 'add' ? `controller ${first.voter.id} was added` : `controller ${first.id} was removed`;
-      const todo = step.kind === 'add' ? 'add-controller' : 'remove-controller';
-      throw new QuorateError(
-        thrown.code,
-        `${done}, but the next step failed: ${thrown.message}; continue with quorum ${todo}`,
-      );
-    }
+/** Makes the second change of a replacement. If that fails, the error says what was done, and how to continue. */
+async function finish(admin: Admin, first: VoterChange, second: VoterChange): Promise<void> {
+  try {
+    await admin.changeVoters(second, { dryRun: false });
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    const done = first.kind === 'add' ? `controller ${first.voter.id} was added` : `controller ${first.id} was removed`;
+    const todo = `continue with quorum ${second.kind}-controller`;
+    throw new QuorateError(thrown.code, `${done}, but the next step failed: ${thrown.message}; ${todo}`);
   }
 }
 

@@ -1,7 +1,7 @@
 /** `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in other files. */
 
 import { ZERO_UUID } from '../../base/uuid.ts';
-import { addressText } from '../../config/address.ts';
+import { endpointText } from '../../config/address.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -34,7 +34,8 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
     throw usageError('give --status or --replication, not both');
   const quorum = await withAdmin(io, options, (admin) => admin.describeQuorum(questionOf(options)));
   if (options.replication !== true) {
-    print(statusData(quorum), () => statusLines(quorum));
+    const status = statusData(quorum);
+    print(status, () => statusLines(status));
     return;
   }
   const now = io.wallMs();
@@ -57,20 +58,20 @@ function statusData(quorum: QuorumDescription) {
 }
 
 function replicaData(replica: ReplicaDescription, leaderEndOffset: number | null) {
+  const end = replica.logEndOffset;
   return {
     id: replica.id,
     directoryId: replica.directoryId,
     endpoints: replica.endpoints.map(endpointText),
-    logEndOffset: replica.logEndOffset,
-    lag: lagOf(replica, leaderEndOffset),
+    logEndOffset: end,
+    lag: end === null || leaderEndOffset === null ? null : Math.max(0, leaderEndOffset - end),
     lastFetchTimestampMs: replica.lastFetchTimestampMs,
     lastCaughtUpTimestampMs: replica.lastCaughtUpTimestampMs,
   };
 }
 
-function statusLines(quorum: QuorumDescription): string[] {
-  const { maxFollowerLag, maxFollowerLagTimeMs } = followerLag(quorum);
-  const { stateAlarm, leaderId } = quorum;
+function statusLines(quorum: ReturnType<typeof statusData>): string[] {
+  const { maxFollowerLag, maxFollowerLagTimeMs, stateAlarm, leaderId } = quorum;
   return [
     ['ClusterId:', quorum.clusterId],
     ['LeaderId:', quorum.leaderId],
@@ -85,20 +86,16 @@ function statusLines(quorum: QuorumDescription): string[] {
   ].map(([label, value]) => `${String(label).padEnd(24)}${value}`);
 }
 
-function replicaList(replicas: readonly ReplicaDescription[]): string {
+function replicaList(replicas: readonly ReturnType<typeof replicaData>[]): string {
   const items = replicas.map((replica) => {
     const fields = [`"id": ${replica.id}`];
     if (replica.directoryId !== null) fields.push(`"directoryId": "${replica.directoryId}"`);
     if (replica.endpoints.length > 0) {
-      fields.push(`"endpoints": [${replica.endpoints.map((endpoint) => `"${endpointText(endpoint)}"`).join(', ')}]`);
+      fields.push(`"endpoints": [${replica.endpoints.map((endpoint) => `"${endpoint}"`).join(', ')}]`);
     }
     return `{${fields.join(', ')}}`;
   });
   return `[${items.join(', ')}]`;
-}
-
-function endpointText(endpoint: { readonly name: string; readonly host: string; readonly port: number }): string {
-  return `${endpoint.name}://${addressText(endpoint)}`;
 }
 
 /** How far the slowest voter is behind the leader: in records, and in time since it was last caught up. */
@@ -145,10 +142,4 @@ function replicationLines(quorum: QuorumDescription, nowMs: number | null): stri
 /** null: there is no leader, or the controller that answers does not know the end of the leader's log. */
 function leaderEnd(quorum: QuorumDescription): number | null {
   return quorum.voters.find(({ id }) => id === quorum.leaderId)?.logEndOffset ?? null;
-}
-
-/** null: the end of the replica's log or of the leader's log is unknown. */
-function lagOf(replica: ReplicaDescription, leaderEndOffset: number | null): number | null {
-  if (replica.logEndOffset === null || leaderEndOffset === null) return null;
-  return Math.max(0, leaderEndOffset - replica.logEndOffset);
 }

@@ -4,7 +4,6 @@ import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import { orWhy, type SurveyedController, surveyControllers } from '../../client/health/survey.ts';
 import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
-import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -28,17 +27,18 @@ export const QUORUM_HISTORY_COMMAND = command(
 async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
   const answers = await withAdmin(io, options, async (admin, bootstrap) => {
     const { controllers } = await surveyControllers(admin, bootstrap);
-    return Promise.all(wanted(controllers, options.controllerId).map((controller) => historyOf(admin, controller)));
-  });
-  for (const { history: answer } of answers) {
-    if (typeof answer === 'string') io.err(`warning: no history: ${answer}\n`);
-  }
-  const histories = answers.flatMap(({ history: answer }) => (typeof answer === 'string' ? [] : [answer]));
-  if (histories.length === 0) {
-    throw new QuorateError(
-      'UNREACHABLE',
-      `no controller returned its history; asked: ${answers.map(({ address }) => address).join(', ')}`,
+    return Promise.all(
+      wanted(controllers, options.controllerId).map(async ({ address, status }) => ({
+        address,
+        answer: typeof status === 'string' ? status : await orWhy(() => admin.describeElectionHistory({ address })),
+      })),
     );
+  });
+  for (const { answer } of answers) if (typeof answer === 'string') io.err(`warning: no history: ${answer}\n`);
+  const histories = answers.flatMap(({ answer }) => (typeof answer === 'string' ? [] : [answer]));
+  if (histories.length === 0) {
+    const asked = answers.map(({ address }) => address).join(', ');
+    throw new QuorateError('UNREACHABLE', `no controller returned its history; asked: ${asked}`);
   }
   const changes = mergedByTime(histories);
   print({ changes }, () => historyLines(changes));
@@ -51,14 +51,6 @@ function wanted(controllers: readonly SurveyedController[], id: number | undefin
   const answering = controllers.filter(({ status }) => typeof status !== 'string');
   const ids = answering.map((controller) => controller.id).join(', ');
   throw new QuorateError('UNREACHABLE', `controller ${id} does not answer; these do: ${ids}`);
-}
-
-async function historyOf(
-  admin: Admin,
-  { address, status }: SurveyedController,
-): Promise<{ readonly address: string; readonly history: ElectionHistory | string }> {
-  if (typeof status === 'string') return { address, history: status };
-  return { address, history: await orWhy(() => admin.describeElectionHistory({ address })) };
 }
 
 /** Sorts by the controllers' clocks, but keeps the order of each controller's own changes. */

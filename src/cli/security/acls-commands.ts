@@ -9,7 +9,7 @@ import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { askOn, CONSISTENCY } from '../consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { aclsOf, ENTRY, filtersOf, RESOURCE, removalsOf } from './acl-options.ts';
@@ -40,11 +40,8 @@ async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>):
   const filters = filtersOf(options, options.principal ?? []);
   const found = await withAdmin(io, options, async (admin) => {
     const acls: Acl[] = [];
-    for (const filter of filters) {
-      const reply = await admin.execute({ kind: 'DescribeAcls', filter, ...questionOf(options) });
-      tellReadFrom(io, options, reply);
-      acls.push(...reply.acls);
-    }
+    for (const filter of filters)
+      acls.push(...(await askOn(io, admin, options, { kind: 'DescribeAcls', filter })).acls);
     return withoutDuplicates(acls);
   });
   print(found, () => aclLines('Current ACLs', found));

@@ -9,6 +9,8 @@ import type { CertificateAndKey } from '../../net/tls/authority.ts';
 import { stateError } from '../errors.ts';
 
 export const DAY_MS = 86_400_000;
+/** How long a new authority is valid. The certificates that it signs cannot be valid for longer. */
+export const AUTHORITY_DAYS = 3650;
 /** New certificates are valid from this long before now, because the clocks of other machines may be behind. */
 export const CLOCK_SLACK_MS = 3_600_000;
 

@@ -10,11 +10,8 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
-import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
+import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
 import { CERTS_ISSUE_COMMAND } from './certs-issue-command.ts';
-
-/** Longer than the certificates that it signs. */
-const AUTHORITY_DAYS = 3650;
 
 const INIT = [
   option('--dir <directory>', 'output directory (default: certs, beside the configuration)'),

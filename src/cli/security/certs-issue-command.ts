@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { messageOf } from '../../base/error.ts';
+import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -12,13 +13,11 @@ import { usageError } from '../errors.ts';
 import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
-import { CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
+import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
 
 /** The kinds of owners, and the role that each needs in the configuration. */
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
 type Kind = keyof typeof ROLE_OF;
-
-const MAX_DAYS = 3650;
 
 const ISSUE = [
   argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF) as Kind[]),
@@ -34,7 +33,7 @@ const ISSUE = [
     'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
   ),
   option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)"),
-  option('--days <n>', 'days until it expires', wholeNumber(1, MAX_DAYS)).default(365),
+  option('--days <n>', 'days until it expires', wholeNumber(1, AUTHORITY_DAYS)).default(365),
   option('--dry-run', 'check everything, write nothing'),
 ] as const;
 type IssueOptions = OptionsOf<typeof ISSUE>;
@@ -48,7 +47,7 @@ export const CERTS_ISSUE_COMMAND = command(
 
 async function issue({ io, print }: CliContext, options: IssueOptions, kind: Kind): Promise<void> {
   const name = nameFor(kind, options);
-  const dir = resolve(options.dir ?? join(dirname(resolve(options.config ?? 'cluster.yaml')), 'certs'));
+  const dir = resolve(options.dir ?? join(dirname(resolve(options.config ?? DEFAULT_CONFIG_FILE)), 'certs'));
   const hosts = hostsFor(io, kind, options);
   checkNothingThere(dir, [`${name}.crt`, `${name}.key`], 'choose another --name');
   const authority = await openAuthority(io, dir, options);

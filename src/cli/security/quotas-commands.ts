@@ -62,7 +62,7 @@ function entityOf(options: EntityOptions): QuotaEntity {
 async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const entity = entityOf(options);
   if (entity.length === 0) throw usageError('give --user, --client, --ip, or one of the defaults');
-  const added = readSettings(options.addConfig ?? [], undefined).map(({ name, value }) => {
+  const added = readSettings(options.addConfig ?? []).map(({ name, value }) => {
     if (value.trim() === '' || Number.isNaN(Number(value)))
       throw usageError(`${name} must be a number, not '${value}'`);
     return { key: name, value: Number(value) };

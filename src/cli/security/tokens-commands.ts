@@ -1,6 +1,6 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
-import { errorOf, type Failure } from '../../base/error.ts';
+import { errorOf, type Failure, succeeded } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -99,9 +99,7 @@ async function expire(context: CliContext, options: OptionsOf<typeof EXPIRE>, id
   const command = { kind: 'ExpireDelegationToken', token, periodMs } as const;
   const reply = await withAdmin(context.io, options, async (admin) => {
     if (!validateOnly && options.yes !== true) {
-      const trial = await admin.execute({ ...command, validateOnly: true });
-      if ('code' in trial.result) return trial;
-      const { tokenId } = trial.result;
+      const { tokenId } = succeeded((await admin.execute({ ...command, validateOnly: true })).result);
       const change = periodMs === null ? 'be removed' : `expire within ${periodMs} ms`;
       const what = `Token ${tokenId} will ${change}. Programs that use this token cannot log in any more`;
       await confirm(context.io, options, what, periodMs !== null);

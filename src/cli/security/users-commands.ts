@@ -71,8 +71,7 @@ async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, us
   const upsertions = [credential];
   const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions: [], upsertions });
   throwFailure(results[0]?.failure);
-  const text = `User ${user} can log in with ${mechanism}.`;
-  print({ user, mechanism, iterations }, () => [text]);
+  print({ user, mechanism, iterations }, () => [`User ${user} can log in with ${mechanism}.`]);
 }
 
 async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>, user: string): Promise<void> {
@@ -87,8 +86,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
   const deletions = [{ name: user, mechanism }];
   const { results } = await execute(io, options, { kind: 'AlterUserScramCredentials', deletions, upsertions: [] });
   throwFailure(results[0]?.failure);
-  const text = `User ${user} has no password for ${mechanism} any more.`;
-  print({ user, mechanism }, () => [text]);
+  print({ user, mechanism }, () => [`User ${user} has no password for ${mechanism} any more.`]);
 }
 
 async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism): Promise<boolean> {

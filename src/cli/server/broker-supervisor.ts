@@ -69,12 +69,11 @@ export class BrokerSupervisor {
       return;
     }
     this.#child = new DevChild({
-      name: `broker-${this.#broker.nodeId}`,
       args: [...FOLLOWING_PARENT, ...this.#command(file)],
       foreign: true,
       logFile: null,
       onLine: (line) => this.#pass(line),
-      onEnd: (_child, how) => this.#ended(how),
+      onEnd: (how) => this.#ended(how),
     });
     this.#logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file });
   }

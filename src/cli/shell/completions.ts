@@ -19,12 +19,8 @@ export function completionsOf(
   if (open !== null || /['"]/.test(begun.replace(/\\./g, ''))) return [[], begun];
   const before = last === undefined ? words.length : words.length - 1;
   if (before === 0 || words[0]?.text === 'man') {
-    return [
-      Object.keys(SHELL_COMMANDS)
-        .filter((name) => name.startsWith(begun))
-        .map((name) => `${name} `),
-      begun,
-    ];
+    const names = Object.keys(SHELL_COMMANDS).filter((name) => name.startsWith(begun));
+    return [names.map((name) => `${name} `), begun];
   }
   const slash = begun.lastIndexOf('/') + 1;
   const [above, start] = [begun.slice(0, slash), (last?.text ?? '').replace(/^.*\//s, '').replace(/\\(.)/gs, '$1')];

@@ -1,7 +1,9 @@
 /** Runs the commands of the metadata shell on a tree. */
+
 import { didYouMean } from '../../base/closest-name.ts';
 import { type FoundNode, nodesAt, partsOf, pathText } from './paths.ts';
 import type { TreeDirectory, TreeFile, TreeNode } from './tree-node.ts';
+import { literally } from './words.ts';
 
 /** One part of a command's output. */
 export type Said =
@@ -33,7 +35,7 @@ export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
   cat: {
     what: 'show the contents of files',
     usage: 'cat <path>…',
-    run: (shell, args) => (args.length === 0 ? [misuse('cat: usage: cat <path>…')] : shell.show('cat', args)),
+    run: (shell, args) => (args.length === 0 ? [misuse('cat: usage: cat <path>…')] : shell.each('cat', args, contents)),
   },
   cd: {
     what: 'change the directory; without one, to /',
@@ -42,7 +44,11 @@ export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
     run: (shell, args) => shell.cd(args),
   },
   exit: { what: 'leave', usage: 'exit', most: 0, run: () => [{ kind: 'exit' }] },
-  find: { what: 'list everything below a path', usage: 'find [<path>…]', run: (shell, args) => shell.find(args) },
+  find: {
+    what: 'list everything below a path',
+    usage: 'find [<path>…]',
+    run: (shell, args) => shell.each('find', args, all),
+  },
   help: { what: 'list the commands', usage: 'help', most: 0, run: () => helpLines() },
   history: {
     what: 'list the last commands',
@@ -56,7 +62,7 @@ export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
   tree: {
     what: 'show everything below a path, with contents',
     usage: 'tree [<path>…]',
-    run: (shell, args) => shell.show('tree', args),
+    run: (shell, args) => shell.each('tree', args, contents),
   },
 };
 
@@ -130,17 +136,10 @@ export class MetadataShell {
     yield* sideBySide(some, columns);
   }
 
-  /** Shows files, and everything in directories. */
-  *show(command: string, paths: readonly string[]): Generator<Said, void> {
+  /** Says what `say` has for each node that the paths match. */
+  *each(command: string, paths: readonly string[], say: (found: FoundNode) => Iterable<Said>): Generator<Said, void> {
     for (const found of this.#found(command, paths)) {
-      if ('node' in found) yield* contents(found.path, found.node, 0);
-      else yield found;
-    }
-  }
-
-  *find(paths: readonly string[]): Generator<Said, void> {
-    for (const found of this.#found('find', paths)) {
-      if ('node' in found) yield* all(found);
+      if ('node' in found) yield* say(found);
       else yield found;
     }
   }
@@ -180,10 +179,7 @@ export class MetadataShell {
   *#found(command: string, paths: readonly string[]): Generator<FoundNode | Problem, void> {
     const root = this.#options.root();
     for (const path of paths.length === 0 ? ['.'] : paths) {
-      const parts = partsOf(
-        path,
-        this.#directory.map((name) => name.replace(/[*?{},\\]/g, '\\$&')),
-      );
+      const parts = partsOf(path, this.#directory.map(literally));
       let isThere = false;
       for (const found of nodesAt(root, parts)) {
         isThere = true;
@@ -228,7 +224,8 @@ function* all({ path, node }: FoundNode): Generator<Said, void> {
   }
 }
 
-function* contents(path: readonly string[], node: TreeNode, depth: number): Generator<Said, void> {
+/** Shows a file, or everything in a directory. */
+function* contents({ path, node }: FoundNode, depth = 0): Generator<Said, void> {
   if (node.kind === 'file') {
     yield fileLine(path, '', node);
     return;
@@ -240,7 +237,7 @@ function* contents(path: readonly string[], node: TreeNode, depth: number): Gene
       yield fileLine([...path, name], `${indent}${name}: `, child);
     } else if (child !== null) {
       yield line(`${indent}${name}:`, null);
-      yield* contents([...path, name], child, depth + 1);
+      yield* contents({ path: [...path, name], node: child }, depth + 1);
     }
   }
 }
@@ -273,13 +270,8 @@ function* sideBySide(names: readonly string[], columns: number): Generator<Said,
   const rows = Math.ceil(names.length / across);
   for (let row = 0; row < rows; row++) {
     const cells = names.filter((_, at) => at % rows === row);
-    yield line(
-      cells
-        .map((name) => name.padEnd(width))
-        .join('')
-        .trimEnd(),
-      null,
-    );
+    const text = cells.map((name) => name.padEnd(width)).join('');
+    yield line(text.trimEnd(), null);
   }
 }
 

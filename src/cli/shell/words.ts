@@ -17,25 +17,18 @@ export function wordsOf(line: string): { readonly words: readonly Word[]; readon
   const words: Word[] = [];
   let word: { text: string; start: number } | null = null;
   let quote: string | null = null;
-  const characters = [...line];
-  let position = 0;
-  for (let at = 0; at < characters.length; at++) {
-    const one = characters[at] ?? '';
-    const start = position;
-    position += one.length;
+  for (let at = 0; at < line.length; at++) {
+    const one = line.charAt(at);
     if (quote === null && /\s/.test(one)) {
       if (word !== null) words.push(word);
       word = null;
       continue;
     }
-    word ??= { text: '', start };
+    word ??= { text: '', start: at };
     if (quote === null && (one === '"' || one === "'")) quote = one;
     else if (one === quote) quote = null;
-    else if (one === '\\' && quote !== "'" && at + 1 < characters.length) {
-      const next = characters[++at] ?? '';
-      position += next.length;
-      word.text += literally(next);
-    } else word.text += quote === null ? one : literally(one);
+    else if (one === '\\' && quote !== "'" && at + 1 < line.length) word.text += literally(line.charAt(++at));
+    else word.text += quote === null ? one : literally(one);
   }
   if (word !== null) words.push(word);
   return { words, open: quote };

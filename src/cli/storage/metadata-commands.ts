@@ -110,13 +110,7 @@ class Session {
   }
 
   async talk(): Promise<void> {
-    await this.#lines();
-    // A user at the terminal has seen the errors. A script learns of them by the exit code.
-    if (this.#context.io.ask !== null) this.#context.exitWith(EXIT_CODES.ok);
-  }
-
-  async #lines(): Promise<void> {
-    const { io } = this.#context;
+    const { io, exitWith } = this.#context;
     const lines = io.readLines({
       prompt: () => `${pathText(this.#shell.directory)}> `,
       complete: (line) => completionsOf(line, metadataTree(this.#source.current(), io.version), this.#shell.directory),
@@ -130,8 +124,10 @@ class Session {
       if (trouble !== null) io.err(`note: this may be old: ${trouble}\n`);
       if (open !== null)
         this.#print([{ kind: 'problem', code: 'INVALID_ARGUMENT', message: `a ${open} is not closed` }]);
-      else if (this.#print(this.#shell.run(words.map(({ text }) => text)))) return;
+      else if (this.#print(this.#shell.run(words.map(({ text }) => text)))) break;
     }
+    // A user at the terminal has seen the errors. A script learns of them by the exit code.
+    if (io.ask !== null) exitWith(EXIT_CODES.ok);
   }
 
   /** Returns true if the shell should end. */

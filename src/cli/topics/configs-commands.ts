@@ -2,12 +2,8 @@
 
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretSetting } from '../../base/secret-settings.ts';
-import type {
-  ConfigDescription,
-  ConfigResource,
-  ConfigSource,
-  DescribeConfigsReply,
-} from '../../schema/commands/commands.ts';
+import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
+import type { Question } from '../../schema/commands/question.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
@@ -17,22 +13,14 @@ import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { readSettings } from './setting-list.ts';
 
-/** Entity types by the names that Kafka's tool uses. */
+/** Entity types by the names that Kafka's tool uses. `source` is that of values that were set for one entity. */
 const ENTITY_TYPES = {
-  topics: 'TOPIC',
-  brokers: 'BROKER',
-  groups: 'GROUP',
-  'client-metrics': 'CLIENT_METRICS',
+  topics: { resourceType: 'TOPIC', source: 'DYNAMIC_TOPIC_CONFIG', singular: 'topic' },
+  brokers: { resourceType: 'BROKER', source: 'DYNAMIC_BROKER_CONFIG', singular: 'broker' },
+  groups: { resourceType: 'GROUP', source: 'GROUP_CONFIG', singular: 'group' },
+  'client-metrics': { resourceType: 'CLIENT_METRICS', source: 'CLIENT_METRICS_CONFIG', singular: 'client-metrics' },
 } as const;
 type EntityType = keyof typeof ENTITY_TYPES;
-
-/** The source of values that were set for one entity. The second source is for the defaults of all entities of the type. */
-const OWN_SOURCES: Readonly<Record<EntityType, readonly ConfigSource[]>> = {
-  topics: ['DYNAMIC_TOPIC_CONFIG'],
-  brokers: ['DYNAMIC_BROKER_CONFIG', 'DYNAMIC_DEFAULT_BROKER_CONFIG'],
-  groups: ['GROUP_CONFIG'],
-  'client-metrics': ['CLIENT_METRICS_CONFIG'],
-};
 
 /** Number of resources in one request, so that no reply is too large. */
 const AT_ONCE = 100;
@@ -63,7 +51,6 @@ const DESCRIBE = [
   option('--all', 'show all settings, not only those that were changed'),
   option('--documentation', 'explain each setting and its allowed values'),
 ] as const;
-type DescribeOptions = OptionsOf<typeof DESCRIBE>;
 
 export const CONFIGS_COMMANDS = group(
   command('alter', 'change settings', ALTER, alter),
@@ -104,7 +91,7 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
     throw usageError('give --add-config, --add-config-file or --delete-config');
   }
   const dryRun = options.dryRun === true;
-  const resource = { resourceType: ENTITY_TYPES[type], resourceName: name };
+  const resource = { resourceType: ENTITY_TYPES[type].resourceType, resourceName: name };
   const configs = [
     ...added.map((setting) => ({ ...setting, operation: 'SET' as const })),
     ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
@@ -112,22 +99,23 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const resources = [{ ...resource, configs }];
   const reply = await execute(io, options, { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
   throwFailure(reply.resources[0]?.failure);
-  const whose = name === '' ? 'default config for brokers in the cluster' : `config for ${singular(type)} ${name}`;
+  const whose =
+    name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
   const shown = added.map((setting) => (isSecretSetting(setting.name) ? { ...setting, value: null } : setting));
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }
 
-async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const { type, name } = entityOf(options);
   const documented = options.documentation === true ? ({ includeDocumentation: true } as const) : {};
   const described = await withAdmin(io, options, async (admin) => {
-    const names = name === null ? await namesOf(admin, type, options) : [name];
+    const names = name === null ? await namesOf(admin, type, questionOf(options)) : [name];
     const found: DescribeConfigsReply['resources'][number][] = [];
     for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
       const resources = names
         .slice(from, from + AT_ONCE)
-        .map((each) => ({ resourceType: ENTITY_TYPES[type], resourceName: each, names: null }));
+        .map((each) => ({ resourceType: ENTITY_TYPES[type].resourceType, resourceName: each, names: null }));
       const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...documented, ...questionOf(options) });
       if (from === 0) tellReadFrom(io, options, reply);
       found.push(...reply.resources);
@@ -135,7 +123,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
     return found;
   });
   const shown = described.map(({ result, ...resource }) => {
-    const own = OWN_SOURCES[type][resource.resourceName === '' ? 1 : 0];
+    const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
     return {
       ...resource,
       configs: succeeded(result).configs.filter(({ source }) => options.all === true || source === own),
@@ -148,28 +136,20 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
 }
 
 /** The names of all entities of this type. */
-async function namesOf(admin: Admin, type: EntityType, options: DescribeOptions): Promise<readonly string[]> {
-  switch (type) {
-    case 'topics':
-      return (await admin.execute({ kind: 'ListTopics', ...questionOf(options) })).topics.map((topic) => topic.name);
-    case 'brokers': {
-      const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...questionOf(options) });
-      return [...brokers.map(({ brokerId }) => String(brokerId)), ''];
-    }
-    default: {
-      const question = { kind: 'ListConfigResources', types: [ENTITY_TYPES[type]], ...questionOf(options) } as const;
-      return (await admin.execute(question)).resources.map(({ resourceName }) => resourceName);
-    }
+async function namesOf(admin: Admin, type: EntityType, asked: Question): Promise<readonly string[]> {
+  if (type === 'topics') return (await admin.execute({ kind: 'ListTopics', ...asked })).topics.map(({ name }) => name);
+  if (type === 'brokers') {
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...asked });
+    return [...brokers.map(({ brokerId }) => String(brokerId)), ''];
   }
-}
-
-function singular(type: EntityType): string {
-  return type === 'client-metrics' ? type : type.slice(0, -1);
+  const types = [ENTITY_TYPES[type].resourceType];
+  const { resources } = await admin.execute({ kind: 'ListConfigResources', types, ...asked });
+  return resources.map(({ resourceName }) => resourceName);
 }
 
 function titleOf(kind: string, type: EntityType, { resourceName }: ConfigResource): string {
   if (resourceName === '') return 'Default configs for brokers in the cluster are:';
-  return `${kind} configs for ${singular(type)} ${resourceName} are:`;
+  return `${kind} configs for ${ENTITY_TYPES[type].singular} ${resourceName} are:`;
 }
 
 function settingLines({ name, value, isSensitive, synonyms, documentation }: ConfigDescription): readonly string[] {

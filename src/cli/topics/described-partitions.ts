@@ -1,7 +1,7 @@
-/** Reads the partitions of topics from the cluster, and describes how a reassignment changes them. */
+/** Reads and moves the partitions of topics, and describes how a reassignment changes them. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { QuorateError } from '../../base/error.ts';
+import { type Failure, QuorateError } from '../../base/error.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
 import { textTable } from '../text-table.ts';
@@ -11,7 +11,6 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** Reads the partitions of topics from the cluster. */
 export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
@@ -41,13 +40,38 @@ export async function describedPartitions(
   return found;
 }
 
+/** The partitions that are being moved. */
+export async function movingPartitions(admin: Admin): Promise<readonly (TopicPartition & Move)[]> {
+  const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
+  return topics.flatMap(({ name, partitions }) => partitions.map((partition) => ({ topic: name, ...partition })));
+}
+
+type Move = Pick<PartitionDescription, 'replicas' | 'addingReplicas' | 'removingReplicas'>;
+
+/** Starts to move partitions to these replicas; null: cancels the move. Returns the result for each partition. */
+export async function reassign(
+  admin: Admin,
+  moves: readonly (TopicPartition & { readonly replicas: readonly number[] | null })[],
+  allowReplicationFactorChange: boolean,
+): Promise<readonly (TopicPartition & { readonly failure: Failure | null })[]> {
+  const byTopic = new Map<string, { partition: number; replicas: readonly number[] | null }[]>();
+  for (const { topic, partition, replicas } of moves) {
+    const partitions = byTopic.get(topic) ?? [];
+    byTopic.set(topic, partitions);
+    partitions.push({ partition, replicas });
+  }
+  const topics = [...byTopic].map(([name, partitions]) => ({ name, partitions }));
+  const reply = await admin.execute({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange });
+  return reply.topics.flatMap(({ name, partitions }) => partitions.map((partition) => ({ topic: name, ...partition })));
+}
+
 /** The replicas after the current reassignment, if there is one. */
 export function comingReplicas({ replicas, removingReplicas }: PartitionDescription): readonly number[] {
   return replicas.filter((id) => !removingReplicas.includes(id));
 }
 
 /** The replicas if the current reassignment is cancelled. */
-export function settledReplicas({ replicas, addingReplicas }: PartitionDescription): readonly number[] {
+function settledReplicas({ replicas, addingReplicas }: PartitionDescription): readonly number[] {
   return replicas.filter((id) => !addingReplicas.includes(id));
 }
 

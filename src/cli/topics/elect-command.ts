@@ -1,7 +1,7 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
 
-import { z } from 'zod';
-import { QuorateError, succeeded } from '../../base/error.ts';
+import { succeeded } from '../../base/error.ts';
+import { orWhy } from '../../client/health/survey.ts';
 import type {
   ElectedPartition,
   ElectionForecast,
@@ -16,9 +16,9 @@ import { command, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { readJsonFile } from '../json-file.ts';
-import { idNumber, MAX_INT32, option } from '../options.ts';
+import { idNumber, option } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
+import { readPartitions } from './reassignment-file.ts';
 
 const TYPES = ['preferred', 'unclean'] as const;
 
@@ -55,22 +55,17 @@ async function elect(context: CliContext, options: ElectOptions): Promise<void> 
       return;
     }
     if (electionType === 'UNCLEAN' && options.yes !== true) await confirm(io, options, await costOf(admin, partitions));
-    const command =
-      options.leader === undefined
-        ? ({ kind: 'ElectLeaders', electionType, partitions } as const)
-        : ({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions } as const);
-    tellOutcome(context, electionType, await admin.execute(command));
+    const asked = options.leader === undefined ? electionType : 'DESIGNATED';
+    tellOutcome(context, electionType, await admin.execute({ kind: 'ElectLeaders', electionType: asked, partitions }));
   });
 }
 
 /** The consequences, shown before the prompt for confirmation. */
 async function costOf(admin: Admin, partitions: readonly ElectedPartition[] | null): Promise<string> {
   if (partitions === null) {
-    const lines = await forecastsOf(admin, 'UNCLEAN', null).then(forecastLines, (thrown: unknown) => {
-      // The election must stay possible if the list is too large, or the user may not read it.
-      if (!(thrown instanceof QuorateError)) throw thrown;
-      return [`The partitions cannot be listed: ${thrown.message}`];
-    });
+    // The election must stay possible if the list is too large, or the user may not read it.
+    const all = await orWhy(() => forecastsOf(admin, 'UNCLEAN', null));
+    const lines = typeof all === 'string' ? [`The partitions cannot be listed: ${all}`] : forecastLines(all);
     return `${lines.join('\n')}\nevery partition without a leader gets one, and loses all records that this leader lacks`;
   }
   const lines = forecastLines(await forecastsOf(admin, 'UNCLEAN', partitions));
@@ -111,7 +106,7 @@ function wantedPartitions(options: ElectOptions): readonly ElectedPartition[] | 
     throw usageError('give --topic, with or without --partition, or --path-to-json-file, or --all');
   }
   if (all) return null;
-  if (file !== undefined) return readPartitionFile(file);
+  if (file !== undefined) return readPartitions(file);
   const { topic, partition, leader } = options;
   if (topic === undefined) throw usageError('--partition needs --topic');
   if (partition !== undefined) return [{ topic, partition, ...(leader === undefined ? {} : { leader }) }];
@@ -122,21 +117,6 @@ function wantedPartitions(options: ElectOptions): readonly ElectedPartition[] | 
 async function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {
   const described = await describedPartitions(admin, [name]);
   return [...described.values()].map(({ partition }) => ({ topic: name, partition }));
-}
-
-const PARTITIONS = z.object({
-  partitions: z.array(z.object({ topic: z.string(), partition: z.int().min(0).max(MAX_INT32) })).min(1),
-});
-
-function readPartitionFile(file: string): readonly ElectedPartition[] {
-  const example = '{"partitions": [{"topic": "t", "partition": 0}, …]}';
-  const { partitions } = readJsonFile(file, PARTITIONS, example);
-  const names = new Set<string>();
-  for (const name of partitions.map(nameOf)) {
-    if (names.has(name)) throw usageError(`${file} names partition ${name} twice`);
-    names.add(name);
-  }
-  return partitions;
 }
 
 // The result that an election would have for each partition, as explained by the controller.

@@ -4,6 +4,7 @@ import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -17,12 +18,15 @@ import {
   describedPartitions,
   differenceOf,
   differenceTable,
+  movingPartitions,
   nameOf,
+  reassign,
   type TopicPartition,
 } from './described-partitions.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
+import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
 
 const GENERATE = [
@@ -86,7 +90,7 @@ function summary(differences: readonly Difference[], partitions: number): string
 
 /** The brokers in --broker-list, or else all active brokers. */
 async function brokersFor(admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
-  const ids = options.brokerList === undefined ? null : brokerIds(options.brokerList);
+  const ids = options.brokerList === undefined ? null : parseBrokerList(options.brokerList);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: ids });
   const places = brokers.map(succeeded).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
@@ -100,25 +104,11 @@ async function brokersFor(admin: Admin, options: GenerateOptions): Promise<reado
   throw usageError(`broker(s) ${names} have no rack, but others do: use --disable-rack-aware to ignore racks`);
 }
 
-function brokerIds(text: string): readonly number[] {
-  const ids = text.split(',').map((id) => {
-    if (!/^\s*\d{1,10}\s*$/.test(id))
-      throw usageError(`--broker-list '${text}': '${id}' is not a broker id; write 1,2,…`);
-    return Number(id);
-  });
-  const twice = ids.find((id, at) => ids.indexOf(id) !== at);
-  if (twice !== undefined) throw usageError(`--broker-list '${text}' has broker ${twice} twice`);
-  return ids;
-}
-
 async function cancel(context: CliContext, options: CancelOptions): Promise<void> {
   const { io, print } = context;
   const isWanted = wantedMoves(io, options);
   await withAdmin(io, options, async (admin) => {
-    const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-    const moves = topics.flatMap(({ name, partitions }) =>
-      partitions.map((partition) => ({ topic: name, ...partition })).filter((partition) => isWanted(partition)),
-    );
+    const moves = (await movingPartitions(admin)).filter(isWanted);
     if (moves.length === 0) {
       print([], () => ['None of the specified partition reassignments are active.']);
       return;
@@ -137,30 +127,17 @@ async function cancel(context: CliContext, options: CancelOptions): Promise<void
       return;
     }
     await confirm(io, options, `${moves.length} partition(s) keep their old brokers: ${moves.map(nameOf).join(', ')}`);
-    const names = [...new Set(moves.map(({ topic }) => topic))];
-    const reply = await admin.execute({
-      kind: 'AlterPartitionReassignments',
-      topics: names.map((name) => ({
-        name,
-        partitions: moves.filter(({ topic }) => topic === name).map(({ partition }) => ({ partition, replicas: null })),
-      })),
-      allowReplicationFactorChange: true,
-    });
-    const answers = reply.topics.flatMap(({ name, partitions }) => partitions.map((one) => ({ topic: name, ...one })));
+    const cancelled = moves.map((move) => ({ ...move, replicas: null }));
+    const answers = await reassign(admin, cancelled, true);
     const done = answers.filter(({ failure }) => failure === null);
-    print(answers, () =>
-      done.length === 0
-        ? []
-        : [
-            `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for: ${done.map(nameOf).join(',')}`,
-          ],
-    );
+    const line = `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for:`;
+    print(answers, () => (done.length === 0 ? [] : [`${line} ${done.map(nameOf).join(',')}`]));
     for (const answer of answers) if (answer.failure !== null) io.err(`${nameOf(answer)}: ${answer.failure.message}\n`);
     if (done.length < answers.length) context.exitWith(EXIT_CODES.failed);
   });
 }
 
-function wantedMoves(io: CliContext['io'], options: CancelOptions): (partition: TopicPartition) => boolean {
+function wantedMoves(io: CliIo, options: CancelOptions): (partition: TopicPartition) => boolean {
   const { reassignmentJsonFile: file, topic, partition, all } = options;
   if (Number(file !== undefined) + Number(topic !== undefined) + Number(all === true) !== 1) {
     throw usageError('give --reassignment-json-file, or --topic, or --all');

@@ -11,7 +11,15 @@ import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { writeNewFile } from '../new-file.ts';
 import { option } from '../options.ts';
-import { type Difference, describedPartitions, differenceOf, differenceTable, nameOf } from './described-partitions.ts';
+import {
+  type Difference,
+  describedPartitions,
+  differenceOf,
+  differenceTable,
+  movingPartitions,
+  nameOf,
+  reassign,
+} from './described-partitions.ts';
 import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
 export const EXECUTE = [
@@ -64,17 +72,13 @@ async function differencesOf(
   wanted: readonly PartitionReplicas[],
   options: ExecuteOptions,
 ): Promise<readonly Difference[]> {
-  const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-  if (topics.length > 0 && options.additional !== true) {
-    const [first] = topics;
-    const which = `${first?.name}-${first?.partitions[0]?.partition}`;
-    const message = `partitions are already being moved, such as ${which}: wait until 'partitions reassign list' is empty, or give --additional`;
+  const [moving] = await movingPartitions(admin);
+  if (moving !== undefined && options.additional !== true) {
+    const message = `partitions are already being moved, such as ${nameOf(moving)}: wait until 'partitions reassign list' is empty, or give --additional`;
     throw new QuorateError('INVALID_REQUEST', message);
   }
-  const now = await describedPartitions(
-    admin,
-    wanted.map(({ topic }) => topic),
-  );
+  const topics = wanted.map(({ topic }) => topic);
+  const now = await describedPartitions(admin, topics);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
   const known = new Set(brokers.map(({ brokerId }) => brokerId));
   return wanted.flatMap(({ topic, partition, replicas }) => {
@@ -83,9 +87,9 @@ async function differencesOf(
     if (its === undefined) {
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     }
-    const stranger = replicas.find((id) => !known.has(id));
-    if (stranger !== undefined) {
-      const message = `partition ${name}: broker ${stranger} is not registered; see quorate brokers list`;
+    const unknown = replicas.find((id) => !known.has(id));
+    if (unknown !== undefined) {
+      const message = `partition ${name}: broker ${unknown} is not registered; see quorate brokers list`;
       throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
     }
     const difference = differenceOf(its, replicas);
@@ -99,20 +103,9 @@ async function differencesOf(
 }
 
 async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {
-  const topics = new Map<string, { partition: number; replicas: readonly number[] }[]>();
-  for (const { topic, partition, to } of differences) {
-    const its = topics.get(topic) ?? [];
-    topics.set(topic, its);
-    its.push({ partition, replicas: to });
-  }
-  const reply = await admin.execute({
-    kind: 'AlterPartitionReassignments',
-    topics: [...topics].map(([name, partitions]) => ({ name, partitions })),
-    allowReplicationFactorChange: options.disallowReplicationFactorChange !== true,
-  });
-  const refused = reply.topics.flatMap(({ name, partitions }) =>
-    partitions.flatMap(({ partition, failure }) => (failure === null ? [] : [{ topic: name, partition, failure }])),
-  );
+  const moves = differences.map(({ to, ...partition }) => ({ ...partition, replicas: to }));
+  const answers = await reassign(admin, moves, options.disallowReplicationFactorChange !== true);
+  const refused = answers.flatMap(({ failure, ...one }) => (failure === null ? [] : [{ ...one, failure }]));
   const [first] = refused;
   if (first === undefined) return;
   const lines = refused.map((one) => `${nameOf(one)}: ${one.failure.message}`);

@@ -10,6 +10,7 @@ import {
   comingReplicas,
   describedPartitions,
   isMoving,
+  movingPartitions,
   type NamedPartition,
   nameOf,
   type TopicPartition,
@@ -34,8 +35,7 @@ interface Line {
 export async function listReassignments(context: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   await withAdmin(context.io, options, async (admin) => {
     const look = async (): Promise<readonly Line[]> => {
-      const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-      const names = topics.map(({ name }) => name);
+      const names = (await movingPartitions(admin)).map(({ topic }) => topic);
       const moving = [...(await describedPartitions(admin, names, true)).values()].filter(isMoving).sort(byName);
       return moving.map(movingLine);
     };

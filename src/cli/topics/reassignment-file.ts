@@ -1,12 +1,12 @@
-/** The JSON files of Kafka's reassignment tool: topics to move, and the new brokers of partitions. */
+/** The JSON files of Kafka's tools: topics to move, the new brokers of partitions, and partitions for an election. */
 
 import { z } from 'zod';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';
-import { MAX_INT32, option } from '../options.ts';
-import type { TopicPartition } from './described-partitions.ts';
+import { MAX_INT32, option, repeated } from '../options.ts';
+import { nameOf, type TopicPartition } from './described-partitions.ts';
 
 export const PLAN_FILE = option(
   '--reassignment-json-file <file>',
@@ -19,24 +19,21 @@ const VERSION = z.literal(1, 'only version 1 is known').optional();
 const TOPICS = z.object({ version: VERSION, topics: z.array(z.object({ topic: z.string().min(1) })).min(1) });
 const TOPICS_EXAMPLE = '{"version":1,"topics":[{"topic":"t"}]}';
 
-const REASSIGNMENT = z.object({
-  version: VERSION,
-  partitions: z
-    .array(
-      z.object({
-        topic: z.string().min(1),
-        partition: ID,
-        replicas: z.array(ID).min(1),
-        log_dirs: z.array(z.string()).optional(),
-      }),
-    )
-    .min(1),
+const PARTITIONS = z.object({ partitions: z.array(z.object({ topic: z.string(), partition: ID })).min(1) });
+const PARTITIONS_EXAMPLE = '{"partitions": [{"topic": "t", "partition": 0}, …]}';
+
+const MOVE = z.object({
+  topic: z.string().min(1),
+  partition: ID,
+  replicas: z.array(ID).min(1),
+  log_dirs: z.array(z.string()).optional(),
 });
+const REASSIGNMENT = z.object({ version: VERSION, partitions: z.array(MOVE).min(1) });
 const REASSIGNMENT_EXAMPLE = '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}';
 
 export function readTopicsToMove(file: string): readonly string[] {
   const names = readJsonFile(file, TOPICS, TOPICS_EXAMPLE).topics.map(({ topic }) => topic);
-  const twice = names.find((name, at) => names.indexOf(name) !== at);
+  const twice = repeated(names);
   if (twice !== undefined) throw usageError(`${file} names topic '${twice}' twice`);
   return names;
 }
@@ -44,18 +41,27 @@ export function readTopicsToMove(file: string): readonly string[] {
 /** Sorted by topic and partition. */
 export function readReassignment(io: CliIo, file: string): readonly PartitionReplicas[] {
   const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE);
-  const seen = new Set<string>();
-  for (const { topic, partition, replicas } of partitions) {
-    const name = `${topic}-${partition}`;
-    if (seen.has(name)) throw usageError(`${file} names partition ${name} twice`);
-    seen.add(name);
-    const twice = replicas.find((id, at) => replicas.indexOf(id) !== at);
-    if (twice !== undefined) throw usageError(`${file}: partition ${name} has broker ${twice} twice`);
+  checkOnce(file, partitions);
+  for (const { replicas, ...partition } of partitions) {
+    const twice = repeated(replicas);
+    if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(partition)} has broker ${twice} twice`);
   }
   if (partitions.some(({ log_dirs }) => log_dirs?.some((dir) => dir !== 'any') === true)) {
     io.err(`warning: ${file}: log_dirs are ignored, because brokers choose the directories of their replicas\n`);
   }
   return partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName);
+}
+
+/** The partitions for an election. */
+export function readPartitions(file: string): readonly TopicPartition[] {
+  const { partitions } = readJsonFile(file, PARTITIONS, PARTITIONS_EXAMPLE);
+  checkOnce(file, partitions);
+  return partitions;
+}
+
+function checkOnce(file: string, partitions: readonly TopicPartition[]): void {
+  const twice = repeated(partitions.map(nameOf));
+  if (twice !== undefined) throw usageError(`${file} names partition ${twice} twice`);
 }
 
 /** Sorts by topic name, then by partition number. */

@@ -11,11 +11,9 @@ export interface TypedSetting {
 }
 
 /** Settings on the command line override those in the file. */
-export function readSettings(texts: readonly string[], file: string | undefined): readonly TypedSetting[] {
-  const settings = new Map<string, string>();
-  for (const { name, value } of file === undefined ? [] : settingsOfFile(file)) settings.set(name, value);
-  for (const { name, value } of texts.flatMap(parseSettings)) settings.set(name, value);
-  return [...settings].map(([name, value]) => ({ name, value }));
+export function readSettings(texts: readonly string[], file?: string): readonly TypedSetting[] {
+  const all = [...(file === undefined ? [] : settingsOfFile(file)), ...texts.flatMap(parseSettings)];
+  return [...new Map(all.map((setting) => [setting.name, setting])).values()];
 }
 
 function settingsOfFile(file: string): readonly TypedSetting[] {

@@ -3,15 +3,15 @@
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
 import { isMoving } from './described-partitions.ts';
 
-/** Named as the options that select them. */
-export const PARTITION_FILTERS = [
-  'underReplicatedPartitions',
-  'unavailablePartitions',
-  'underMinIsrPartitions',
-  'atMinIsrPartitions',
-  'topicsWithOverrides',
-] as const;
-export type PartitionFilter = (typeof PARTITION_FILTERS)[number];
+/** Whether a partition is shown, by the name of the option that selects the filter. */
+export const PARTITION_FILTERS = {
+  underReplicatedPartitions: (partition) => partition.isr.length < replicationFactor(partition),
+  unavailablePartitions: ({ leader }) => leader < 0,
+  underMinIsrPartitions: ({ isr }, minIsr) => isr.length < minIsr,
+  atMinIsrPartitions: ({ isr }, minIsr) => isr.length === minIsr,
+  topicsWithOverrides: () => false,
+} satisfies Record<string, (partition: PartitionDescription, minIsr: number) => boolean>;
+export type PartitionFilter = keyof typeof PARTITION_FILTERS;
 
 /** The partitions of a topic that pass the filter. */
 export function keptPartitions(
@@ -19,22 +19,8 @@ export function keptPartitions(
   filter: PartitionFilter | null,
   defaultMinIsr: number,
 ): readonly PartitionDescription[] {
-  const ownMinIsr = topic.configs.find(({ name }) => name === 'min.insync.replicas')?.value;
-  const minIsr = ownMinIsr === undefined ? defaultMinIsr : Number(ownMinIsr);
-  switch (filter) {
-    case null:
-      return topic.partitions;
-    case 'topicsWithOverrides':
-      return [];
-    case 'underReplicatedPartitions':
-      return topic.partitions.filter((partition) => partition.isr.length < replicationFactor(partition));
-    case 'unavailablePartitions':
-      return topic.partitions.filter((partition) => partition.leader < 0);
-    case 'underMinIsrPartitions':
-      return topic.partitions.filter((partition) => partition.isr.length < minIsr);
-    case 'atMinIsrPartitions':
-      return topic.partitions.filter((partition) => partition.isr.length === minIsr);
-  }
+  const minIsr = Number(topic.configs.find(({ name }) => name === 'min.insync.replicas')?.value ?? defaultMinIsr);
+  return topic.partitions.filter((partition) => filter === null || PARTITION_FILTERS[filter](partition, minIsr));
 }
 
 /** A header line, then one line for each partition. With a filter for partitions there is no header. */

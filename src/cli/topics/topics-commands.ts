@@ -9,7 +9,7 @@ import type { CliIo } from '../cli-io.ts';
 import { namedServers, whereToAsk, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { ask, CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { ask, askOn, CONSISTENCY } from '../consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
 import { parseReplicaLists } from './replica-lists.ts';
@@ -36,37 +36,37 @@ const CREATE = [
 ] as const;
 type CreateOptions = OptionsOf<typeof CREATE>;
 
-const LIST = [
-  CONSISTENCY,
-  option('--topic <name>', 'only topics that match this name or regular expression'),
-  option('--exclude-internal', 'hide internal topics'),
-] as const;
+const MATCHING = option('--topic <name>', 'only topics that match this name or regular expression');
+const EXCLUDE_INTERNAL = option('--exclude-internal', 'hide internal topics');
+const LIST = [CONSISTENCY, MATCHING, EXCLUDE_INTERNAL] as const;
 
 const DESCRIBE = [
   CONSISTENCY,
-  option('--topic <name>', 'only topics that match this name or regular expression'),
+  MATCHING,
   option('--topic-id <id>', 'only the topic with this id'),
   option('--under-replicated-partitions', 'only partitions with replicas out of sync'),
   option('--unavailable-partitions', 'only partitions without a leader'),
   option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
   option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
   option('--topics-with-overrides', 'only topics with settings of their own'),
-  option('--exclude-internal', 'hide internal topics'),
+  EXCLUDE_INTERNAL,
 ] as const;
 type DescribeOptions = OptionsOf<typeof DESCRIBE>;
 
+const CHANGED = option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory();
+const IF_EXISTS = option('--if-exists', 'do nothing if the topic does not exist');
 const REMOVE = [
   YES,
-  option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory(),
-  option('--if-exists', 'do nothing if the topic does not exist'),
+  CHANGED,
+  IF_EXISTS,
   option('--dry-run', 'show which topics would be deleted, delete none'),
 ] as const;
 
 const ALTER = [
-  option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory(),
+  CHANGED,
   option('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32)).makeOptionMandatory(),
   option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones'),
-  option('--if-exists', 'do nothing if the topic does not exist'),
+  IF_EXISTS,
   DRY_RUN,
 ] as const;
 type AlterOptions = OptionsOf<typeof ALTER>;
@@ -94,11 +94,9 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
     const result = reply.topics[0]?.result;
     if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer names no topic');
     if ('code' in result) {
-      if (result.code === 'TOPIC_ALREADY_EXISTS' && options.ifNotExists === true) {
-        print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
-        return;
-      }
-      throw errorOf(result);
+      if (result.code !== 'TOPIC_ALREADY_EXISTS' || options.ifNotExists !== true) throw errorOf(result);
+      print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
+      return;
     }
     const { value: minimum = '1' } = topic.configs.find(({ name }) => name === 'min.insync.replicas') ?? {};
     if (Number(minimum) > result.replicationFactor) {
@@ -136,9 +134,7 @@ function newTopic(options: CreateOptions): NewTopic {
 async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const { topics } = await ask(io, options, { kind: 'ListTopics' });
   const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
-  const kept = topics.filter(
-    ({ name }) => pattern.test(name) && !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)),
-  );
+  const kept = topics.filter(({ name }) => pattern.test(name) && !isHidden(name, options));
   const data = kept.map(({ name, topicId, partitions }) => ({ topic: name, topicId, partitions }));
   print(data, () => data.map(({ topic }) => topic));
 }
@@ -150,7 +146,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
   const filter = partitionFilter(options);
   await withAdmin(io, options, async (admin) => {
     const topics = (await describedTopics(io, admin, options))
-      .filter(({ name }) => !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)))
+      .filter(({ name }) => !isHidden(name, options))
       .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
     const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
     const minIsr = needsMinIsr ? await defaultMinIsr(options) : 1;
@@ -162,8 +158,12 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
   });
 }
 
+function isHidden(name: string, { excludeInternal }: OptionsOf<typeof LIST>): boolean {
+  return excludeInternal === true && INTERNAL_TOPICS.includes(name);
+}
+
 function partitionFilter(options: DescribeOptions): PartitionFilter | null {
-  const given = PARTITION_FILTERS.filter((filter) => options[filter]);
+  const given = (Object.keys(PARTITION_FILTERS) as PartitionFilter[]).filter((filter) => options[filter]);
   if (given.length > 1) throw usageError('give only one of the filters of describe');
   return given[0] ?? null;
 }
@@ -176,10 +176,7 @@ async function defaultMinIsr(options: DescribeOptions): Promise<number> {
 
 async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {
   const selectors = await selectTopics(admin, options);
-  if (selectors?.length === 0) return [];
-  const reply = await admin.execute({ kind: 'DescribeTopics', topics: selectors, ...questionOf(options) });
-  tellReadFrom(io, options, reply);
-  return reply.topics.map(succeeded);
+  return (await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors })).topics.map(succeeded);
 }
 
 async function selectTopics(admin: Admin, options: DescribeOptions): Promise<readonly TopicSelector[] | null> {
@@ -208,10 +205,10 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
     if (names.length > 0) await confirm(io, options, `${what} deleted with all messages`, !isPattern);
     const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
     const topics = names.length === 0 ? [] : (await admin.execute(command)).topics;
-    const { done, refused } = sortOut(names, topics, options.ifExists === true);
-    if (isPattern && refused.length === 0) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
-    if (done.length > 0 || refused.length === 0) print({ deleted: done }, () => []);
-    if (refused.length > 0) throw refusal(refused, done, 'deleted');
+    const { done, error } = sortOut(names, topics, options, 'deleted');
+    if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
+    if (done.length > 0 || error === null) print({ deleted: done }, () => []);
+    if (error !== null) throw error;
   });
 }
 
@@ -226,6 +223,7 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
       print([], () => []);
       return;
     }
+    const dryRun = options.dryRun === true;
     const existing = lists === null ? new Map<string, number>() : await partitionCounts(admin);
     const { topics } = await admin.execute({
       kind: 'CreatePartitions',
@@ -234,13 +232,12 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
         count: options.partitions,
         assignments: lists?.slice(existing.get(name) ?? 0) ?? null,
       })),
-      validateOnly: options.dryRun === true,
+      validateOnly: dryRun,
     });
-    const { done, refused } = sortOut(names, topics, options.ifExists === true);
-    const dryRun = options.dryRun === true;
+    const { done, error } = sortOut(names, topics, options, dryRun ? 'could be altered' : 'altered');
     const data = done.map((topic) => ({ topic, partitions: options.partitions, dryRun }));
-    if (done.length > 0 || refused.length === 0) print(data, () => []);
-    if (refused.length > 0) throw refusal(refused, done, dryRun ? 'could be altered' : 'altered');
+    if (done.length > 0 || error === null) print(data, () => []);
+    if (error !== null) throw error;
   });
 }
 
@@ -259,34 +256,26 @@ async function matchingOrNone(admin: Admin, options: OptionsOf<typeof REMOVE>): 
   }
 }
 
-/** The result for one topic. */
-interface Outcome {
-  readonly name: string | null;
-  readonly failure: Failure | null;
-}
-
-interface Refused {
-  readonly name: string;
-  readonly failure: Failure;
-}
-
+/** Sorts the results for `names` into the topics that were changed, and an error that lists the others with their reasons. */
 function sortOut(
   names: readonly string[],
-  outcomes: readonly Outcome[],
-  mayBeMissing: boolean,
-): { readonly done: readonly string[]; readonly refused: readonly Refused[] } {
-  const each = outcomes.map(({ name, failure }, index) => ({ name: name ?? names[index] ?? '', failure }));
-  const refused = each.flatMap(({ name, failure }) =>
-    failure === null || (mayBeMissing && failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') ? [] : [{ name, failure }],
-  );
-  return { done: each.flatMap(({ name, failure }) => (failure === null ? [name] : [])), refused };
-}
-
-/** An error that lists the topics that were rejected, with reasons, and those that were not. */
-function refusal(refused: readonly Refused[], done: readonly string[], what: string): QuorateError {
+  results: readonly { readonly name: string | null; readonly failure: Failure | null }[],
+  { ifExists }: { readonly ifExists?: true },
+  verb: string,
+): { readonly done: readonly string[]; readonly error: QuorateError | null } {
+  const done: string[] = [];
+  const refused: (Failure & { readonly name: string })[] = [];
+  for (const [index, { failure, ...result }] of results.entries()) {
+    const name = result.name ?? names[index] ?? '';
+    if (failure === null) done.push(name);
+    else if (ifExists !== true || failure.code !== 'UNKNOWN_TOPIC_OR_PARTITION') refused.push({ ...failure, name });
+  }
   const [first] = refused;
-  const code = first?.failure.code ?? 'UNKNOWN_SERVER_ERROR';
-  if (refused.length + done.length === 1) return new QuorateError(code, first?.failure.message ?? '');
-  const lines = refused.map(({ name, failure }) => `topic ${name}: ${failure.message}`);
-  return new QuorateError(code, [...lines, `${what}: ${done.join(', ') || 'none'}`].join('\n'));
+  if (first === undefined) return { done, error: null };
+  if (refused.length + done.length === 1) return { done, error: errorOf(first) };
+  const lines = [
+    ...refused.map(({ name, message }) => `topic ${name}: ${message}`),
+    `${verb}: ${done.join(', ') || 'none'}`,
+  ];
+  return { done, error: new QuorateError(first.code, lines.join('\n')) };
 }
