@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BrokerSupervisor } from '../../src/cli/server/broker-supervisor.ts';
 import { releaseProblem } from '../../src/cli/server/kafka-program.ts';
 import { loadKafkaBroker } from '../../src/config/kafka-broker.ts';
@@ -54,6 +54,44 @@ describe('storage format for a broker and a controller', () => {
   test('adopt: refused where there is nothing to go on with', async () => {
     expect((await run(['adopt', file])).err).toContain('there is nothing to adopt');
     expect((await run(['adopt', '--back', file])).err).toContain('there is nothing to hand back');
+  });
+});
+
+describe('server --format-if-empty for a broker alone', () => {
+  beforeEach(() => {
+    writeFileSync(file, 'process.roles=broker\nnode.id=7\nlog.dirs=a,b\n');
+    const release = {
+      'bin/java': 'echo \'openjdk version "17"\' >&2',
+      'bin/kafka-server-start.sh': 'exit 0',
+      'libs/kafka_2.13-4.0.0.jar': '',
+    };
+    for (const [name, script] of Object.entries(release)) {
+      mkdirSync(join(dir, name, '..'), { recursive: true });
+      writeFileSync(join(dir, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    }
+    vi.stubEnv('JAVA_HOME', dir);
+    vi.stubEnv('KAFKA_HOME', dir);
+  });
+  afterEach(() => vi.unstubAllEnvs());
+
+  const startOnce = (...args: readonly string[]) =>
+    run(['server', '-c', file, '--format-if-empty', ...args], { interrupted: AbortSignal.abort() });
+
+  test('formats its directories, and needs no cluster id afterwards', async () => {
+    expect(await startOnce('-t', CLUSTER)).toMatchObject({ exitCode: 0 });
+    expect(['a', 'b'].map(idIn)).toEqual([CLUSTER, CLUSTER]);
+    expect(await startOnce()).toMatchObject({ exitCode: 0 });
+  });
+
+  test('takes the cluster id from the environment', async () => {
+    vi.stubEnv('QUORATE_CLUSTER_ID', CLUSTER);
+    await startOnce();
+    expect(idIn('a')).toBe(CLUSTER);
+  });
+
+  test('without a cluster id: starts no broker, and says how to format', async () => {
+    const { exitCode, out, err } = await startOnce();
+    expect([exitCode, out, err]).toEqual([5, '', expect.stringContaining('quorate storage format -t <cluster id>')]);
   });
 });
 

@@ -3,9 +3,11 @@
 import { once } from 'node:events';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
+import { variableName } from '../../config/environment-names.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
+import { thisMachine } from '../../config/surroundings.ts';
 import { bindError } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -29,8 +31,11 @@ async function run(context: CliContext, options: ControllerOptions): Promise<voi
   if (broker === null) return runController(context, options);
   const program = await kafkaProgram(io);
   if (!broker.hasController) {
-    checkFormatted(broker, null, options);
+    const given = options.clusterId ?? thisMachine.environment[variableName('clusterId')] ?? '';
+    const clusterId = options.formatIfEmpty === true ? given.trim() || null : null;
+    checkFormatted(broker, clusterId, options);
     await checkUnused(io, broker);
+    if (clusterId !== null) formatBroker(broker, clusterId, io.random);
     return runBroker(io, broker, program);
   }
   // Warnings about the configuration are printed when the controller starts.
@@ -57,7 +62,8 @@ async function runBroker(io: CliIo, broker: KafkaBroker, program: BrokerCommand)
 /** Throws if the broker has to be formatted first. `clusterId` null: any cluster. */
 function checkFormatted(broker: KafkaBroker, clusterId: string | null, options: ControllerOptions): void {
   const [first] = broker.dirs;
-  if (formattedDirs(broker, clusterId).includes(first) || options.formatIfEmpty === true) return;
+  if (formattedDirs(broker, clusterId).includes(first)) return;
+  if (options.formatIfEmpty === true && clusterId !== null) return;
   const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)} --ignore-formatted`;
   const file = options.config === undefined ? '' : ` -c ${shellWord(options.config)}`;
   throw stateError(`${first} is not formatted for the broker. Run \`${how}${file}\` first`);
