@@ -1,9 +1,11 @@
 /** Writes the files of real Kafka brokers for `quorate dev --kafka`, and has the commands that run them. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { formatForBroker } from '../storage/broker-directories.ts';
 import { isFormatted } from '../storage/format-node.ts';
+import { javaProgram } from '../storage/kafka-release.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 
 /** Enough for a few thousand partitions; Kafka's own default is 1 GiB. */
@@ -51,5 +53,5 @@ export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: R
 
 /** The command that runs a broker, program first. */
 export function kafkaBrokerCommand(classPath: string, propertiesFile: string): readonly string[] {
-  return [...FOLLOWING_PARENT, 'java', HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
+  return [...FOLLOWING_PARENT, javaProgram(), HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
 }
