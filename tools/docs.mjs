@@ -41,16 +41,8 @@ const TABLES = {
   groups: () => otherSettingsTable(GROUP_SETTINGS),
   'client metrics': () => otherSettingsTable(CLIENT_METRICS_SETTINGS),
   errors: errorsTable,
-  events: () =>
-    table(
-      ['event', 'when'],
-      Object.entries(LOG_EVENTS).map(([name, when]) => [code(name), when]),
-    ),
-  bounds: () =>
-    table(
-      ['name', 'what it counts'],
-      Object.entries(BOUNDS).map(([name, what]) => [code(name), what]),
-    ),
+  events: () => meanings(['event', 'when'], LOG_EVENTS),
+  bounds: () => meanings(['name', 'what it counts'], BOUNDS),
   roles: () =>
     table(
       ['role', 'methods'],
@@ -59,11 +51,7 @@ const TABLES = {
         return [code(role), [...new Set(paths.map((path) => path.replace(/^.*\//, '')))].join(', ')];
       }),
     ),
-  causes: () =>
-    table(
-      ['cause', 'meaning'],
-      Object.entries(ROLE_CHANGE_CAUSES).map(([name, what]) => [code(name), what]),
-    ),
+  causes: () => meanings(['cause', 'meaning'], ROLE_CHANGE_CAUSES),
   metrics: () => metricsTable(CONTROLLER_METRICS),
   'metrics of Kafka': () => metricsTable(STRIMZI_METRICS),
   AdminClient: () => membersTable('member', ['client/admin-client.d.ts', 'AdminClient']),
@@ -109,6 +97,12 @@ function pages() {
 /** Pages with a table that is not current. */
 export function stalePages() {
   return pages().flatMap(({ path, text, current }) => (text === current ? [] : [path]));
+}
+
+/** @param {readonly string[]} head @param {Readonly<Record<string, string>>} texts by name */
+function meanings(head, texts) {
+  const rows = Object.entries(texts).map(([name, text]) => [code(name), text]);
+  return table(head, rows);
 }
 
 /** @param {import('../dist/config/settings.js').SectionName} section */

@@ -38,7 +38,7 @@ export function runs<const P extends Parts>(parts: P, work: NoInfer<Work<P>>): D
   };
 }
 
-/** A command that can be run. */
+/** A command that can be run. `what` describes it in the help. */
 export function command<const P extends Parts>(
   name: string,
   what: string,

@@ -1,28 +1,26 @@
 import type { CommandUnknownOpts as Command, Option } from '@commander-js/extra-typings';
-import { HELP_TEXT } from './options.ts';
+import { QuorateError } from '../base/error.ts';
+import type { CliIo } from './cli-io.ts';
+import { withAdmin } from './cluster-access.ts';
+import { FILES } from './completion-scripts.ts';
+import { type GlobalOptions, HELP_TEXT } from './options.ts';
 import { SHELL_COMMANDS } from './shell/shell.ts';
 import { SHELL_ARGUMENT } from './storage/metadata-commands.ts';
 
-export interface Suggestion {
-  readonly value: string;
-  readonly description: string;
-}
+/** Short, because users wait for it after pressing Tab. */
+const TOPICS_TIMEOUT_SECONDS = 1;
 
-export type Completion =
-  | { readonly kind: 'words'; readonly suggestions: readonly Suggestion[] }
-  /** File names, which the shell completes itself. */
-  | { readonly kind: 'files' }
-  /** Topic names, each with `prefix` before it. `options` are those on the line, needed to connect to the cluster. */
-  | { readonly kind: 'topics'; readonly prefix: string; readonly options: Readonly<Record<string, unknown>> };
-
-/** `words` are the arguments of the program. The last one is being typed, and may be empty. */
-export function complete(program: Command, words: readonly string[]): Completion {
+/**
+ * The lines for the script of a shell: suggestions, each with a tab and its description, or only {@link FILES}. `words` are the
+ * arguments of the program. The last one is being typed, and may be empty.
+ */
+export async function complete(io: CliIo, program: Command, words: readonly string[]): Promise<readonly string[]> {
   const typed = words.at(-1) ?? '';
   const line = new TypedLine(program, words.slice(0, -1));
   const [, flag, rest = ''] = /^(--[^=]+)=(.*)$/s.exec(typed) ?? [];
   const withValue = flag === undefined ? null : line.option(flag);
-  if (withValue !== null) return line.valuesOf(withValue, rest, `${flag}=`);
-  if (line.open !== null) return line.valuesOf(line.open, typed === '=' ? '' : typed, '');
+  if (withValue !== null) return line.valuesOf(io, withValue, rest, `${flag}=`);
+  if (line.open !== null) return line.valuesOf(io, line.open, typed === '=' ? '' : typed, '');
   return typed.startsWith('-') ? line.flags(typed) : line.commands(typed);
 }
 
@@ -54,22 +52,24 @@ class TypedLine {
     return this.#command.options.find(({ long, short }) => flag === long || flag === short) ?? null;
   }
 
-  valuesOf(option: Option, typed: string, prefix: string): Completion {
-    const { argChoices, flags } = option;
+  async valuesOf(io: CliIo, { argChoices, flags, long }: Option, typed: string, prefix: string): Promise<string[]> {
     if (argChoices !== undefined) return words(argChoices.map(plain), typed, prefix);
-    if (/<(file|path|directory)\b/.test(flags)) return { kind: 'files' };
-    const isNew = this.#command.name() === 'create';
-    if (option.long === '--topic' && !isNew) return { kind: 'topics', prefix, options: this.#options };
-    return words([], typed, prefix);
+    if (/<(file|path|directory)\b/.test(flags)) return [FILES];
+    if (long !== '--topic' || this.#command.name() === 'create') return [];
+    const names = await topicNames(io, this.#options);
+    return names.filter((name) => name.startsWith(typed)).map((name) => prefix + name);
   }
 
-  flags(typed: string): Completion {
+  flags(typed: string): string[] {
     const { options } = this.#command;
     const visible = options.filter(({ hidden, long }) => !hidden && long !== undefined);
-    return words([...visible.map(({ long = '', description }) => [long, description] as const), HELP], typed);
+    return words(
+      [...visible.map(({ long = '', description }) => [long, description] as const), ['--help', HELP_TEXT]],
+      typed,
+    );
   }
 
-  commands(typed: string): Completion {
+  commands(typed: string): string[] {
     const visible = this.#command.createHelp().visibleCommands(this.#command);
     const commands = visible.map((command) => [command.name(), command.description()] as const);
     if (commands.length > 0) return words(commands, typed);
@@ -80,7 +80,7 @@ class TypedLine {
       const all = Object.entries(SHELL_COMMANDS).map(([name, { what }]) => [name, what] as const);
       return words(this.#arguments > 0 ? [] : all, typed);
     }
-    return argument === undefined ? words([], typed) : { kind: 'files' };
+    return argument === undefined ? [] : [FILES];
   }
 
   #take(word: string): void {
@@ -97,14 +97,22 @@ class TypedLine {
   }
 }
 
-const HELP = ['--help', HELP_TEXT] as const;
-
 type Word = readonly [value: string, description: string];
 const plain = (value: string): Word => [value, ''];
 
-function words(all: readonly Word[], typed: string, prefix = ''): Completion {
-  const suggestions = all
-    .filter(([value]) => value.startsWith(typed))
-    .map(([value, description]) => ({ value: prefix + value, description }));
-  return { kind: 'words', suggestions };
+function words(all: readonly Word[], typed: string, prefix = ''): string[] {
+  return all.filter(([value]) => value.startsWith(typed)).map(([value, what]) => `${prefix}${value}\t${what}`);
+}
+
+async function topicNames(io: CliIo, options: GlobalOptions): Promise<readonly string[]> {
+  try {
+    const { topics } = await withAdmin(io, { ...options, timeout: TOPICS_TIMEOUT_SECONDS }, (admin) =>
+      admin.execute({ kind: 'ListTopics', consistency: 'local' }),
+    );
+    return topics.map(({ name }) => name);
+  } catch (thrown) {
+    // Without a cluster, or with a wrong option, there are no suggestions. The command itself will report the problem.
+    if (thrown instanceof QuorateError) return [];
+    throw thrown;
+  }
 }

@@ -12,15 +12,9 @@ import { argument, idNumber, type NodeOptions, option } from './options.ts';
 import { textTable } from './text-table.ts';
 import { yamlText } from './yaml-text.ts';
 
-const VALIDATE = [
-  argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c'),
-  option('--node-id <id>', 'also show the settings of this controller', idNumber),
-] as const;
-
-const SHOW = [
-  argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c'),
-  option('--node-id <id>', 'show only the settings of this controller', idNumber),
-] as const;
+const FILE = argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c');
+const VALIDATE = [FILE, option('--node-id <id>', 'also show the settings of this controller', idNumber)] as const;
+const SHOW = [FILE, option('--node-id <id>', 'show only the settings of this controller', idNumber)] as const;
 
 export const CONFIG_COMMANDS = group(
   command('validate', 'list all problems in a configuration file, with line and column', VALIDATE, validate),
@@ -47,8 +41,7 @@ function validate({ print, exitWith }: CliContext, options: NodeOptions, named?:
   ]);
 }
 
-function show(context: CliContext, options: NodeOptions, named?: string): void {
-  const { io, print } = context;
+function show({ io, print }: CliContext, options: NodeOptions, named?: string): void {
   const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config);
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   const nodeId = options.nodeId ?? ownIdOf(config);

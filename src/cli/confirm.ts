@@ -2,7 +2,6 @@
  * Asks for confirmation before changes that cannot be undone. Without a terminal, it prints the consequences on standard error instead. If
  * QUORATE_CONFIRM is `always`, scripts must use `--yes`.
  */
-
 import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
 import type { CliIo } from './cli-io.ts';

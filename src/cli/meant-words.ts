@@ -37,27 +37,14 @@ export function meant(args: readonly string[], message: string): string {
   return typed === undefined ? '' : `; write ${missing} instead of ${typed}`;
 }
 
-const MS = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 } as const;
-const BYTES = {
-  k: 2 ** 10,
-  kb: 2 ** 10,
-  kib: 2 ** 10,
-  m: 2 ** 20,
-  mb: 2 ** 20,
-  mib: 2 ** 20,
-  g: 2 ** 30,
-  gb: 2 ** 30,
-  gib: 2 ** 30,
-} as const;
+const MS = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
+const BYTES = { k: KIB, kb: KIB, kib: KIB, m: MIB, mb: MIB, mib: MIB, g: GIB, gb: GIB, gib: GIB };
 
 /** Settings are plain numbers, as in Kafka. Converts values such as `7d` or `1GB` to the unit of the setting; null: not such a value. */
 export function plainNumber(setting: string, value: string): number | null {
   const [, number = '', unit = ''] = /^(\d+)\s*([a-z]+)$/i.exec(value) ?? [];
-  const units: Readonly<Record<string, number>> = setting.endsWith('.ms')
-    ? MS
-    : setting.endsWith('.bytes')
-      ? BYTES
-      : {};
-  const factor = units[unit.toLowerCase()];
+  const units = setting.endsWith('.ms') ? MS : setting.endsWith('.bytes') ? BYTES : {};
+  const factor = new Map<string, number>(Object.entries(units)).get(unit.toLowerCase());
   return factor === undefined ? null : Number(number) * factor;
 }

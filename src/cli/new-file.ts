@@ -1,5 +1,4 @@
 /** Writes new files, and never overwrites existing ones. */
-
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { messageOf } from '../base/error.ts';

@@ -1,5 +1,4 @@
 /** The real environment of the CLI: streams, signals, clock and connections. */
-
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,5 +1,4 @@
 /** Runs the program with its arguments and returns the exit code. An error becomes one clear line. */
-
 import { Command, CommanderError, Help } from '@commander-js/extra-typings';
 import { type ErrorCode, messageOf, QuorateError } from '../base/error.ts';
 import { CliContext } from './cli-context.ts';

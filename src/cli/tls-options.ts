@@ -1,5 +1,4 @@
 /** TLS files and login of a command: from the command line, or else from the configuration. */
-
 import type { ClientTls } from '../client/client-tls.ts';
 import type { Sections } from '../config/config.ts';
 import { thisMachine } from '../config/surroundings.ts';

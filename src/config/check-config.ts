@@ -1,5 +1,4 @@
 /** Checks the values of a configuration against each other. */
-
 import { controllerProblems } from './check-controllers.ts';
 import { type ConfigProblem, problem } from './config-problem.ts';
 import { valueAt } from './plain-data.ts';

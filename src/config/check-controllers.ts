@@ -1,5 +1,4 @@
 /** Checks the controllers of a configuration against each other: ids, addresses and directories. */
-
 import { resolve } from 'node:path';
 import { type Address, addressText, isWildcardHost, parseAddress } from './address.ts';
 import { QUORATE } from './config.ts';

@@ -1,5 +1,4 @@
 /** The checked configuration: frozen, complete, with all defaults. */
-
 import type { NodeId } from '../base/ids.ts';
 import type { Role } from '../base/roles.ts';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../base/sasl.ts';

@@ -1,5 +1,4 @@
 /** Applies environment variables to the data of a file, in the shape of cluster.yaml. */
-
 import { closestName } from '../base/closest-name.ts';
 import {
   type ConfigPath,

@@ -192,7 +192,7 @@ export const KAFKA_LOG_DIR = '/tmp/kafka-logs';
  * The folder of a controller that shares its log.dirs with a broker. The broker has its own copy of the metadata beside it, in
  * `__cluster_metadata-0`, and ignores other folders of that topic. With a folder of any other name, it would not start.
  */
-export const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
+const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
 
 function readDir(file: KafkaFile): string | null {
   const dir = readLogDir(file);

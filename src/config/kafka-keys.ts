@@ -11,7 +11,7 @@ export const AUTHORIZER_KEY = 'authorizer.class.name';
 /** A listener with one of these names has this protocol, unless the file says otherwise. */
 export const PROTOCOLS: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 
-export const SSL_KEYS = [
+const SSL_KEYS = [
   'ssl.keystore.type',
   'ssl.keystore.location',
   'ssl.keystore.password',

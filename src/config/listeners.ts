@@ -1,5 +1,4 @@
 /** Works out which addresses a controller binds, where others reach it, and which files protect its listeners. */
-
 import { resolve } from 'node:path';
 import { withPath } from '../base/file-reference.ts';
 import type { Endpoint } from '../raft/voters.ts';

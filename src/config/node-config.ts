@@ -1,5 +1,4 @@
 /** Extracts the settings of one node from the configuration of a cluster. */
-
 import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { SaslUser } from '../base/sasl.ts';

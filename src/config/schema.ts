@@ -2,7 +2,6 @@
  * The schema of cluster.yaml. The error text of each value says what is allowed; `shapeProblems` puts the problem in front of it. Checks
  * that involve several values are in `check-config.ts`.
  */
-
 import { z } from 'zod';
 import { didYouMean } from '../base/closest-name.ts';
 import type { Role } from '../base/roles.ts';

@@ -1,5 +1,4 @@
 /** Checks the values under `security:` against each other. The files themselves are checked when a node reads them. */
-
 import { isDeepStrictEqual } from 'node:util';
 import { didYouMean } from '../base/closest-name.ts';
 import { readReference } from '../base/file-reference.ts';

@@ -1,5 +1,4 @@
 /** Accepts Kafka's names in cluster.yaml: `controller.quorum.fetch.timeout.ms` under `timers:` means fetchTimeoutMs. */
-
 import {
   type ConfigPath,
   type ConfigProblem,

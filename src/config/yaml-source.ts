@@ -1,5 +1,4 @@
 /** Parses YAML, and remembers the place of every key and value. */
-
 import {
   type Document,
   isAlias,

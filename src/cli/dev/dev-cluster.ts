@@ -1,5 +1,4 @@
 /** The processes of `quorate dev`. Controllers start before brokers, and stop after them. */
-
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,5 +1,4 @@
 /** Writes the files of real Kafka brokers for `quorate dev --kafka`, and has the commands that run them. */
-
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';

@@ -1,5 +1,4 @@
 /** The directory of `quorate dev`, and the cluster.yaml that it contains. */
-
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Random } from '../../base/random.ts';

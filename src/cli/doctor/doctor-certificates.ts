@@ -1,5 +1,4 @@
 /** Checks the certificates of the listener. The controller reads them at its start and whenever they change. */
-
 import { QuorateError } from '../../base/error.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';

@@ -1,5 +1,4 @@
 /** Checks a controller's directory: it must exist, belong to this user, match the configuration and have free space. */
-
 import { accessSync, constants, existsSync, statfsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';

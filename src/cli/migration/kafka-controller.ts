@@ -2,7 +2,6 @@
  * Writes metadata for a controller of Apache Kafka: a snapshot, into a directory that Kafka's own tool has formatted and no
  * controller has used. Kafka's controllers begin their log after it.
  */
-
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
 import type { Disk } from '../../engine/storage/disk.ts';

@@ -1,5 +1,4 @@
 /** Reads the batches in the files of a Kafka controller. */
-
 import { QuorateError } from '../../base/error.ts';
 import { ChunkedFile } from '../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';

@@ -9,25 +9,18 @@ import { execute } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
-import { argument, idNumber, option } from '../options.ts';
+import { idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
-import { explainBroker } from '../topics/explain-commands.ts';
+import { BROKER, explainBroker } from '../topics/explain-commands.ts';
 
 const ID = option('--id <id>', "the broker's id", idNumber).makeOptionMandatory();
-
 const DESCRIBE = [CONSISTENCY, ID] as const;
-
 const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change nothing')] as const;
 
 export const BROKERS_COMMANDS = group(
   command('list', 'list the registered brokers', [CONSISTENCY], list),
   command('describe', 'show all about a broker, and why it is fenced', DESCRIBE, describe),
-  command(
-    'explain',
-    'explain why a broker is fenced, and how to fix it',
-    [CONSISTENCY, argument('<id>', "the broker's id").argParser(idNumber)],
-    explainBroker,
-  ),
+  command('explain', 'explain why a broker is fenced, and how to fix it', BROKER, explainBroker),
   command('unregister', 'remove a broker that will not come back', UNREGISTER, unregister),
 );
 

@@ -1,7 +1,5 @@
 /** Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the newer epoch. */
-
-import type { ErrorCode } from '../../base/error.ts';
-import { orWhy } from '../../client/health/survey.ts';
+import { type ErrorCode, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
@@ -29,24 +27,20 @@ export async function refuseIfLed(
   io: CliIo,
   options: GlobalOptions,
   node: NodeConfig,
-  planned: NewQuorum,
+  { clusterId, todo, expects }: NewQuorum,
 ): Promise<void> {
-  const to = {
-    bootstrap: otherControllers(node),
-    timeoutMs: LEADER_WAIT_MS,
-    ...(await shownToControllers(options, node)),
-  };
-  if (to.bootstrap.length === 0) return;
-  const quorum = await withConnection(io, to, (admin) =>
-    orWhy(
-      () => admin.describeQuorum(),
-      ({ code }) => !SAYS_NOBODY_LEADS.includes(code),
-    ),
+  const shown = await shownToControllers(options, node);
+  const bootstrap = otherControllers(node);
+  if (bootstrap.length === 0) return;
+  const quorum = await withConnection(io, { bootstrap, timeoutMs: LEADER_WAIT_MS, ...shown }, (admin) =>
+    admin.describeQuorum().catch((thrown: unknown) => {
+      if (thrown instanceof QuorateError && SAYS_NOBODY_LEADS.includes(thrown.code)) return null;
+      throw thrown;
+    }),
   );
-  if (typeof quorum === 'string' || quorum.clusterId !== planned.clusterId || planned.expects?.(quorum) === true)
-    return;
+  if (quorum?.clusterId !== clusterId || expects?.(quorum) === true) return;
   const what = `controller ${quorum.leaderId} leads epoch ${quorum.leaderEpoch}`;
-  throw stateError(`${what}, so this quorum works; ${planned.todo}`);
+  throw stateError(`${what}, so this quorum works; ${todo}`);
 }
 
 /** The addresses of the other controllers in the configuration. */

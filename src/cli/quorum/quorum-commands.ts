@@ -12,8 +12,8 @@ import { usageError } from '../errors.ts';
 import { option } from '../options.ts';
 import { kafkaTable } from '../text-table.ts';
 import { QUORUM_CHANGE_COMMANDS } from './quorum-change-commands.ts';
-import { QUORUM_HISTORY_COMMAND } from './quorum-history-command.ts';
-import { QUORUM_RECOVER_COMMAND } from './quorum-recover-command.ts';
+import { HISTORY, history } from './quorum-history-command.ts';
+import { RECOVER, recover } from './quorum-recover-command.ts';
 
 const DESCRIBE = [
   CONSISTENCY,
@@ -24,8 +24,13 @@ const DESCRIBE = [
 
 export const QUORUM_COMMANDS = group(
   QUORUM_CHANGE_COMMANDS,
-  QUORUM_RECOVER_COMMAND,
-  QUORUM_HISTORY_COMMAND,
+  command(
+    'recover',
+    'create a new quorum from the directory of one controller, after a majority is lost for good',
+    RECOVER,
+    recover,
+  ),
+  command('history', 'show past changes of leader and role, with their causes', HISTORY, history),
   command('describe', 'show the leader, voters and observers', DESCRIBE, describe),
 );
 

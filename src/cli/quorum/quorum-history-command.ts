@@ -6,7 +6,7 @@ import { orWhy, type SurveyedController, surveyControllers } from '../../client/
 import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { command, type OptionsOf } from '../command.ts';
+import type { OptionsOf } from '../command.ts';
 import { idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
@@ -15,16 +15,11 @@ interface SeenChange extends RoleChange {
   readonly seenBy: number;
 }
 
-const HISTORY = [option('--controller-id <id>', 'only changes that this controller has seen', idNumber)] as const;
+export const HISTORY = [
+  option('--controller-id <id>', 'only changes that this controller has seen', idNumber),
+] as const;
 
-export const QUORUM_HISTORY_COMMAND = command(
-  'history',
-  'show past changes of leader and role, with their causes',
-  HISTORY,
-  history,
-);
-
-async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
+export async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
   const answers = await withAdmin(io, options, async (admin, bootstrap) => {
     const { controllers } = await surveyControllers(admin, bootstrap);
     return Promise.all(

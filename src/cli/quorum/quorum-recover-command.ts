@@ -8,7 +8,7 @@ import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
-import { command, type OptionsOf } from '../command.ts';
+import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
@@ -16,21 +16,14 @@ import { readNode } from '../read-config.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
-const RECOVER = [
+export const RECOVER = [
   YES,
   option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber),
   option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
   option('--accept-data-loss', 'do it, and lose what only the lost controllers had'),
 ] as const;
 
-export const QUORUM_RECOVER_COMMAND = command(
-  'recover',
-  'create a new quorum from the directory of one controller, after a majority is lost for good',
-  RECOVER,
-  recover,
-);
-
-async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {
+export async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {
   if ((options.dryRun === true) === (options.acceptDataLoss === true))
     throw usageError('give --dry-run to see what may be lost, or --accept-data-loss to do it');
   const node = readNode(io, options);

@@ -1,5 +1,4 @@
 /** `quorate watch`: prints metadata records when they are committed, until Ctrl-C. */
-
 import { fieldsText, recordData } from '../../schema/bytes/record-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';

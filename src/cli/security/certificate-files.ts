@@ -1,5 +1,4 @@
 /** Functions that the `certs` commands share: writing certificate files, and the host names of a controller. */
-
 import { closeSync, existsSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';

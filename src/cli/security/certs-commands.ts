@@ -1,5 +1,4 @@
 /** `quorate certs …`: creates certificates for a cluster with mtls. Works offline, and reads only cluster.yaml. */
-
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
@@ -11,7 +10,7 @@ import { option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
 import { checkWritable } from '../storage/format-node.ts';
 import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
-import { CERTS_ISSUE_COMMAND } from './certs-issue-command.ts';
+import { ISSUE, issue } from './certs-issue-command.ts';
 
 const INIT = [
   option('--dir <directory>', 'output directory (default: certs, beside the configuration)'),
@@ -21,7 +20,7 @@ const INIT = [
 
 export const CERTS_COMMANDS = group(
   command('init', 'create an authority, and certificates for all controllers, brokers and an admin', INIT, init),
-  CERTS_ISSUE_COMMAND,
+  command('issue', 'create one more certificate, signed by the authority that certs init created', ISSUE, issue),
 );
 
 /** A certificate to create. */

@@ -8,7 +8,7 @@ import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { command, type OptionsOf } from '../command.ts';
+import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';
 import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
@@ -19,7 +19,7 @@ import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, wri
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
 type Kind = keyof typeof ROLE_OF;
 
-const ISSUE = [
+export const ISSUE = [
   argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF) as Kind[]),
   option('--id <id>', 'id of the controller or broker', idNumber),
   option('--name <name>', 'common name and file name (default: the kind and the id)'),
@@ -38,14 +38,7 @@ const ISSUE = [
 ] as const;
 type IssueOptions = OptionsOf<typeof ISSUE>;
 
-export const CERTS_ISSUE_COMMAND = command(
-  'issue',
-  'create one more certificate, signed by the authority that certs init created',
-  ISSUE,
-  issue,
-);
-
-async function issue({ io, print }: CliContext, options: IssueOptions, kind: Kind): Promise<void> {
+export async function issue({ io, print }: CliContext, options: IssueOptions, kind: Kind): Promise<void> {
   const name = nameFor(kind, options);
   const dir = resolve(options.dir ?? join(dirname(resolve(options.config ?? DEFAULT_CONFIG_FILE)), 'certs'));
   const hosts = hostsFor(io, kind, options);

@@ -1,5 +1,4 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
-
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';

@@ -1,5 +1,4 @@
 /** `quorate adopt --back`: moves a node back to Kafka's own controller. Its broker keeps its data. */
-
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';

@@ -1,5 +1,4 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
-
 import { once } from 'node:events';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';

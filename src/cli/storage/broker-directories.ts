@@ -1,5 +1,4 @@
 /** Formats the directories of a Kafka broker, and finds out which cluster, node and process they belong to. */
-
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';

@@ -1,5 +1,4 @@
 /** Formats a node's directory while no controller runs on it, and finds out which cluster and node it belongs to. */
-
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';

@@ -1,5 +1,4 @@
 /** `quorate metadata shell`: browses metadata as directories and files. */
-
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';

@@ -1,5 +1,4 @@
 /** Reads metadata for `quorate metadata shell` from a file or a controller's directory. live-metadata.ts reads the running cluster. */
-
 import { basename, dirname, join, resolve } from 'node:path';
 import { type FoldedDirectory, foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';

@@ -1,5 +1,4 @@
 /** Summarizes metadata for people. */
-
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { FoldedDirectory } from '../../engine/storage/folded-directory.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';

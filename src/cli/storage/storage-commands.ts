@@ -19,13 +19,18 @@ import { firstUsers } from '../security/first-users.ts';
 import { formatBroker, formattedDirs, refuseKafkaMetadata } from './broker-directories.ts';
 import { checkIdentity, checkWritable, formatNode, identityProblem, readIdentity } from './format-node.ts';
 import { FORMAT, type FormatOptions, type FormatPlan, planFormat, warnOfClusterId } from './format-plan.ts';
-import { STORAGE_REPAIR_COMMAND } from './storage-repair-command.ts';
+import { REPAIR, repair } from './storage-repair-command.ts';
 
 export const STORAGE_COMMANDS = group(
   command('random-uuid', 'print a new cluster id', [], printRandomUuid),
   command('info', "show what a controller's directory holds", [NODE], info),
   command('format', "format a controller's directory before its first start", FORMAT, format),
-  STORAGE_REPAIR_COMMAND,
+  command(
+    'repair',
+    "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
+    REPAIR,
+    repair,
+  ),
 );
 
 function printRandomUuid({ io, print }: CliContext): void {

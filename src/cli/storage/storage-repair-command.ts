@@ -19,7 +19,7 @@ import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { withConnection } from '../cluster-access.ts';
-import { command, type OptionsOf } from '../command.ts';
+import type { OptionsOf } from '../command.ts';
 import { caught, stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { otherControllers } from '../quorum/living-quorum.ts';
@@ -33,21 +33,14 @@ const LEADER_WAIT_MS = 5000;
 /** Maximum number of damaged places that are listed. */
 const TOLD_DAMAGE = 5;
 
-const REPAIR = [
+export const REPAIR = [
   option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber),
   option('--dry-run', 'show what the directory holds, whether it may be repaired and what would be done'),
   option('--yes', 'do it'),
 ] as const;
 type RepairOptions = OptionsOf<typeof REPAIR>;
 
-export const STORAGE_REPAIR_COMMAND = command(
-  'repair',
-  "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
-  REPAIR,
-  repair,
-);
-
-async function repair({ io, print }: CliContext, options: RepairOptions): Promise<void> {
+export async function repair({ io, print }: CliContext, options: RepairOptions): Promise<void> {
   const does = options.yes === true;
   if ((options.dryRun === true) === does)
     throw usageError('give --dry-run to see what would be done, or --yes to do it');

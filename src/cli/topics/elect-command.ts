@@ -12,7 +12,7 @@ import type {
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { command, type OptionsOf } from '../command.ts';
+import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -22,7 +22,7 @@ import { readPartitions } from './reassignment-file.ts';
 
 const TYPES = ['preferred', 'unclean'] as const;
 
-const ELECT = [
+export const ELECT = [
   YES,
   option('--type <type>', 'unclean: allow leaders that are out of sync, which may lose data').choices(TYPES),
   option('--election-type <type>', 'the same as --type').choices(TYPES).conflicts('type'),
@@ -36,9 +36,7 @@ const ELECT = [
 ] as const;
 type ElectOptions = OptionsOf<typeof ELECT>;
 
-export const ELECT_COMMAND = command('elect', 'elect new leaders for partitions', ELECT, elect);
-
-async function elect(context: CliContext, options: ElectOptions): Promise<void> {
+export async function elect(context: CliContext, options: ElectOptions): Promise<void> {
   const type = options.type ?? options.electionType;
   if (type === undefined) throw usageError('give --type preferred or --type unclean');
   if (options.leader !== undefined && (type !== 'unclean' || options.partition === undefined)) {

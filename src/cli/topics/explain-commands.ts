@@ -2,9 +2,13 @@
 import { failure, succeeded } from '../../base/error.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { ask, type ReadOptions } from '../consistency.ts';
+import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
 import { usageError } from '../errors.ts';
+import { argument, idNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
+
+export const BROKER = [CONSISTENCY, argument('<id>', "the broker's id").argParser(idNumber)] as const;
+export const PARTITION = [CONSISTENCY, argument('<topic-partition>', 'such as t-0')] as const;
 
 export async function explainBroker({ io, print }: CliContext, options: ReadOptions, id: number): Promise<void> {
   const { brokers } = await ask(io, options, { kind: 'Explain', brokerIds: [id], partitions: [] });

@@ -1,5 +1,4 @@
 /** `quorate partitions reassign execute`: shows the changes, saves a plan that undoes them, then starts the reassignment. */
-
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
