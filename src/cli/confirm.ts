@@ -4,18 +4,12 @@
  */
 import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
-import type { Command } from 'commander';
 import type { CliIo } from './cli-io.ts';
-import { type GlobalOptions, usageError } from './global-options.ts';
+import type { OptionsOf } from './command.ts';
+import { usageError } from './errors.ts';
+import { option, outputFormat } from './options.ts';
 
-export interface ConfirmOptions {
-  readonly yes?: true;
-}
-
-/** Adds `--yes`. */
-export function addYesOption(command: Command): Command {
-  return command.option('--yes', 'do not ask for confirmation');
-}
+export const YES = option('--yes', 'do not ask for confirmation');
 
 /**
  * Shows `what` will happen, and asks whether to continue. Throws INVALID_ARGUMENT if the answer is no, or if a confirmation is required and
@@ -23,25 +17,19 @@ export function addYesOption(command: Command): Command {
  */
 export async function confirm(
   io: CliIo,
-  options: ConfirmOptions & Pick<GlobalOptions, 'json' | 'output'>,
+  options: OptionsOf<[typeof YES]>,
   what: string,
   isNamed = false,
 ): Promise<void> {
   if (options.yes === true) return;
-  if (isNamed && !io.mustConfirm) {
-    // Scripts that ask for JSON parse the standard error of these commands when they fail.
-    const isJson = options.json === true || options.output === 'json';
-    if (io.ask === null && !isJson) io.err(`${what}\n`);
-    return;
-  }
   if (io.ask === null) {
-    if (io.mustConfirm) {
-      const todo = 'QUORATE_CONFIRM=always requires a confirmation, and there is no terminal: add --yes';
-      throw usageError(`nothing was changed. ${what}. ${todo}`);
-    }
-    io.err(`${what}\n`);
+    const todo = 'QUORATE_CONFIRM=always requires a confirmation, and there is no terminal: add --yes';
+    if (io.mustConfirm) throw usageError(`nothing was changed. ${what}. ${todo}`);
+    // Scripts that ask for JSON parse the standard error of commands with a typed name when they fail.
+    if (!isNamed || outputFormat(options) !== 'json') io.err(`${what}\n`);
     return;
   }
+  if (isNamed && !io.mustConfirm) return;
   const answer = await io.ask(`${what}. Go on? [y/N] `);
   if (!/^\s*(y|yes)\s*$/i.test(answer)) throw usageError('nothing was changed');
 }

@@ -62,13 +62,8 @@ export function readKafkaControllers(file: KafkaFile, nodeId: number | null, aro
     const address = addressText(voter.address);
     const names = kafkaName === undefined ? [QUORATE] : [QUORATE, kafkaName];
     for (const name of names) file.saidBy(`controllers[${index}].listeners.${name}`, 'controller.quorum.voters');
-    return {
-      id: voter.id,
-      dir: null,
-      http: null,
-      listeners: Object.fromEntries(names.map((n) => [n, address])),
-      advertised: {},
-    };
+    const addresses = Object.fromEntries(names.map((name) => [name, address]));
+    return { id: voter.id, dir: null, http: null, listeners: addresses, advertised: {} };
   });
   return { controllers, bootstrapServers, listenerNames };
 }
@@ -197,7 +192,7 @@ export const KAFKA_LOG_DIR = '/tmp/kafka-logs';
  * The folder of a controller that shares its log.dirs with a broker. The broker has its own copy of the metadata beside it, in
  * `__cluster_metadata-0`, and ignores other folders of that topic. With a folder of any other name, it would not start.
  */
-export const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
+const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
 
 function readDir(file: KafkaFile): string | null {
   const dir = readLogDir(file);

@@ -1,55 +1,48 @@
 /** `quorate controller`: runs one controller until it is told to stop. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
-import { shellWord } from '../../base/shell-word.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
 import { loadKafkaBroker } from '../../config/kafka-broker.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo, RunningController } from '../cli-io.ts';
-import { idNumber, type NodeOptions, runs, usageError } from '../global-options.ts';
-import { readConfig } from '../read-config.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { stateError, usageError } from '../errors.ts';
+import { NODE, option } from '../options.ts';
+import { readNode } from '../read-config.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
-import { checkIdentity, formatNode, readIdentity } from '../storage/format-node.ts';
+import { checkIdentity, formatCommand, formatNode, readIdentity } from '../storage/format-node.ts';
 import { planFormat, warnOfClusterId } from '../storage/format-plan.ts';
 
 /** Messages from `quorate dev` to the controllers that it has started. */
 export const CUT_OFF = 'cut-off';
 export const RECONNECT = 'reconnect';
 
-export interface ControllerOptions extends NodeOptions {
-  readonly exitWithParent?: true;
-  readonly http?: Address;
-  readonly formatIfEmpty?: true;
-  readonly clusterId?: string;
-}
-
 /** A process that runs beside the controller of the same node: its Kafka broker. */
 export interface Companion {
   stop(): Promise<void>;
 }
 
-export function addControllerCommand(controllerCommand: Command, context: CliContext): void {
-  addRunOptions(controllerCommand)
-    // For `quorate dev`: its children must not outlive it, however it ends.
-    .addOption(new Option('--exit-with-parent', 'stop when standard input ends').hideHelp())
-    .action(runs(context, runController));
-}
-
 /** The options of commands that run a controller. */
-export function addRunOptions(command: Command): Command {
-  return command
-    .option('--node-id <id>', 'id of this controller in the configuration', idNumber)
-    .option('--format-if-empty', 'format the directory if it is empty; needs a cluster id')
-    .option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it')
-    .option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress);
-}
+export const RUN = [
+  NODE,
+  option('--format-if-empty', 'format the directory if it is empty; needs a cluster id'),
+  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
+  option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress),
+] as const;
+
+const CONTROLLER = [
+  ...RUN,
+  // For `quorate dev`: its children must not outlive it, however it ends.
+  option('--exit-with-parent', 'stop when standard input ends').hideHelp(),
+] as const;
+export type ControllerOptions = OptionsOf<typeof CONTROLLER>;
+
+export const CONTROLLER_COMMAND = runs(CONTROLLER, runController);
 
 function httpAddress(text: string): Address {
   const address = parseAddress(text);
@@ -62,28 +55,23 @@ function checkFormatted(io: CliIo, config: NodeConfig, options: ControllerOption
   const { dir, file, nodeId } = config;
   const clusterId = options.clusterId?.trim() ?? config.clusterId;
   const identity = readIdentity(dir);
-  const broker = identity === null ? loadKafkaBroker(options.config) : null;
-  if (broker !== null) refuseKafkaMetadata(broker, dir, file);
-  if (identity === null && options.formatIfEmpty === true) {
-    if (clusterId === null) {
-      const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
-      throw new QuorateError(
-        'STORAGE_STATE',
-        `${what}. \`quorate storage random-uuid\` creates one; use the same for all controllers`,
-      );
-    }
-    // The controllers of the configuration are the first voters. If a quorum already works, this one follows it without a vote.
-    const plan = planFormat({ clusterId }, config, io.random);
-    warnOfClusterId(io, plan);
-    formatNode(plan, io.wallMs());
-    io.err(`Formatted ${dir} for controller ${nodeId} of cluster ${plan.clusterId}.\n`);
+  if (identity !== null) {
+    checkIdentity(identity, { dir, clusterId, nodeId });
     return;
   }
-  if (identity === null) {
-    const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)}${configFlag(file)} --node-id ${nodeId}`;
-    throw new QuorateError('STORAGE_STATE', `${dir} is not formatted. Run \`${how}\` first`);
+  const broker = loadKafkaBroker(options.config);
+  if (broker !== null) refuseKafkaMetadata(broker, dir, file);
+  if (options.formatIfEmpty !== true)
+    throw stateError(`${dir} is not formatted. Run \`${formatCommand({ file, nodeId, clusterId })}\` first`);
+  if (clusterId === null) {
+    const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
+    throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all controllers`);
   }
-  checkIdentity(identity, { dir, clusterId, nodeId });
+  // The controllers of the configuration are the first voters. If a quorum already works, this one follows it without a vote.
+  const plan = planFormat({ clusterId }, config, io.random);
+  warnOfClusterId(io, plan);
+  formatNode(plan, io.wallMs());
+  io.err(`Formatted ${dir} for controller ${nodeId} of cluster ${plan.clusterId}.\n`);
 }
 
 /** null: the controller was told to stop while it waited for disk space. */
@@ -110,7 +98,7 @@ export async function runController(
 ): Promise<void> {
   const { io } = context;
   const { interrupted } = io;
-  const written = nodeConfig(readConfig(io, options), options.nodeId ?? null);
+  const written = readNode(io, options);
   const config = options.http === undefined ? written : { ...written, http: options.http };
   if (options.clusterId !== undefined && options.formatIfEmpty !== true)
     throw usageError('--cluster-id needs --format-if-empty');

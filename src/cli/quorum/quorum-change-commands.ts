@@ -1,46 +1,46 @@
 /** `quorate quorum add-controller`, `remove-controller`, `replace-controller`, `transfer-leader`. */
 
-import { type Command, Option } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
-import { SILENT_MS } from '../../client/health/health-verdict.ts';
+import { SILENT_MS } from '../../client/health/voter-states.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { usageError } from '../errors.ts';
+import { idNumber, option } from '../options.ts';
 
-interface ChangeOptions extends GlobalOptions, ConfirmOptions {
-  readonly controllerId: number;
-  readonly controllerDirectoryId?: Uuid;
-  readonly newControllerId?: number;
-  readonly to?: number;
-  readonly dryRun?: true;
-}
+const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
+const CONTROLLER = option('--controller-id <id>', 'the controller', idNumber).makeOptionMandatory();
+const DIRECTORY = option(
+  '--controller-directory-id <uuid>',
+  'its directory id, if several controllers have that id',
+  parseDirectoryId,
+);
 
-export function addQuorumChangeCommands(quorum: Command, context: CliContext): void {
-  const trial = (name: string, description: string): Command =>
-    subcommand(quorum, name, description).option('--dry-run', 'check whether the change is allowed, change nothing');
-  const change = (name: string, description: string): Command =>
-    trial(name, description).requiredOption('--controller-id <id>', 'the controller', idNumber);
-  const directory = new Option(
-    '--controller-directory-id <uuid>',
-    'its directory id, if several controllers have that id',
-  ).argParser(parseDirectoryId);
-  change('add-controller', 'make an observer a voter').addOption(directory).action(runs(context, add));
-  addYesOption(change('remove-controller', 'remove a voter, running or not'))
-    .addOption(directory)
-    .action(runs(context, remove));
-  addYesOption(change('replace-controller', 'replace a voter by another controller, or by itself on a new disk'))
-    .option('--new-controller-id <id>', 'id of the new voter (default: the same id)', idNumber)
-    .action(runs(context, replace));
-  trial('transfer-leader', 'hand leadership to another voter')
-    .option('--to <id>', 'the new leader (default: the voter that is most up to date)', idNumber)
-    .action(runs(context, transfer));
-}
+const ADD = [TRIAL, CONTROLLER, DIRECTORY] as const;
+const REMOVE = [TRIAL, CONTROLLER, YES, DIRECTORY] as const;
+const REPLACE = [
+  TRIAL,
+  CONTROLLER,
+  YES,
+  option('--new-controller-id <id>', 'id of the new voter (default: the same id)', idNumber),
+] as const;
+const TRANSFER = [
+  TRIAL,
+  option('--to <id>', 'the new leader (default: the voter that is most up to date)', idNumber),
+] as const;
+
+export const QUORUM_CHANGE_COMMANDS = group(
+  command('add-controller', 'make an observer a voter', ADD, add),
+  command('remove-controller', 'remove a voter, running or not', REMOVE, remove),
+  command('replace-controller', 'replace a voter by another controller, or by itself on a new disk', REPLACE, replace),
+  command('transfer-leader', 'hand leadership to another voter', TRANSFER, transfer),
+);
 
 function parseDirectoryId(text: string): Uuid {
   const id = parseUuid(text);
@@ -48,50 +48,46 @@ function parseDirectoryId(text: string): Uuid {
   return id;
 }
 
-async function add(context: CliContext, options: ChangeOptions): Promise<void> {
-  const done = await withAdmin(context.io, options, async (admin) => {
+async function add(context: CliContext, options: OptionsOf<typeof ADD>): Promise<void> {
+  const { controllerId, controllerDirectoryId } = options;
+  await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
-    refuseIfVoter(quorum, options.controllerId, options.controllerDirectoryId);
-    const observer = observerNamed(quorum, options.controllerId, options.controllerDirectoryId);
+    refuseIfVoter(quorum, controllerId, controllerDirectoryId);
+    const observer = observerNamed(quorum, controllerId, controllerDirectoryId);
     await admin.changeVoters(addition(observer), { dryRun: options.dryRun === true });
-    return observer;
+    const what = `${nameOf(observer)} ${options.dryRun ? 'may become' : 'is'} a voter`;
+    report(context, options, { added: keyOf(observer) }, what);
   });
-  report(context, options, { added: keyOf(done) }, `${nameOf(done)} ${options.dryRun ? 'may become' : 'is'} a voter`);
 }
 
-async function remove(context: CliContext, options: ChangeOptions): Promise<void> {
-  const done = await withAdmin(context.io, options, async (admin) => {
+async function remove(context: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
+  await withAdmin(context.io, options, async (admin) => {
     const voter = voterNamed(await admin.describeQuorum(), options.controllerId, options.controllerDirectoryId);
     if (options.dryRun !== true) await confirm(context.io, options, `${nameOf(voter)} will lose its vote`, true);
     await admin.changeVoters(removal(voter), { dryRun: options.dryRun === true });
-    return voter;
+    const what = `${nameOf(voter)} ${options.dryRun ? 'may be removed' : 'is no longer a voter'}`;
+    report(context, options, { removed: keyOf(voter) }, what);
   });
-  report(
-    context,
-    options,
-    { removed: keyOf(done) },
-    `${nameOf(done)} ${options.dryRun ? 'may be removed' : 'is no longer a voter'}`,
-  );
 }
 
 /** A replacement with another id is added before the old voter is removed. With the same id, the old voter must be removed first. */
-async function replace(context: CliContext, options: ChangeOptions): Promise<void> {
+async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>): Promise<void> {
   const { controllerId, newControllerId = controllerId } = options;
-  const done = await withAdmin(context.io, options, async (admin) => {
+  await withAdmin(context.io, options, async (admin) => {
     const quorum = await admin.describeQuorum();
     const voter = voterNamed(quorum, controllerId, undefined);
     const observer = observerNamed(quorum, newControllerId, undefined);
     refuseIfGone(voter, observer);
     if (options.dryRun !== true)
       await confirm(context.io, options, `${nameOf(observer)} will take the place of ${nameOf(voter)}`, true);
-    const steps = [addition(observer), removal(voter)];
-    if (newControllerId === controllerId) steps.reverse();
-    await carryOut(admin, steps, options.dryRun === true);
-    return { voter, observer };
+    const [added, removed] = [addition(observer), removal(voter)];
+    const [first, second] = newControllerId === controllerId ? [removed, added] : [added, removed];
+    await admin.changeVoters(first, { dryRun: options.dryRun === true });
+    // A dry run can check only the first change.
+    if (options.dryRun !== true) await finish(admin, first, second);
+    const what = `${nameOf(observer)} ${options.dryRun ? 'may take' : 'has taken'} the place of ${nameOf(voter)}`;
+    report(context, options, { removed: keyOf(voter), added: keyOf(observer) }, what);
   });
-  const { voter, observer } = done;
-  const what = `${nameOf(observer)} ${options.dryRun ? 'may take' : 'has taken'} the place of ${nameOf(voter)}`;
-  report(context, options, { removed: keyOf(voter), added: keyOf(observer) }, what);
 }
 
 /**
@@ -108,29 +104,19 @@ function refuseIfGone(voter: ReplicaDescription, observer: ReplicaDescription): 
   );
 }
 
-/** Makes the changes in order. A dry run can check only the first. */
-async function carryOut(admin: Admin, steps: readonly VoterChange[], dryRun: boolean): Promise<void> {
-  const [first, ...others] = steps;
-  if (first === undefined) return;
-  await admin.changeVoters(first, { dryRun });
-  if (dryRun) return;
-  for (const step of others) {
-    try {
-      await admin.changeVoters(step, { dryRun });
-    } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) throw thrown;
-      const done =
-        first.kind === 'add' ? `controller ${first.voter.id} was added` : `controller ${first.id} was removed`;
-      const todo = step.kind === 'add' ? 'add-controller' : 'remove-controller';
-      throw new QuorateError(
-        thrown.code,
-        `${done}, but the next step failed: ${thrown.message}; continue with quorum ${todo}`,
-      );
-    }
+/** Makes the second change of a replacement. If that fails, the error says what was done, and how to continue. */
+async function finish(admin: Admin, first: VoterChange, second: VoterChange): Promise<void> {
+  try {
+    await admin.changeVoters(second, { dryRun: false });
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    const done = first.kind === 'add' ? `controller ${first.voter.id} was added` : `controller ${first.id} was removed`;
+    const todo = `continue with quorum ${second.kind}-controller`;
+    throw new QuorateError(thrown.code, `${done}, but the next step failed: ${thrown.message}; ${todo}`);
   }
 }
 
-async function transfer(context: CliContext, options: ChangeOptions): Promise<void> {
+async function transfer(context: CliContext, options: OptionsOf<typeof TRANSFER>): Promise<void> {
   const dryRun = options.dryRun === true;
   const { to } = await withAdmin(context.io, options, (admin) =>
     admin.transferLeadership(options.to ?? null, { dryRun }),
@@ -138,7 +124,7 @@ async function transfer(context: CliContext, options: ChangeOptions): Promise<vo
   report(context, options, { transferredTo: to }, `Leadership ${dryRun ? 'would go' : 'goes'} to controller ${to}`);
 }
 
-function report({ print }: CliContext, options: ChangeOptions, data: object, sentence: string): void {
+function report({ print }: CliContext, options: OptionsOf<[typeof TRIAL]>, data: object, sentence: string): void {
   const dryRun = options.dryRun === true;
   print({ ...data, dryRun }, () => [`${sentence}${dryRun ? ' (nothing was changed)' : ''}.`]);
 }

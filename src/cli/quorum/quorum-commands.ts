@@ -1,42 +1,46 @@
 /** `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in other files. */
 
-import type { Command } from 'commander';
 import { ZERO_UUID } from '../../base/uuid.ts';
-import { addressText } from '../../config/address.ts';
+import { endpointText } from '../../config/address.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf } from '../consistency.ts';
-import { type GlobalOptions, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { CONSISTENCY, questionOf } from '../consistency.ts';
+import { usageError } from '../errors.ts';
+import { option } from '../options.ts';
 import { kafkaTable } from '../text-table.ts';
-import { addQuorumChangeCommands } from './quorum-change-commands.ts';
-import { addQuorumHistoryCommand } from './quorum-history-command.ts';
-import { addQuorumRecoverCommand } from './quorum-recover-command.ts';
+import { QUORUM_CHANGE_COMMANDS } from './quorum-change-commands.ts';
+import { HISTORY, history } from './quorum-history-command.ts';
+import { RECOVER, recover } from './quorum-recover-command.ts';
 
-interface DescribeOptions extends GlobalOptions, ConsistencyOptions {
-  readonly status?: true;
-  readonly replication?: true;
-  readonly humanReadable?: true;
-}
+const DESCRIBE = [
+  CONSISTENCY,
+  option('--status', 'leader, epoch, high watermark, voters and observers (default)'),
+  option('--replication', 'log end and lag of each replica'),
+  option('--human-readable', 'with --replication: print ages instead of timestamps'),
+] as const;
 
-export function addQuorumCommands(quorum: Command, context: CliContext): void {
-  addQuorumChangeCommands(quorum, context);
-  addQuorumRecoverCommand(quorum, context);
-  addQuorumHistoryCommand(quorum, context);
-  addConsistencyOption(subcommand(quorum, 'describe', 'show the leader, voters and observers'))
-    .option('--status', 'leader, epoch, high watermark, voters and observers (default)')
-    .option('--replication', 'log end and lag of each replica')
-    .option('--human-readable', 'with --replication: print ages instead of timestamps')
-    .action(runs(context, describe));
-}
+export const QUORUM_COMMANDS = group(
+  QUORUM_CHANGE_COMMANDS,
+  command(
+    'recover',
+    'create a new quorum from the directory of one controller, after a majority is lost for good',
+    RECOVER,
+    recover,
+  ),
+  command('history', 'show past changes of leader and role, with their causes', HISTORY, history),
+  command('describe', 'show the leader, voters and observers', DESCRIBE, describe),
+);
 
-async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   if (options.status === true && options.replication === true)
     throw usageError('give --status or --replication, not both');
   const quorum = await withAdmin(io, options, (admin) => admin.describeQuorum(questionOf(options)));
   if (options.replication !== true) {
-    print(statusData(quorum), () => statusLines(quorum));
+    const status = statusData(quorum);
+    print(status, () => statusLines(status));
     return;
   }
   const now = io.wallMs();
@@ -59,20 +63,20 @@ function statusData(quorum: QuorumDescription) {
 }
 
 function replicaData(replica: ReplicaDescription, leaderEndOffset: number | null) {
+  const end = replica.logEndOffset;
   return {
     id: replica.id,
     directoryId: replica.directoryId,
     endpoints: replica.endpoints.map(endpointText),
-    logEndOffset: replica.logEndOffset,
-    lag: lagOf(replica, leaderEndOffset),
+    logEndOffset: end,
+    lag: end === null || leaderEndOffset === null ? null : Math.max(0, leaderEndOffset - end),
     lastFetchTimestampMs: replica.lastFetchTimestampMs,
     lastCaughtUpTimestampMs: replica.lastCaughtUpTimestampMs,
   };
 }
 
-function statusLines(quorum: QuorumDescription): string[] {
-  const { maxFollowerLag, maxFollowerLagTimeMs } = followerLag(quorum);
-  const { stateAlarm, leaderId } = quorum;
+function statusLines(quorum: ReturnType<typeof statusData>): string[] {
+  const { maxFollowerLag, maxFollowerLagTimeMs, stateAlarm, leaderId } = quorum;
   return [
     ['ClusterId:', quorum.clusterId],
     ['LeaderId:', quorum.leaderId],
@@ -87,20 +91,16 @@ function statusLines(quorum: QuorumDescription): string[] {
   ].map(([label, value]) => `${String(label).padEnd(24)}${value}`);
 }
 
-function replicaList(replicas: readonly ReplicaDescription[]): string {
+function replicaList(replicas: readonly ReturnType<typeof replicaData>[]): string {
   const items = replicas.map((replica) => {
     const fields = [`"id": ${replica.id}`];
     if (replica.directoryId !== null) fields.push(`"directoryId": "${replica.directoryId}"`);
     if (replica.endpoints.length > 0) {
-      fields.push(`"endpoints": [${replica.endpoints.map((endpoint) => `"${endpointText(endpoint)}"`).join(', ')}]`);
+      fields.push(`"endpoints": [${replica.endpoints.map((endpoint) => `"${endpoint}"`).join(', ')}]`);
     }
     return `{${fields.join(', ')}}`;
   });
   return `[${items.join(', ')}]`;
-}
-
-function endpointText(endpoint: { readonly name: string; readonly host: string; readonly port: number }): string {
-  return `${endpoint.name}://${addressText(endpoint)}`;
 }
 
 /** How far the slowest voter is behind the leader: in records, and in time since it was last caught up. */
@@ -147,10 +147,4 @@ function replicationLines(quorum: QuorumDescription, nowMs: number | null): stri
 /** null: there is no leader, or the controller that answers does not know the end of the leader's log. */
 function leaderEnd(quorum: QuorumDescription): number | null {
   return quorum.voters.find(({ id }) => id === quorum.leaderId)?.logEndOffset ?? null;
-}
-
-/** null: the end of the replica's log or of the leader's log is unknown. */
-function lagOf(replica: ReplicaDescription, leaderEndOffset: number | null): number | null {
-  if (replica.logEndOffset === null || leaderEndOffset === null) return null;
-  return Math.max(0, leaderEndOffset - replica.logEndOffset);
 }

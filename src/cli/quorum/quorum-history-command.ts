@@ -1,45 +1,39 @@
 /** `quorate quorum history`: changes of leader and role, with their causes, as each controller saw them. */
 
-import type { Command } from 'commander';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import { orWhy, type SurveyedController, surveyControllers } from '../../client/health/survey.ts';
 import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
-import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type GlobalOptions, idNumber, runs, subcommand } from '../global-options.ts';
+import type { OptionsOf } from '../command.ts';
+import { idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
-
-interface HistoryOptions extends GlobalOptions {
-  readonly controllerId?: number;
-}
 
 /** A role change, and the controller that reported it. */
 interface SeenChange extends RoleChange {
   readonly seenBy: number;
 }
 
-export function addQuorumHistoryCommand(quorum: Command, context: CliContext): void {
-  subcommand(quorum, 'history', 'show past changes of leader and role, with their causes')
-    .option('--controller-id <id>', 'only changes that this controller has seen', idNumber)
-    .action(runs(context, history));
-}
+export const HISTORY = [
+  option('--controller-id <id>', 'only changes that this controller has seen', idNumber),
+] as const;
 
-async function history({ io, print }: CliContext, options: HistoryOptions): Promise<void> {
+export async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
   const answers = await withAdmin(io, options, async (admin, bootstrap) => {
     const { controllers } = await surveyControllers(admin, bootstrap);
-    return Promise.all(wanted(controllers, options.controllerId).map((controller) => historyOf(admin, controller)));
-  });
-  for (const { history: answer } of answers) {
-    if (typeof answer === 'string') io.err(`warning: no history: ${answer}\n`);
-  }
-  const histories = answers.flatMap(({ history: answer }) => (typeof answer === 'string' ? [] : [answer]));
-  if (histories.length === 0) {
-    throw new QuorateError(
-      'UNREACHABLE',
-      `no controller returned its history; asked: ${answers.map(({ address }) => address).join(', ')}`,
+    return Promise.all(
+      wanted(controllers, options.controllerId).map(async ({ address, status }) => ({
+        address,
+        answer: typeof status === 'string' ? status : await orWhy(() => admin.describeElectionHistory({ address })),
+      })),
     );
+  });
+  for (const { answer } of answers) if (typeof answer === 'string') io.err(`warning: no history: ${answer}\n`);
+  const histories = answers.flatMap(({ answer }) => (typeof answer === 'string' ? [] : [answer]));
+  if (histories.length === 0) {
+    const asked = answers.map(({ address }) => address).join(', ');
+    throw new QuorateError('UNREACHABLE', `no controller returned its history; asked: ${asked}`);
   }
   const changes = mergedByTime(histories);
   print({ changes }, () => historyLines(changes));
@@ -52,14 +46,6 @@ function wanted(controllers: readonly SurveyedController[], id: number | undefin
   const answering = controllers.filter(({ status }) => typeof status !== 'string');
   const ids = answering.map((controller) => controller.id).join(', ');
   throw new QuorateError('UNREACHABLE', `controller ${id} does not answer; these do: ${ids}`);
-}
-
-async function historyOf(
-  admin: Admin,
-  { address, status }: SurveyedController,
-): Promise<{ readonly address: string; readonly history: ElectionHistory | string }> {
-  if (typeof status === 'string') return { address, history: status };
-  return { address, history: await orWhy(() => admin.describeElectionHistory({ address })) };
 }
 
 /** Sorts by the controllers' clocks, but keeps the order of each controller's own changes. */

@@ -1,17 +1,18 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
 import { once } from 'node:events';
-import type { Command } from 'commander';
-import { QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
+import { variableName } from '../../config/environment-names.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
+import { thisMachine } from '../../config/surroundings.ts';
 import { bindError } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { runs, usageError } from '../global-options.ts';
-import { addRunOptions, type ControllerOptions, runController } from '../quorum/controller-command.ts';
+import { runs } from '../command.ts';
+import { stateError, usageError } from '../errors.ts';
+import { type ControllerOptions, RUN, runController } from '../quorum/controller-command.ts';
 import { brokerHolder, formatBroker, formattedDirs } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
@@ -21,9 +22,7 @@ import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
 const FORMER_BROKER_MS = 10_000;
 const POLL_MS = 100;
 
-export function addServerCommand(server: Command, context: CliContext): void {
-  addRunOptions(server).action(runs(context, run));
-}
+export const SERVER_COMMAND = runs(RUN, run);
 
 async function run(context: CliContext, options: ControllerOptions): Promise<void> {
   const { io } = context;
@@ -31,8 +30,11 @@ async function run(context: CliContext, options: ControllerOptions): Promise<voi
   if (broker === null) return runController(context, options);
   const program = await kafkaProgram(io);
   if (!broker.hasController) {
-    checkFormatted(broker, null, options);
+    const given = options.clusterId ?? thisMachine.environment[variableName('clusterId')] ?? '';
+    const clusterId = options.formatIfEmpty === true ? given.trim() || null : null;
+    checkFormatted(broker, clusterId, options);
     await checkUnused(io, broker);
+    if (clusterId !== null) formatBroker(broker, clusterId, io.random);
     return runBroker(io, broker, program);
   }
   // Warnings about the configuration are printed when the controller starts.
@@ -59,10 +61,11 @@ async function runBroker(io: CliIo, broker: KafkaBroker, program: BrokerCommand)
 /** Throws if the broker has to be formatted first. `clusterId` null: any cluster. */
 function checkFormatted(broker: KafkaBroker, clusterId: string | null, options: ControllerOptions): void {
   const [first] = broker.dirs;
-  if (formattedDirs(broker, clusterId).includes(first) || options.formatIfEmpty === true) return;
+  if (formattedDirs(broker, clusterId).includes(first)) return;
+  if (options.formatIfEmpty === true && clusterId !== null) return;
   const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)} --ignore-formatted`;
   const file = options.config === undefined ? '' : ` -c ${shellWord(options.config)}`;
-  throw new QuorateError('STORAGE_STATE', `${first} is not formatted for the broker. Run \`${how}${file}\` first`);
+  throw stateError(`${first} is not formatted for the broker. Run \`${how}${file}\` first`);
 }
 
 /** Throws if a directory or port is in use. Otherwise the broker would fail and be restarted again and again. */
@@ -82,8 +85,7 @@ async function untilUnused(io: CliIo, broker: KafkaBroker): Promise<void> {
   for (;;) {
     const holder = brokerHolder(broker);
     if (holder === null) return;
-    if (io.monotonicMs() > end)
-      throw new QuorateError('STORAGE_STATE', `process ${holder.pid} uses ${holder.dir}: stop it first`);
+    if (io.monotonicMs() > end) throw stateError(`process ${holder.pid} uses ${holder.dir}: stop it first`);
     await io.pause(POLL_MS);
   }
 }

@@ -4,8 +4,7 @@
  */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Command } from 'commander';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
@@ -16,6 +15,7 @@ import {
   snapshotPath,
 } from '../../engine/storage/layout.ts';
 import {
+  type Damage,
   listSegments,
   type WalkedBatch,
   type WalkItem,
@@ -27,72 +27,55 @@ import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { CliContext } from '../cli-context.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { caught, usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { runs, usageError, wholeNumber } from '../global-options.ts';
+import { option, wholeNumber } from '../options.ts';
 import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';
-import { addDirectoryOptions, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
+import { DIRECTORY, type DirectoryOptions, metadataDirectory } from './metadata-directory.ts';
 
 /** Number of batches that --around shows before and after the requested one. */
 const NEIGHBOURS = 3;
 
-interface DumpOptions extends DirectoryOptions {
-  readonly file?: string;
-  readonly snapshot?: true;
-  readonly around?: number;
-  readonly from?: number;
-  readonly limit?: number;
-  readonly unfold?: true;
-}
+const anOffset = wholeNumber(0, Number.MAX_SAFE_INTEGER);
 
-export function addLogCommands(log: Command, context: CliContext): void {
-  const offset = wholeNumber(0, Number.MAX_SAFE_INTEGER);
-  addDirectoryOptions(log.command('dump').description('print the batches and records of the log or a snapshot'))
-    .option('--file <path>', 'a single segment or snapshot file, anywhere')
-    .option('--snapshot', 'print the newest snapshot instead of the log')
-    .option('--around <offset>', `print the batch with this offset, and ${NEIGHBOURS} before and after it`, offset)
-    .option('--from <offset>', 'start at the batch with this offset', offset)
-    .option('--limit <batches>', 'number of batches to print', wholeNumber(1, Number.MAX_SAFE_INTEGER))
-    .option('--unfold', 'print the single records that a bulk record stands for')
-    .action(runs(context, dump));
-  addDirectoryOptions(log.command('verify').description('check all files, and that they fit together')).action(
-    runs(context, verify),
-  );
-}
+const DUMP = [
+  ...DIRECTORY,
+  option('--file <path>', 'a single segment or snapshot file, anywhere'),
+  option('--snapshot', 'print the newest snapshot instead of the log'),
+  option('--around <offset>', `print the batch with this offset, and ${NEIGHBOURS} before and after it`, anOffset),
+  option('--from <offset>', 'start at the batch with this offset', anOffset),
+  option('--limit <batches>', 'number of batches to print', wholeNumber(1, Number.MAX_SAFE_INTEGER)),
+  option('--unfold', 'print the single records that a bulk record stands for'),
+] as const;
+type DumpOptions = OptionsOf<typeof DUMP>;
+
+export const LOG_COMMANDS = group(
+  command('dump', 'print the batches and records of the log or a snapshot', DUMP, dump),
+  command('verify', 'check all files, and that they fit together', DIRECTORY, verify),
+);
 
 function dump(context: CliContext, options: DumpOptions): void {
   const { printItem, exitWith } = context;
+  const printDamage = (damage: Damage): void => {
+    printItem({ kind: 'damage', ...damage }, () => damageText(damage));
+    exitWith(EXIT_CODES.failed);
+  };
   for (const item of chosen(walked(context, options), options)) {
-    switch (item.kind) {
-      case 'file':
-        break;
-      case 'batch':
-        if (printBatch(context, options, item)) break;
-        exitWith(EXIT_CODES.failed);
-        break;
-      case 'damage':
-        printItem({ kind: 'damage', ...item.damage }, () => damageText(item.damage));
-        exitWith(EXIT_CODES.failed);
-        break;
-      case 'tail':
-        printItem({ kind: 'tail', ...item.tail }, () => tailText(item.tail));
+    if (item.kind === 'damage') printDamage(item.damage);
+    else if (item.kind === 'tail') printItem({ kind: 'tail', ...item.tail }, () => tailText(item.tail));
+    else if (item.kind === 'batch') {
+      const shown = caught(() => dumpedBatch(item, options.unfold === true));
+      if (shown instanceof QuorateError) printDamage(damageOf(item, shown));
+      else printItem(shown, () => batchText(shown));
     }
   }
 }
 
-/** Returns false if the records cannot be read. */
-function printBatch({ printItem }: CliContext, options: DumpOptions, batch: WalkedBatch): boolean {
-  try {
-    const shown = dumpedBatch(batch, options.unfold === true);
-    printItem(shown, () => batchText(shown));
-    return true;
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError) || thrown.code !== 'MALFORMED_MESSAGE') throw thrown;
-    const { path, position, header } = batch;
-    const what = `its records cannot be read: ${messageOf(thrown)}`;
-    const damage = { path, position, offset: header.baseOffset, what };
-    printItem({ kind: 'damage', ...damage }, () => damageText(damage));
-    return false;
-  }
+/** For a batch whose records cannot be decoded. Throws other errors on. */
+function damageOf({ path, position, header }: WalkedBatch, error: QuorateError): Damage {
+  if (error.code !== 'MALFORMED_MESSAGE') throw error;
+  return { path, position, offset: header.baseOffset, what: `its records cannot be read: ${error.message}` };
 }
 
 /** Reads the requested files, beginning a little before the requested offset. */

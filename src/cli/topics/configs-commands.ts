@@ -1,86 +1,61 @@
 /** `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool. */
 
-import { type Command, Option } from 'commander';
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretSetting } from '../../base/secret-settings.ts';
-import type {
-  ConfigDescription,
-  ConfigResource,
-  ConfigSource,
-  DescribeConfigsReply,
-} from '../../schema/commands/commands.ts';
+import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
+import type { Question } from '../../schema/commands/question.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
-import { addConsistencyOption, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import { type GlobalOptions, gather, runs, subcommand, usageError } from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
+import { usageError } from '../errors.ts';
+import { DRY_RUN, gather, option } from '../options.ts';
 import { readSettings } from './setting-list.ts';
 
-/** Entity types by the names that Kafka's tool uses. */
+/** Entity types by the names that Kafka's tool uses. `source` is that of values that were set for one entity. */
 const ENTITY_TYPES = {
-  topics: 'TOPIC',
-  brokers: 'BROKER',
-  groups: 'GROUP',
-  'client-metrics': 'CLIENT_METRICS',
+  topics: { resourceType: 'TOPIC', source: 'DYNAMIC_TOPIC_CONFIG', singular: 'topic' },
+  brokers: { resourceType: 'BROKER', source: 'DYNAMIC_BROKER_CONFIG', singular: 'broker' },
+  groups: { resourceType: 'GROUP', source: 'GROUP_CONFIG', singular: 'group' },
+  'client-metrics': { resourceType: 'CLIENT_METRICS', source: 'CLIENT_METRICS_CONFIG', singular: 'client-metrics' },
 } as const;
 type EntityType = keyof typeof ENTITY_TYPES;
-
-/** The source of values that were set for one entity. The second source is for the defaults of all entities of the type. */
-const OWN_SOURCES: Readonly<Record<EntityType, readonly ConfigSource[]>> = {
-  topics: ['DYNAMIC_TOPIC_CONFIG'],
-  brokers: ['DYNAMIC_BROKER_CONFIG', 'DYNAMIC_DEFAULT_BROKER_CONFIG'],
-  groups: ['GROUP_CONFIG'],
-  'client-metrics': ['CLIENT_METRICS_CONFIG'],
-};
 
 /** Number of resources in one request, so that no reply is too large. */
 const AT_ONCE = 100;
 
-interface EntityOptions extends GlobalOptions {
-  readonly entityType?: EntityType;
-  readonly entityName?: string;
-  readonly entityDefault?: true;
-  readonly topic?: string;
-  readonly broker?: string;
-  readonly brokerDefaults?: true;
-  readonly group?: string;
-  readonly clientMetrics?: string;
-}
-interface AlterOptions extends EntityOptions {
-  readonly addConfig?: readonly string[];
-  readonly addConfigFile?: string;
-  readonly deleteConfig?: readonly string[];
-  readonly dryRun?: true;
-}
-interface DescribeOptions extends EntityOptions, ConsistencyOptions {
-  readonly all?: true;
-  readonly documentation?: true;
-}
+const ENTITY = [
+  option('--entity-type <type>', 'kind of entity').choices(Object.keys(ENTITY_TYPES) as EntityType[]),
+  option('--entity-name <name>', 'name of the entity'),
+  option('--entity-default', 'with --entity-type brokers: the defaults for all brokers'),
+  option('--topic <name>', 'the same as --entity-type topics --entity-name <name>'),
+  option('--broker <id>', 'the same as --entity-type brokers --entity-name <id>'),
+  option('--broker-defaults', 'the same as --entity-type brokers --entity-default'),
+  option('--group <name>', 'the same as --entity-type groups --entity-name <name>'),
+  option('--client-metrics <name>', 'the same as --entity-type client-metrics --entity-name <name>'),
+] as const;
+type EntityOptions = OptionsOf<typeof ENTITY>;
 
-export function addConfigsCommands(configs: Command, context: CliContext): void {
-  addEntityOptions(subcommand(configs, 'alter', 'change settings'))
-    .option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather)
-    .option('--add-config-file <file>', 'a .properties file with settings to change')
-    .option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather)
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, alter));
-  addConsistencyOption(addEntityOptions(subcommand(configs, 'describe', 'show settings and where they come from')))
-    .option('--all', 'show all settings, not only those that were changed')
-    .option('--documentation', 'explain each setting and its allowed values')
-    .action(runs(context, describe));
-}
+const ALTER = [
+  ...ENTITY,
+  option('--add-config <k=v,k=[v,v],…>', 'settings to change; put lists in brackets', gather),
+  option('--add-config-file <file>', 'a .properties file with settings to change'),
+  option('--delete-config <k,k,…>', 'settings to reset to their defaults', gather),
+  DRY_RUN,
+] as const;
 
-function addEntityOptions(command: Command): Command {
-  return command
-    .addOption(new Option('--entity-type <type>', 'kind of entity').choices(Object.keys(ENTITY_TYPES)))
-    .option('--entity-name <name>', 'name of the entity')
-    .option('--entity-default', 'with --entity-type brokers: the defaults for all brokers')
-    .option('--topic <name>', 'the same as --entity-type topics --entity-name <name>')
-    .option('--broker <id>', 'the same as --entity-type brokers --entity-name <id>')
-    .option('--broker-defaults', 'the same as --entity-type brokers --entity-default')
-    .option('--group <name>', 'the same as --entity-type groups --entity-name <name>')
-    .option('--client-metrics <name>', 'the same as --entity-type client-metrics --entity-name <name>');
-}
+const DESCRIBE = [
+  ...ENTITY,
+  CONSISTENCY,
+  option('--all', 'show all settings, not only those that were changed'),
+  option('--documentation', 'explain each setting and its allowed values'),
+] as const;
+
+export const CONFIGS_COMMANDS = group(
+  command('alter', 'change settings', ALTER, alter),
+  command('describe', 'show settings and where they come from', DESCRIBE, describe),
+);
 
 /** The selected entity. `name` null: all entities of the type. */
 function entityOf(options: EntityOptions): { readonly type: EntityType; readonly name: string | null } {
@@ -107,7 +82,7 @@ function entityOf(options: EntityOptions): { readonly type: EntityType; readonly
   return entity;
 }
 
-async function alter({ io, print }: CliContext, options: AlterOptions): Promise<void> {
+async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const { type, name } = entityOf(options);
   if (name === null) throw usageError('--entity-name is missing: you can change only one entity at a time');
   const added = readSettings(options.addConfig ?? [], options.addConfigFile);
@@ -116,7 +91,7 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
     throw usageError('give --add-config, --add-config-file or --delete-config');
   }
   const dryRun = options.dryRun === true;
-  const resource = { resourceType: ENTITY_TYPES[type], resourceName: name };
+  const resource = { resourceType: ENTITY_TYPES[type].resourceType, resourceName: name };
   const configs = [
     ...added.map((setting) => ({ ...setting, operation: 'SET' as const })),
     ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
@@ -124,22 +99,23 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
   const resources = [{ ...resource, configs }];
   const reply = await execute(io, options, { kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
   throwFailure(reply.resources[0]?.failure);
-  const whose = name === '' ? 'default config for brokers in the cluster' : `config for ${singular(type)} ${name}`;
+  const whose =
+    name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
   const shown = added.map((setting) => (isSecretSetting(setting.name) ? { ...setting, value: null } : setting));
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }
 
-async function describe({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const { type, name } = entityOf(options);
   const documented = options.documentation === true ? ({ includeDocumentation: true } as const) : {};
   const described = await withAdmin(io, options, async (admin) => {
-    const names = name === null ? await namesOf(admin, type, options) : [name];
+    const names = name === null ? await namesOf(admin, type, questionOf(options)) : [name];
     const found: DescribeConfigsReply['resources'][number][] = [];
     for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
       const resources = names
         .slice(from, from + AT_ONCE)
-        .map((each) => ({ resourceType: ENTITY_TYPES[type], resourceName: each, names: null }));
+        .map((each) => ({ resourceType: ENTITY_TYPES[type].resourceType, resourceName: each, names: null }));
       const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...documented, ...questionOf(options) });
       if (from === 0) tellReadFrom(io, options, reply);
       found.push(...reply.resources);
@@ -147,7 +123,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
     return found;
   });
   const shown = described.map(({ result, ...resource }) => {
-    const own = OWN_SOURCES[type][resource.resourceName === '' ? 1 : 0];
+    const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
     return {
       ...resource,
       configs: succeeded(result).configs.filter(({ source }) => options.all === true || source === own),
@@ -160,28 +136,20 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
 }
 
 /** The names of all entities of this type. */
-async function namesOf(admin: Admin, type: EntityType, options: DescribeOptions): Promise<readonly string[]> {
-  switch (type) {
-    case 'topics':
-      return (await admin.execute({ kind: 'ListTopics', ...questionOf(options) })).topics.map((topic) => topic.name);
-    case 'brokers': {
-      const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...questionOf(options) });
-      return [...brokers.map(({ brokerId }) => String(brokerId)), ''];
-    }
-    default: {
-      const question = { kind: 'ListConfigResources', types: [ENTITY_TYPES[type]], ...questionOf(options) } as const;
-      return (await admin.execute(question)).resources.map(({ resourceName }) => resourceName);
-    }
+async function namesOf(admin: Admin, type: EntityType, asked: Question): Promise<readonly string[]> {
+  if (type === 'topics') return (await admin.execute({ kind: 'ListTopics', ...asked })).topics.map(({ name }) => name);
+  if (type === 'brokers') {
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...asked });
+    return [...brokers.map(({ brokerId }) => String(brokerId)), ''];
   }
-}
-
-function singular(type: EntityType): string {
-  return type === 'client-metrics' ? type : type.slice(0, -1);
+  const types = [ENTITY_TYPES[type].resourceType];
+  const { resources } = await admin.execute({ kind: 'ListConfigResources', types, ...asked });
+  return resources.map(({ resourceName }) => resourceName);
 }
 
 function titleOf(kind: string, type: EntityType, { resourceName }: ConfigResource): string {
   if (resourceName === '') return 'Default configs for brokers in the cluster are:';
-  return `${kind} configs for ${singular(type)} ${resourceName} are:`;
+  return `${kind} configs for ${ENTITY_TYPES[type].singular} ${resourceName} are:`;
 }
 
 function settingLines({ name, value, isSensitive, synonyms, documentation }: ConfigDescription): readonly string[] {

@@ -1,86 +1,60 @@
 /** `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool. */
 
-import type { Command } from 'commander';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, idNumber, runs, subcommand, usageError } from '../global-options.ts';
 import { writeNewFile } from '../new-file.ts';
+import { idNumber, option } from '../options.ts';
 import {
   comingReplicas,
   type Difference,
   describedPartitions,
   differenceOf,
   differenceTable,
+  movingPartitions,
   nameOf,
+  reassign,
   type TopicPartition,
 } from './described-partitions.ts';
-import { executeReassignment } from './reassign-execute.ts';
-import { listReassignments, verifyReassignment } from './reassign-progress.ts';
+import { EXECUTE, executeReassignment } from './reassign-execute.ts';
+import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
+import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
 
-interface GenerateOptions extends GlobalOptions {
-  readonly topicsToMoveJsonFile?: string;
-  readonly topic?: string;
-  readonly brokerList?: string;
-  readonly disableRackAware?: true;
-  readonly save?: string;
-}
-
-interface CancelOptions extends GlobalOptions, ConfirmOptions {
-  readonly reassignmentJsonFile?: string;
-  readonly topic?: string;
-  readonly partition?: number;
-  readonly all?: true;
-  readonly dryRun?: true;
-}
-
-const REASSIGNMENT_FILE = [
-  '--reassignment-json-file <file>',
-  'the plan: a file with the new brokers of each partition',
+const GENERATE = [
+  option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}'),
+  option('--topic <name>', 'topics that match this name or regular expression, instead of a file'),
+  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones)'),
+  option('--disable-rack-aware', 'ignore racks'),
+  option('--save <file>', 'save the plan to a new file, for execute'),
 ] as const;
+type GenerateOptions = OptionsOf<typeof GENERATE>;
 
-export function addReassignCommands(partitions: Command, context: CliContext): void {
-  const reassign = partitions.command('reassign').description('move partitions to other brokers');
+const CANCEL = [
+  YES,
+  option('--reassignment-json-file <file>', 'partitions in this plan'),
+  option('--topic <name>', 'partitions of this topic'),
+  option('--partition <n>', 'with --topic: only this partition', idNumber),
+  option('--all', 'all partitions that are being moved'),
+  option('--dry-run', 'show what would change, change nothing'),
+] as const;
+type CancelOptions = OptionsOf<typeof CANCEL>;
 
-  subcommand(reassign, 'generate', 'plan an even spread over brokers and racks that copies little data')
-    .option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}')
-    .option('--topic <name>', 'topics that match this name or regular expression, instead of a file')
-    .option('--broker-list <1,2,…>', 'brokers to use (default: all active ones)')
-    .option('--disable-rack-aware', 'ignore racks')
-    .option('--save <file>', 'save the plan to a new file, for execute')
-    .action(runs(context, generate));
-
-  addYesOption(subcommand(reassign, 'execute', 'show the changes of a plan, and carry it out'))
-    .requiredOption(...REASSIGNMENT_FILE)
-    .option('--additional', 'allow it while other partitions are being moved')
-    .option('--disallow-replication-factor-change', 'reject plans that change the number of replicas')
-    .option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)')
-    .option('--dry-run', 'show what would change, change nothing')
-    .action(runs(context, executeReassignment));
-
-  subcommand(reassign, 'verify', 'show the progress of a plan; exit code 10 until it is done')
-    .requiredOption(...REASSIGNMENT_FILE)
-    .option('--watch', 'print progress until all is done')
-    .action(runs(context, verifyReassignment));
-
-  subcommand(reassign, 'list', 'list partitions that are being moved, and their progress')
-    .option('--watch', 'print progress until nothing is moving')
-    .action(runs(context, listReassignments));
-
-  addYesOption(subcommand(reassign, 'cancel', 'cancel moves: partitions keep their old brokers'))
-    .option('--reassignment-json-file <file>', 'partitions in this plan')
-    .option('--topic <name>', 'partitions of this topic')
-    .option('--partition <n>', 'with --topic: only this partition', idNumber)
-    .option('--all', 'all partitions that are being moved')
-    .option('--dry-run', 'show what would change, change nothing')
-    .action(runs(context, cancel));
-}
+export const REASSIGN_COMMANDS = group(
+  command('generate', 'plan an even spread over brokers and racks that copies little data', GENERATE, generate),
+  command('execute', 'show the changes of a plan, and carry it out', EXECUTE, executeReassignment),
+  command('verify', 'show the progress of a plan; exit code 10 until it is done', VERIFY, verifyReassignment),
+  command('list', 'list partitions that are being moved, and their progress', LIST, listReassignments),
+  command('cancel', 'cancel moves: partitions keep their old brokers', CANCEL, cancel),
+);
 
 async function generate({ io, print }: CliContext, options: GenerateOptions): Promise<void> {
   const { topicsToMoveJsonFile: file, topic } = options;
@@ -116,7 +90,7 @@ function summary(differences: readonly Difference[], partitions: number): string
 
 /** The brokers in --broker-list, or else all active brokers. */
 async function brokersFor(admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
-  const ids = options.brokerList === undefined ? null : brokerIds(options.brokerList);
+  const ids = options.brokerList === undefined ? null : parseBrokerList(options.brokerList);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: ids });
   const places = brokers.map(succeeded).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
@@ -130,25 +104,11 @@ async function brokersFor(admin: Admin, options: GenerateOptions): Promise<reado
   throw usageError(`broker(s) ${names} have no rack, but others do: use --disable-rack-aware to ignore racks`);
 }
 
-function brokerIds(text: string): readonly number[] {
-  const ids = text.split(',').map((id) => {
-    if (!/^\s*\d{1,10}\s*$/.test(id))
-      throw usageError(`--broker-list '${text}': '${id}' is not a broker id; write 1,2,…`);
-    return Number(id);
-  });
-  const twice = ids.find((id, at) => ids.indexOf(id) !== at);
-  if (twice !== undefined) throw usageError(`--broker-list '${text}' has broker ${twice} twice`);
-  return ids;
-}
-
 async function cancel(context: CliContext, options: CancelOptions): Promise<void> {
   const { io, print } = context;
   const isWanted = wantedMoves(io, options);
   await withAdmin(io, options, async (admin) => {
-    const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-    const moves = topics.flatMap(({ name, partitions }) =>
-      partitions.map((partition) => ({ topic: name, ...partition })).filter((partition) => isWanted(partition)),
-    );
+    const moves = (await movingPartitions(admin)).filter(isWanted);
     if (moves.length === 0) {
       print([], () => ['None of the specified partition reassignments are active.']);
       return;
@@ -167,30 +127,17 @@ async function cancel(context: CliContext, options: CancelOptions): Promise<void
       return;
     }
     await confirm(io, options, `${moves.length} partition(s) keep their old brokers: ${moves.map(nameOf).join(', ')}`);
-    const names = [...new Set(moves.map(({ topic }) => topic))];
-    const reply = await admin.execute({
-      kind: 'AlterPartitionReassignments',
-      topics: names.map((name) => ({
-        name,
-        partitions: moves.filter(({ topic }) => topic === name).map(({ partition }) => ({ partition, replicas: null })),
-      })),
-      allowReplicationFactorChange: true,
-    });
-    const answers = reply.topics.flatMap(({ name, partitions }) => partitions.map((one) => ({ topic: name, ...one })));
+    const cancelled = moves.map((move) => ({ ...move, replicas: null }));
+    const answers = await reassign(admin, cancelled, true);
     const done = answers.filter(({ failure }) => failure === null);
-    print(answers, () =>
-      done.length === 0
-        ? []
-        : [
-            `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for: ${done.map(nameOf).join(',')}`,
-          ],
-    );
+    const line = `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for:`;
+    print(answers, () => (done.length === 0 ? [] : [`${line} ${done.map(nameOf).join(',')}`]));
     for (const answer of answers) if (answer.failure !== null) io.err(`${nameOf(answer)}: ${answer.failure.message}\n`);
     if (done.length < answers.length) context.exitWith(EXIT_CODES.failed);
   });
 }
 
-function wantedMoves(io: CliContext['io'], options: CancelOptions): (partition: TopicPartition) => boolean {
+function wantedMoves(io: CliIo, options: CancelOptions): (partition: TopicPartition) => boolean {
   const { reassignmentJsonFile: file, topic, partition, all } = options;
   if (Number(file !== undefined) + Number(topic !== undefined) + Number(all === true) !== 1) {
     throw usageError('give --reassignment-json-file, or --topic, or --all');

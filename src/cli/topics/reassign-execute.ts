@@ -6,19 +6,30 @@ import type { PartitionReplicas } from '../../client/reassignment/plan-reassignm
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
-import { type ConfirmOptions, confirm } from '../confirm.ts';
-import type { GlobalOptions } from '../global-options.ts';
+import type { OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
 import { writeNewFile } from '../new-file.ts';
-import { type Difference, describedPartitions, differenceOf, differenceTable, nameOf } from './described-partitions.ts';
-import { readReassignment, reassignmentJson } from './reassignment-file.ts';
+import { option } from '../options.ts';
+import {
+  type Difference,
+  describedPartitions,
+  differenceOf,
+  differenceTable,
+  movingPartitions,
+  nameOf,
+  reassign,
+} from './described-partitions.ts';
+import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
-interface ExecuteOptions extends GlobalOptions, ConfirmOptions {
-  readonly reassignmentJsonFile: string;
-  readonly additional?: true;
-  readonly disallowReplicationFactorChange?: true;
-  readonly rollbackFile?: string;
-  readonly dryRun?: true;
-}
+export const EXECUTE = [
+  YES,
+  PLAN_FILE,
+  option('--additional', 'allow it while other partitions are being moved'),
+  option('--disallow-replication-factor-change', 'reject plans that change the number of replicas'),
+  option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)'),
+  option('--dry-run', 'show what would change, change nothing'),
+] as const;
+type ExecuteOptions = OptionsOf<typeof EXECUTE>;
 
 export async function executeReassignment({ io, print }: CliContext, options: ExecuteOptions): Promise<void> {
   const file = options.reassignmentJsonFile;
@@ -60,17 +71,13 @@ async function differencesOf(
   wanted: readonly PartitionReplicas[],
   options: ExecuteOptions,
 ): Promise<readonly Difference[]> {
-  const { topics } = await admin.execute({ kind: 'ListPartitionReassignments', topics: null });
-  if (topics.length > 0 && options.additional !== true) {
-    const [first] = topics;
-    const which = `${first?.name}-${first?.partitions[0]?.partition}`;
-    const message = `partitions are already being moved, such as ${which}: wait until 'partitions reassign list' is empty, or give --additional`;
+  const [moving] = await movingPartitions(admin);
+  if (moving !== undefined && options.additional !== true) {
+    const message = `partitions are already being moved, such as ${nameOf(moving)}: wait until 'partitions reassign list' is empty, or give --additional`;
     throw new QuorateError('INVALID_REQUEST', message);
   }
-  const now = await describedPartitions(
-    admin,
-    wanted.map(({ topic }) => topic),
-  );
+  const topics = wanted.map(({ topic }) => topic);
+  const now = await describedPartitions(admin, topics);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
   const known = new Set(brokers.map(({ brokerId }) => brokerId));
   return wanted.flatMap(({ topic, partition, replicas }) => {
@@ -79,9 +86,9 @@ async function differencesOf(
     if (its === undefined) {
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     }
-    const stranger = replicas.find((id) => !known.has(id));
-    if (stranger !== undefined) {
-      const message = `partition ${name}: broker ${stranger} is not registered; see quorate brokers list`;
+    const unknown = replicas.find((id) => !known.has(id));
+    if (unknown !== undefined) {
+      const message = `partition ${name}: broker ${unknown} is not registered; see quorate brokers list`;
       throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
     }
     const difference = differenceOf(its, replicas);
@@ -95,20 +102,9 @@ async function differencesOf(
 }
 
 async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {
-  const topics = new Map<string, { partition: number; replicas: readonly number[] }[]>();
-  for (const { topic, partition, to } of differences) {
-    const its = topics.get(topic) ?? [];
-    topics.set(topic, its);
-    its.push({ partition, replicas: to });
-  }
-  const reply = await admin.execute({
-    kind: 'AlterPartitionReassignments',
-    topics: [...topics].map(([name, partitions]) => ({ name, partitions })),
-    allowReplicationFactorChange: options.disallowReplicationFactorChange !== true,
-  });
-  const refused = reply.topics.flatMap(({ name, partitions }) =>
-    partitions.flatMap(({ partition, failure }) => (failure === null ? [] : [{ topic: name, partition, failure }])),
-  );
+  const moves = differences.map(({ to, ...partition }) => ({ ...partition, replicas: to }));
+  const answers = await reassign(admin, moves, options.disallowReplicationFactorChange !== true);
+  const refused = answers.flatMap(({ failure, ...one }) => (failure === null ? [] : [{ ...one, failure }]));
   const [first] = refused;
   if (first === undefined) return;
   const lines = refused.map((one) => `${nameOf(one)}: ${one.failure.message}`);

@@ -1,6 +1,5 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
-import { type Command, Option } from 'commander';
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
@@ -8,115 +7,82 @@ import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { namedServers, whereToAsk, withAdmin } from '../cluster-access.ts';
-import { addYesOption, type ConfirmOptions, confirm } from '../confirm.ts';
-import { addConsistencyOption, ask, type ConsistencyOptions, questionOf, tellReadFrom } from '../consistency.ts';
-import {
-  addGlobalOptions,
-  type GlobalOptions,
-  gather,
-  globalOptions,
-  MAX_INT32,
-  runs,
-  subcommand,
-  usageError,
-  wholeNumber,
-} from '../global-options.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { confirm, YES } from '../confirm.ts';
+import { ask, askOn, CONSISTENCY } from '../consistency.ts';
+import { usageError } from '../errors.ts';
+import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
 import { parseReplicaLists } from './replica-lists.ts';
 import { checkUnit } from './setting-list.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
 import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
 
-interface CreateOptions extends GlobalOptions {
-  readonly topic: string;
-  readonly partitions?: number;
-  readonly replicationFactor?: number;
-  readonly replicaAssignment?: string;
-  /** Settings of the topic, as name=value. */
-  readonly settings: readonly string[];
-  readonly ifNotExists?: true;
-  readonly dryRun?: true;
-}
-interface DescribeOptions extends GlobalOptions, ConsistencyOptions, Partial<Record<PartitionFilter, true>> {
-  readonly topic?: string;
-  readonly topicId?: string;
-  readonly excludeInternal?: true;
-}
-interface DeleteOptions extends GlobalOptions, ConfirmOptions {
-  readonly topic: string;
-  readonly ifExists?: true;
-  readonly dryRun?: true;
-}
-interface AlterOptions extends GlobalOptions {
-  readonly topic: string;
-  readonly partitions: number;
-  readonly replicaAssignment?: string;
-  readonly ifExists?: true;
-  readonly dryRun?: true;
-}
-
 const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 
-export function addTopicsCommands(topics: Command, context: CliContext): void {
-  addGlobalOptions(topics.command('create').description('create a topic'), TOPIC_CONFIG)
-    .requiredOption('--topic <name>', 'the new topic')
-    .option('--partitions <n>', "number of partitions (default: the cluster's)", wholeNumber(1, MAX_INT32))
-    .option('--replication-factor <n>', "replicas of each partition (default: the cluster's)", wholeNumber(1, 32_767))
-    .option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, instead of the two options above')
-    .option('--if-not-exists', 'do nothing if the topic exists')
-    .option('--dry-run', 'check everything, change nothing')
-    .action((_options, command: Command) => create(context, createOptions(command)));
-
-  addConsistencyOption(subcommand(topics, 'list', 'list the topics'))
-    .option('--topic <name>', 'only topics that match this name or regular expression')
-    .option('--exclude-internal', 'hide internal topics')
-    .action(runs(context, list));
-
-  addConsistencyOption(subcommand(topics, 'describe', 'describe topics and their partitions'))
-    .option('--topic <name>', 'only topics that match this name or regular expression')
-    .option('--topic-id <id>', 'only the topic with this id')
-    .option('--under-replicated-partitions', 'only partitions with replicas out of sync')
-    .option('--unavailable-partitions', 'only partitions without a leader')
-    .option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum')
-    .option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas')
-    .option('--topics-with-overrides', 'only topics with settings of their own')
-    .option('--exclude-internal', 'hide internal topics')
-    .action(runs(context, describe));
-
-  addYesOption(subcommand(topics, 'delete', 'delete topics'))
-    .requiredOption('--topic <name>', 'the topics that match this name or regular expression')
-    .option('--if-exists', 'do nothing if the topic does not exist')
-    .option('--dry-run', 'show which topics would be deleted, delete none')
-    .action(runs(context, remove));
-
-  subcommand(topics, 'alter', 'add partitions to topics')
-    .requiredOption('--topic <name>', 'the topics that match this name or regular expression')
-    .requiredOption('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32))
-    .option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones')
-    .option('--if-exists', 'do nothing if the topic does not exist')
-    .option('--dry-run', 'check everything, change nothing')
-    .action(runs(context, alter));
-}
-
 /** In all commands, --config is the configuration file. Here, a value with '=' is a setting of the topic, as in Kafka's tool. */
-const TOPIC_CONFIG = new Option(
-  '-c, --config <file|name=value>',
-  'configuration file; with =, a setting of the topic; repeatable',
-)
-  .helpGroup('Options:')
-  .argParser(gather);
+const TOPIC_CONFIG = storedAs(
+  'configs',
+  option('-c, --config <file|name=value>', 'configuration file; with =, a setting of the topic; repeatable', gather),
+);
 
-function createOptions(command: Command): CreateOptions {
-  const own = command.opts<{ readonly config?: readonly string[] }>().config ?? [];
-  const above = command.parent?.optsWithGlobals<GlobalOptions>().config;
-  const file = own.findLast((text) => !text.includes('=')) ?? above;
-  const { config: _mixed, ...rest } = globalOptions(command);
-  const settings = own.filter((text) => text.includes('='));
-  return { ...(rest as CreateOptions), settings, ...(file === undefined ? {} : { config: file }) };
-}
+const CREATE = [
+  TOPIC_CONFIG,
+  option('--topic <name>', 'the new topic').makeOptionMandatory(),
+  option('--partitions <n>', "number of partitions (default: the cluster's)", wholeNumber(1, MAX_INT32)),
+  option('--replication-factor <n>', "replicas of each partition (default: the cluster's)", wholeNumber(1, 32_767)),
+  option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, instead of the two options above'),
+  option('--if-not-exists', 'do nothing if the topic exists'),
+  DRY_RUN,
+] as const;
+type CreateOptions = OptionsOf<typeof CREATE>;
+
+const MATCHING = option('--topic <name>', 'only topics that match this name or regular expression');
+const EXCLUDE_INTERNAL = option('--exclude-internal', 'hide internal topics');
+const LIST = [CONSISTENCY, MATCHING, EXCLUDE_INTERNAL] as const;
+
+const DESCRIBE = [
+  CONSISTENCY,
+  MATCHING,
+  option('--topic-id <id>', 'only the topic with this id'),
+  option('--under-replicated-partitions', 'only partitions with replicas out of sync'),
+  option('--unavailable-partitions', 'only partitions without a leader'),
+  option('--under-min-isr-partitions', 'only partitions with fewer in-sync replicas than the minimum'),
+  option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
+  option('--topics-with-overrides', 'only topics with settings of their own'),
+  EXCLUDE_INTERNAL,
+] as const;
+type DescribeOptions = OptionsOf<typeof DESCRIBE>;
+
+const CHANGED = option('--topic <name>', 'the topics that match this name or regular expression').makeOptionMandatory();
+const IF_EXISTS = option('--if-exists', 'do nothing if the topic does not exist');
+const REMOVE = [
+  YES,
+  CHANGED,
+  IF_EXISTS,
+  option('--dry-run', 'show which topics would be deleted, delete none'),
+] as const;
+
+const ALTER = [
+  CHANGED,
+  option('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32)).makeOptionMandatory(),
+  option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones'),
+  IF_EXISTS,
+  DRY_RUN,
+] as const;
+type AlterOptions = OptionsOf<typeof ALTER>;
+
+export const TOPICS_COMMANDS = group(
+  command('create', 'create a topic', CREATE, create),
+  command('list', 'list the topics', LIST, list),
+  command('describe', 'describe topics and their partitions', DESCRIBE, describe),
+  command('delete', 'delete topics', REMOVE, remove),
+  command('alter', 'add partitions to topics', ALTER, alter),
+);
 
 async function create({ io, print }: CliContext, options: CreateOptions): Promise<void> {
   const topic = newTopic(options);
-  await withAdmin(io, options, async (admin) => {
+  const config = options.configs?.findLast((text) => !text.includes('='));
+  await withAdmin(io, config === undefined ? options : { ...options, config }, async (admin) => {
     if (/[._]/.test(topic.name)) {
       io.err(
         "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. " +
@@ -128,11 +94,9 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
     const result = reply.topics[0]?.result;
     if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer names no topic');
     if ('code' in result) {
-      if (result.code === 'TOPIC_ALREADY_EXISTS' && options.ifNotExists === true) {
-        print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
-        return;
-      }
-      throw errorOf(result);
+      if (result.code !== 'TOPIC_ALREADY_EXISTS' || options.ifNotExists !== true) throw errorOf(result);
+      print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
+      return;
     }
     const { value: minimum = '1' } = topic.configs.find(({ name }) => name === 'min.insync.replicas') ?? {};
     if (Number(minimum) > result.replicationFactor) {
@@ -146,7 +110,8 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
 }
 
 function newTopic(options: CreateOptions): NewTopic {
-  const { replicaAssignment, partitions, replicationFactor } = options;
+  const { replicaAssignment, partitions, replicationFactor, configs = [] } = options;
+  const settings = configs.filter((text) => text.includes('='));
   if (replicaAssignment !== undefined && (partitions !== undefined || replicationFactor !== undefined)) {
     throw usageError('--replica-assignment cannot be used with --partitions or --replication-factor');
   }
@@ -156,7 +121,7 @@ function newTopic(options: CreateOptions): NewTopic {
     partitions: partitions ?? -1,
     replicationFactor: replicationFactor ?? -1,
     assignments: assignments?.map((replicas, partition) => ({ partition, replicas })) ?? null,
-    configs: options.settings.map((text) => {
+    configs: settings.map((text) => {
       const at = text.indexOf('=');
       if (at < 1) throw usageError(`--config '${text}' cannot be read: write name=value`);
       const setting = { name: text.slice(0, at).trim(), value: text.slice(at + 1).trim() };
@@ -166,12 +131,10 @@ function newTopic(options: CreateOptions): NewTopic {
   };
 }
 
-async function list({ io, print }: CliContext, options: DescribeOptions): Promise<void> {
+async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const { topics } = await ask(io, options, { kind: 'ListTopics' });
   const pattern = options.topic === undefined ? /^/ : topicPattern(options.topic);
-  const kept = topics.filter(
-    ({ name }) => pattern.test(name) && !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)),
-  );
+  const kept = topics.filter(({ name }) => pattern.test(name) && !isHidden(name, options));
   const data = kept.map(({ name, topicId, partitions }) => ({ topic: name, topicId, partitions }));
   print(data, () => data.map(({ topic }) => topic));
 }
@@ -183,7 +146,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
   const filter = partitionFilter(options);
   await withAdmin(io, options, async (admin) => {
     const topics = (await describedTopics(io, admin, options))
-      .filter(({ name }) => !(options.excludeInternal === true && INTERNAL_TOPICS.includes(name)))
+      .filter(({ name }) => !isHidden(name, options))
       .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
     const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
     const minIsr = needsMinIsr ? await defaultMinIsr(options) : 1;
@@ -195,8 +158,12 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
   });
 }
 
+function isHidden(name: string, { excludeInternal }: OptionsOf<typeof LIST>): boolean {
+  return excludeInternal === true && INTERNAL_TOPICS.includes(name);
+}
+
 function partitionFilter(options: DescribeOptions): PartitionFilter | null {
-  const given = PARTITION_FILTERS.filter((filter) => options[filter]);
+  const given = (Object.keys(PARTITION_FILTERS) as PartitionFilter[]).filter((filter) => options[filter]);
   if (given.length > 1) throw usageError('give only one of the filters of describe');
   return given[0] ?? null;
 }
@@ -209,10 +176,7 @@ async function defaultMinIsr(options: DescribeOptions): Promise<number> {
 
 async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {
   const selectors = await selectTopics(admin, options);
-  if (selectors?.length === 0) return [];
-  const reply = await admin.execute({ kind: 'DescribeTopics', topics: selectors, ...questionOf(options) });
-  tellReadFrom(io, options, reply);
-  return reply.topics.map(succeeded);
+  return (await askOn(io, admin, options, { kind: 'DescribeTopics', topics: selectors })).topics.map(succeeded);
 }
 
 async function selectTopics(admin: Admin, options: DescribeOptions): Promise<readonly TopicSelector[] | null> {
@@ -225,7 +189,7 @@ async function selectTopics(admin: Admin, options: DescribeOptions): Promise<rea
   return (await matchingTopics(admin, options.topic, options)).map((name) => ({ name }));
 }
 
-async function remove({ io, print }: CliContext, options: DeleteOptions): Promise<void> {
+async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
   await withAdmin(io, options, async (admin) => {
     const names = await matchingOrNone(admin, options);
     // A name typed in full needs no confirmation. Matches of a regular expression do, because they may be unexpected.
@@ -241,10 +205,10 @@ async function remove({ io, print }: CliContext, options: DeleteOptions): Promis
     if (names.length > 0) await confirm(io, options, `${what} deleted with all messages`, !isPattern);
     const command = { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) } as const;
     const topics = names.length === 0 ? [] : (await admin.execute(command)).topics;
-    const { done, refused } = sortOut(names, topics, options.ifExists === true);
-    if (isPattern && refused.length === 0) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
-    if (done.length > 0 || refused.length === 0) print({ deleted: done }, () => []);
-    if (refused.length > 0) throw refusal(refused, done, 'deleted');
+    const { done, error } = sortOut(names, topics, options, 'deleted');
+    if (isPattern && error === null) io.err(`deleted ${done.length} topic(s): ${done.join(', ')}\n`);
+    if (done.length > 0 || error === null) print({ deleted: done }, () => []);
+    if (error !== null) throw error;
   });
 }
 
@@ -259,6 +223,7 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
       print([], () => []);
       return;
     }
+    const dryRun = options.dryRun === true;
     const existing = lists === null ? new Map<string, number>() : await partitionCounts(admin);
     const { topics } = await admin.execute({
       kind: 'CreatePartitions',
@@ -267,13 +232,12 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
         count: options.partitions,
         assignments: lists?.slice(existing.get(name) ?? 0) ?? null,
       })),
-      validateOnly: options.dryRun === true,
+      validateOnly: dryRun,
     });
-    const { done, refused } = sortOut(names, topics, options.ifExists === true);
-    const dryRun = options.dryRun === true;
+    const { done, error } = sortOut(names, topics, options, dryRun ? 'could be altered' : 'altered');
     const data = done.map((topic) => ({ topic, partitions: options.partitions, dryRun }));
-    if (done.length > 0 || refused.length === 0) print(data, () => []);
-    if (refused.length > 0) throw refusal(refused, done, dryRun ? 'could be altered' : 'altered');
+    if (done.length > 0 || error === null) print(data, () => []);
+    if (error !== null) throw error;
   });
 }
 
@@ -282,7 +246,7 @@ async function partitionCounts(admin: Admin): Promise<Map<string, number>> {
   return new Map(topics.map(({ name, partitions }) => [name, partitions]));
 }
 
-async function matchingOrNone(admin: Admin, options: DeleteOptions | AlterOptions): Promise<readonly string[]> {
+async function matchingOrNone(admin: Admin, options: OptionsOf<typeof REMOVE>): Promise<readonly string[]> {
   try {
     return await matchingTopics(admin, options.topic);
   } catch (thrown) {
@@ -292,34 +256,26 @@ async function matchingOrNone(admin: Admin, options: DeleteOptions | AlterOption
   }
 }
 
-/** The result for one topic. */
-interface Outcome {
-  readonly name: string | null;
-  readonly failure: Failure | null;
-}
-
-interface Refused {
-  readonly name: string;
-  readonly failure: Failure;
-}
-
+/** Sorts the results for `names` into the topics that were changed, and an error that lists the others with their reasons. */
 function sortOut(
   names: readonly string[],
-  outcomes: readonly Outcome[],
-  mayBeMissing: boolean,
-): { readonly done: readonly string[]; readonly refused: readonly Refused[] } {
-  const each = outcomes.map(({ name, failure }, index) => ({ name: name ?? names[index] ?? '', failure }));
-  const refused = each.flatMap(({ name, failure }) =>
-    failure === null || (mayBeMissing && failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') ? [] : [{ name, failure }],
-  );
-  return { done: each.flatMap(({ name, failure }) => (failure === null ? [name] : [])), refused };
-}
-
-/** An error that lists the topics that were rejected, with reasons, and those that were not. */
-function refusal(refused: readonly Refused[], done: readonly string[], what: string): QuorateError {
+  results: readonly { readonly name: string | null; readonly failure: Failure | null }[],
+  { ifExists }: { readonly ifExists?: true },
+  verb: string,
+): { readonly done: readonly string[]; readonly error: QuorateError | null } {
+  const done: string[] = [];
+  const refused: (Failure & { readonly name: string })[] = [];
+  for (const [index, { failure, ...result }] of results.entries()) {
+    const name = result.name ?? names[index] ?? '';
+    if (failure === null) done.push(name);
+    else if (ifExists !== true || failure.code !== 'UNKNOWN_TOPIC_OR_PARTITION') refused.push({ ...failure, name });
+  }
   const [first] = refused;
-  const code = first?.failure.code ?? 'UNKNOWN_SERVER_ERROR';
-  if (refused.length + done.length === 1) return new QuorateError(code, first?.failure.message ?? '');
-  const lines = refused.map(({ name, failure }) => `topic ${name}: ${failure.message}`);
-  return new QuorateError(code, [...lines, `${what}: ${done.join(', ') || 'none'}`].join('\n'));
+  if (first === undefined) return { done, error: null };
+  if (refused.length + done.length === 1) return { done, error: errorOf(first) };
+  const lines = [
+    ...refused.map(({ name, message }) => `topic ${name}: ${message}`),
+    `${verb}: ${done.join(', ') || 'none'}`,
+  ];
+  return { done, error: new QuorateError(first.code, lines.join('\n')) };
 }
