@@ -1,18 +1,28 @@
-/**
- * Descriptions of a controller, its quorum and its past, and the results of commands: the types, with the fields of the
- * messages in `proto/quorate/v1`.
- */
+/** Descriptions of a controller, its quorum and its past, and the results of commands. */
 import type { BoundUse } from '../base/bound.ts';
 import type { Failure } from '../base/error.ts';
-import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
-import type { Uuid } from '../base/uuid.ts';
+import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { RoleName } from '../raft/events.ts';
-import type { Endpoint } from '../raft/voters.ts';
 import type { Command, Replies } from './commands/commands.ts';
-import { double, epoch, flag, int32, list, mark, nodeId, offset, optional, safe, text, uuid, word } from './fields.ts';
-import { type Item, type Message, message } from './message.ts';
+import {
+  double,
+  epoch,
+  flag,
+  int32,
+  list,
+  listOf,
+  mark,
+  nodeId,
+  offset,
+  optional,
+  safe,
+  text,
+  uuid,
+  word,
+} from './fields.ts';
+import { message } from './message.ts';
+import type { ValueOf } from './shape.ts';
 import { endpoints, leaderAddress } from './shared.ts';
-import type { StateAlarm, StateGroup } from './state-alarm.ts';
 
 /** The result of a command: its reply, or why there is none. */
 export type CommandResult<K extends Command['kind'] = Command['kind']> =
@@ -24,11 +34,7 @@ export type CommandResult<K extends Command['kind'] = Command['kind']> =
       readonly leader: LeaderAddress | null;
     };
 
-export interface LeaderAddress {
-  readonly id: NodeId;
-  readonly epoch: Epoch;
-  readonly endpoints: readonly Endpoint[];
-}
+export interface LeaderAddress extends ValueOf<typeof leaderAddress> {}
 
 /** The client that sends a request, as far as it is known. */
 export interface Origin {
@@ -48,168 +54,100 @@ export interface FinalizedFeatures {
 /** Why this node has not executed a request, with the address of the active controller, if known. */
 export type FailureHere = Failure & { readonly leader: LeaderAddress | null };
 
+export const leadershipTransfer = message({ to: [1, nodeId] });
 /** The new leader. */
-export interface LeadershipTransfer {
-  readonly to: NodeId;
-}
+export interface LeadershipTransfer extends ValueOf<typeof leadershipTransfer> {}
 
-export const leadershipTransfer: Message<LeadershipTransfer> = message<LeadershipTransfer>({ to: [1, nodeId] });
+const role = word<RoleName>(['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned']);
 
-export interface NodeStatus {
-  readonly clusterId: string;
-  readonly nodeId: NodeId;
-  readonly directoryId: Uuid;
-  readonly role: RoleName;
-  readonly epoch: Epoch;
-  /** The leader that this node knows, which may be itself. */
-  readonly leader: LeaderAddress | null;
-  /** This node is the active controller: it leads, and has applied everything before its epoch. */
-  readonly active: boolean;
-  readonly highWatermark: Offset | null;
-  readonly logEndOffset: Offset;
-  /** The end of the committed records outside of an open transaction, which brokers may see. */
-  readonly stableOffset: Offset;
-  readonly appliedOffset: Offset;
-  /** It can neither write nor vote until there is free space. */
-  readonly diskIsFull?: true;
-}
-
-/** A controller's description of itself. */
-export interface ControllerDescription extends NodeStatus {
-  /** All its limits; empty: its release does not report them. */
-  readonly bounds: readonly BoundUse[];
-  /** 99th percentile of the duration of the last flushes of the log, milliseconds; null: not reported. */
-  readonly flushP99Ms: number | null;
-}
-
-const role: Item<RoleName> = word<RoleName>([
-  'unattached',
-  'prospective',
-  'candidate',
-  'follower',
-  'leader',
-  'resigned',
-]);
-
-export const controllerDescription: Message<ControllerDescription> = message<ControllerDescription>({
+export const controllerDescription = message({
   clusterId: [1, text],
   nodeId: [2, nodeId],
   directoryId: [3, uuid],
   role: [4, role],
   epoch: [5, epoch],
+  /** The leader that this node knows, which may be itself. */
   leader: [6, optional(leaderAddress)],
+  /** This node is the active controller: it leads, and has applied everything before its epoch. */
   active: [7, flag],
   highWatermark: [8, optional(offset)],
   logEndOffset: [9, offset],
+  /** The end of the committed records outside of an open transaction, which brokers may see. */
   stableOffset: [10, offset],
   appliedOffset: [11, offset],
+  /** All its limits; empty: its release does not report them. */
   bounds: [12, list(message<BoundUse>({ name: [1, text], inUse: [2, safe], limit: [3, safe], refused: [4, safe] }))],
+  /** 99th percentile of the duration of the last flushes of the log, milliseconds; null: not reported. */
   flushP99Ms: [13, optional(double)],
+  /** It can neither write nor vote until there is free space. */
   diskIsFull: [14, mark],
 });
+/** A controller's description of itself. */
+export interface ControllerDescription extends ValueOf<typeof controllerDescription> {}
+export interface NodeStatus extends Omit<ControllerDescription, 'bounds' | 'flushP99Ms'> {}
 
-/** A change of role, epoch or known leader on a node. */
-export interface RoleChange {
+const roleChange = message({
   /** Wall clock of that node, milliseconds. */
-  readonly wallMs: number;
+  wallMs: [1, safe],
   /** The epoch after the change; `to` and `leaderId` are also those after it. */
-  readonly epoch: Epoch;
+  epoch: [2, epoch],
   /** null: the process started. */
-  readonly from: RoleName | null;
-  readonly to: RoleName;
-  readonly leaderId: NodeId | null;
+  from: [3, optional(role)],
+  to: [4, role],
+  leaderId: [5, optional(nodeId)],
   /** One of {@link ROLE_CHANGE_CAUSES}; a node of a later release may know others. */
-  readonly cause: string;
+  cause: [6, text],
   /** An explanation of the cause for operators, with details. */
-  readonly reason: string;
-}
-
-/** The roles and leaders that a node remembers, also from before restarts. */
-export interface ElectionHistory {
-  readonly nodeId: NodeId;
-  /** Its wall clock when it answered, milliseconds: used to compare the clocks of nodes. */
-  readonly wallMs: number;
-  /** Oldest first. The number is limited, and the oldest are dropped. A change that is repeated within an epoch is listed once. */
-  readonly changes: readonly RoleChange[];
-}
-
-export const electionHistory: Message<ElectionHistory> = message<ElectionHistory>({
-  nodeId: [1, nodeId],
-  wallMs: [2, safe],
-  changes: [
-    3,
-    list(
-      message<RoleChange>({
-        wallMs: [1, safe],
-        epoch: [2, epoch],
-        from: [3, optional(role)],
-        to: [4, role],
-        leaderId: [5, optional(nodeId)],
-        cause: [6, text],
-        reason: [7, text],
-      }),
-    ),
-  ],
+  reason: [7, text],
 });
+/** A change of role, epoch or known leader on a node. */
+export interface RoleChange extends ValueOf<typeof roleChange> {}
 
-export interface QuorumDescription {
-  readonly clusterId: string;
-  /** −1: the node knows no leader; only with consistency `local`. */
-  readonly leaderId: NodeId;
-  readonly leaderEpoch: Epoch;
-  readonly highWatermark: Offset | null;
-  readonly voters: readonly ReplicaDescription[];
-  readonly observers: readonly ReplicaDescription[];
-  /** Controllers have different states, which must never happen; null: they agree, as far as they have been compared. */
-  readonly stateAlarm: StateAlarm | null;
-}
+export const electionHistory = message({
+  nodeId: [1, nodeId],
+  /** Its wall clock when it answered, milliseconds: used to compare the clocks of nodes. */
+  wallMs: [2, safe],
+  /** Oldest first. The number is limited, and the oldest are dropped. A change that is repeated within an epoch is listed once. */
+  changes: [3, list(roleChange)],
+});
+/** The roles and leaders that a node remembers, also from before restarts. */
+export interface ElectionHistory extends ValueOf<typeof electionHistory> {}
 
-export interface ReplicaDescription {
-  readonly id: NodeId;
-  readonly directoryId: Uuid | null;
-  readonly endpoints: readonly Endpoint[];
-  /** null: it has not fetched yet in this epoch, or the node that answers is not the leader. */
-  readonly logEndOffset: Offset | null;
-  /** Wall clock, milliseconds; the leader's own are "now". null: unknown. */
-  readonly lastFetchTimestampMs: number | null;
-  readonly lastCaughtUpTimestampMs: number | null;
-}
-
-const replica: Item<ReplicaDescription> = message<ReplicaDescription>({
+const replica = message({
   id: [1, nodeId],
   directoryId: [2, optional(uuid)],
   endpoints: [3, endpoints],
+  /** null: it has not fetched yet in this epoch, or the node that answers is not the leader. */
   logEndOffset: [4, optional(offset)],
+  /** Wall clock, milliseconds; the leader's own are "now". null: unknown. */
   lastFetchTimestampMs: [5, optional(safe)],
   lastCaughtUpTimestampMs: [6, optional(safe)],
 });
+export interface ReplicaDescription extends ValueOf<typeof replica> {}
 
-type Member = StateGroup['members'][number];
-
-const stateAlarm: Item<StateAlarm> = message<StateAlarm>({
+/** Its types are in `state-alarm.ts`. */
+export const stateAlarm = message({
   offset: [1, offset],
-  groups: [
-    2,
-    list(
-      message<StateGroup>({
-        hash: [1, text],
-        members: [2, list(message<Member>({ id: [1, nodeId], directoryId: [2, uuid] }))],
-      }),
-    ),
-  ],
+  /** One group for each different state, the one with most voters first. */
+  groups: [2, listOf({ hash: [1, text], members: [2, listOf({ id: [1, nodeId], directoryId: [2, uuid] })] })],
+  /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
   hasMajority: [3, flag],
+  /** Controllers with another state than the majority; without a majority, all that were compared. */
   suspects: [4, list(nodeId)],
 });
 
-export const quorumDescription: Message<QuorumDescription> = message<QuorumDescription>({
+export const quorumDescription = message({
   clusterId: [1, text],
+  /** −1: the node knows no leader; only with consistency `local`. */
   leaderId: [2, int32],
   leaderEpoch: [3, epoch],
   highWatermark: [4, optional(offset)],
   voters: [5, list(replica)],
   observers: [6, list(replica)],
+  /** Controllers have different states, which must never happen; null: they agree, as far as they have been compared. */
   stateAlarm: [7, optional(stateAlarm)],
 });
+export interface QuorumDescription extends ValueOf<typeof quorumDescription> {}
 
 /** A request to follow the metadata. */
 export interface FollowRequest {

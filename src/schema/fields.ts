@@ -10,6 +10,7 @@ import {
   type Item,
   inWords,
   item,
+  joined,
   type Kind,
   LENGTH,
   message,
@@ -21,6 +22,7 @@ import {
   type Writer,
 } from './message.ts';
 import { refuse } from './refuse.ts';
+import type { AnyFields, Shape, Unsent } from './shape.ts';
 
 // --- values --------------------------------------------------------------------------------------------------------
 
@@ -80,14 +82,14 @@ function whole(
 const int32Of = (reader: Reader): number => reader.int32();
 const uint32Of = (reader: Reader): number => reader.uint32();
 
-export const int32: Item<number> = whole(
+export const int32 = whole(
   -(2 ** 31),
   2 ** 31 - 1,
   'be a 32-bit integer',
   (writer, value) => writer.int32(value),
   int32Of,
 );
-export const uint32: Item<number> = whole(
+export const uint32 = whole(
   0,
   2 ** 32 - 1,
   'be a whole number of 0 to 2^32 - 1',
@@ -95,22 +97,10 @@ export const uint32: Item<number> = whole(
   uint32Of,
 );
 /** The id of a controller or broker. */
-export const nodeId: Item<number> = whole(
-  0,
-  2 ** 31 - 1,
-  'not be negative',
-  (writer, value) => writer.int32(value),
-  int32Of,
-);
-export const port: Item<number> = whole(
-  0,
-  65_535,
-  'be at most 65535',
-  (writer, value) => writer.uint32(value),
-  uint32Of,
-);
+export const nodeId = whole(0, 2 ** 31 - 1, 'not be negative', (writer, value) => writer.int32(value), int32Of);
+export const port = whole(0, 65_535, 'be at most 65535', (writer, value) => writer.uint32(value), uint32Of);
 /** A uint64 that JavaScript can represent exactly: at most 2^53 − 1. */
-export const safe: Item<number> = whole(
+export const safe = whole(
   0,
   Number.MAX_SAFE_INTEGER,
   'be a whole number of 0 to 2^53 - 1',
@@ -212,7 +202,7 @@ export function shortText(max: number): Item<string> {
 /** One of the names, encoded as its number. `unset`: the meaning of 0; `unknown`: the value for numbers of a later release. */
 export function oneOf<Name extends string>(
   numbers: Readonly<Record<Name, number>>,
-  { unset, unknown = null }: { readonly unset?: Name; readonly unknown?: Name | null } = {},
+  { unset, unknown = null }: { readonly unset?: NoInfer<Name>; readonly unknown?: NoInfer<Name> | null } = {},
 ): Item<Name> {
   const names = Object.keys(numbers) as Name[];
   const byNumber = new Map(names.map((name) => [numbers[name], name]));
@@ -289,6 +279,11 @@ export const mark: Kind<true | undefined> = maybe(
   ),
 );
 
+/** An optional property that has no field, because it never leaves the process. */
+export function unsent<T>(): Unsent<T> | null {
+  return null;
+}
+
 const EMPTY: readonly never[] = [];
 
 export function list<T>(inner: Item<T>, max: number = MAX_ITEMS): Kind<readonly T[]> {
@@ -331,6 +326,11 @@ export function list<T>(inner: Item<T>, max: number = MAX_ITEMS): Kind<readonly 
       sample: (random) => Array.from({ length: random.nextInt(4) }, () => inner.sample(random)),
     }),
   };
+}
+
+/** A list of messages with these fields. */
+export function listOf<F extends AnyFields>(fields: F): Kind<readonly Shape<F>[]> {
+  return list(message(fields));
 }
 
 /** A message with a single field for the value, so that a list can be omitted, or be part of another list. */
@@ -440,13 +440,8 @@ export function selector<T extends object>(
 // --- failures --------------------------------------------------------------------------------------------------------
 
 /** A failure as encoded in messages. */
-export interface WireError {
-  readonly code: number;
-  readonly name: string;
-  readonly message: string;
-}
-
-export const WIRE_ERROR: Fields<WireError> = { code: [1, int32], name: [2, text], message: [3, text] };
+export const WIRE_ERROR = { code: [1, int32], name: [2, text], message: [3, text] } as const;
+type WireError = Shape<typeof WIRE_ERROR>;
 
 export function toFailure({ code: number, name, message: words }: WireError): Failure {
   const code = errorCodeOf(number);
@@ -474,7 +469,20 @@ export function outcome<T>(done: readonly [number, Item<T>], failureField: numbe
   return either<T, Failure>(done, [failureField, failed], isFailure);
 }
 
+/** A message with a description in field 1, or else in field 2 a failure and the `subject` that it concerns. */
+export function describedOrFailed<T extends object, F extends AnyFields>(
+  description: Item<T>,
+  subject: F,
+): Item<T | (Failure & Shape<F>)> {
+  return joined<T | (Failure & Shape<F>), object>(
+    either([1, description], [2, joined([2, failed], subject)], isFailure),
+    {},
+  );
+}
+
 /** An object whose properties are fields of the surrounding message. */
+export function within<F extends AnyFields>(fields: F): Place<Shape<F>>;
+export function within<T extends object>(fields: Fields<T>): Place<T>;
 export function within<T extends object>(fields: Fields<T>): Place<T> {
   const properties = new Properties(fields);
   return {
@@ -491,13 +499,13 @@ export function within<T extends object>(fields: Fields<T>): Place<T> {
 }
 
 /** A result whose properties are fields of the message itself, or the failure in a field of its own. */
-export function outcomeWithin<T extends object>(fields: Fields<T>, failureField: number): Place<T | Failure> {
+export function outcomeWithin<F extends AnyFields>(fields: F, failureField: number): Place<Shape<F> | Failure> {
   const done = within(fields);
   const failure = failed.at(failureField);
   return {
     fields: [...done.fields, failureField],
     write: (writer, value, what) =>
-      isFailure(value) ? failure.write(writer, value as Failure, what) : done.write(writer, value as T, what),
+      isFailure(value) ? failure.write(writer, value as Failure, what) : done.write(writer, value as Shape<F>, what),
     read: (reader, tag, before, what) => {
       const [own, why] = (before as [unknown, unknown] | undefined) ?? [undefined, undefined];
       return tag >>> 3 === failureField

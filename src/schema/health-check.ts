@@ -1,17 +1,14 @@
 /** gRPC's standard health service (`proto/grpc/health/v1`). */
 import { oneOf, text } from './fields.ts';
-import { type Message, message } from './message.ts';
+import { message } from './message.ts';
+import type { ValueOf } from './shape.ts';
 
-export interface HealthCheckRequest {
-  /** "" means the whole server. */
-  readonly service: string;
-}
-export const healthCheckRequest: Message<HealthCheckRequest> = message<HealthCheckRequest>({ service: [1, text] });
+/** The service "" means the whole server. */
+export const healthCheckRequest = message({ service: [1, text] });
+export type HealthCheckRequest = ValueOf<typeof healthCheckRequest>;
 
-export type ServingStatus = 'UNKNOWN' | 'SERVING' | 'NOT_SERVING' | 'SERVICE_UNKNOWN';
-export interface HealthCheckResponse {
-  readonly status: ServingStatus;
-}
-export const healthCheckResponse: Message<HealthCheckResponse> = message<HealthCheckResponse>({
-  status: [1, oneOf<ServingStatus>({ UNKNOWN: 0, SERVING: 1, NOT_SERVING: 2, SERVICE_UNKNOWN: 3 })],
+export const healthCheckResponse = message({
+  status: [1, oneOf({ UNKNOWN: 0, SERVING: 1, NOT_SERVING: 2, SERVICE_UNKNOWN: 3 })],
 });
+export type HealthCheckResponse = ValueOf<typeof healthCheckResponse>;
+export type ServingStatus = HealthCheckResponse['status'];

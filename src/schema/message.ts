@@ -2,19 +2,23 @@
  * The notation for messages: maps each property to its field of a protobuf message.
  *
  * ```ts
- * const example: Message<Example> = message<Example>({
+ * const example = message({
  *   name: [1, text],
  *   rack: [2, optional(text)],                    // null when the field is left out
  *   partitions: [3, leftOut(-1, int32)],          // -1 when the field is left out
  *   replicas: [4, list(int32)],
  *   state: [5, oneOf({ ONLINE: 1, OFFLINE: 2 })],
  *   result: either([6, created], [7, failed]),    // one of two fields
- *   secret: null,                                 // never sent
+ *   secret: unsent<string>(),                     // an optional property without a field
  * });
+ * interface Example extends ValueOf<typeof example> {}
  * ```
  *
- * The compiler checks the declaration against the type, and a test checks it against `proto/`. Values are checked when they are written and
- * read, so nothing is truncated silently. Invalid content causes a QuorateError with the code INVALID_REQUEST and the name of the property.
+ * The type follows from the declaration, with the doc comments of its fields. For a type that is defined elsewhere, write
+ * `message<Example>({ … })`, and the compiler compares the two. A test compares each declaration with `proto/`.
+ *
+ * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a QuorateError with
+ * the code INVALID_REQUEST and the name of the property.
  *
  * `fields.ts` has the kinds of fields.
  */
@@ -22,6 +26,7 @@ import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
 import { boundedReader } from './bounded-reader.ts';
 import { readBytes, refuse } from './refuse.ts';
+import type { AnyFields, Shape } from './shape.ts';
 
 export type Writer = protobuf.Writer;
 export type Reader = protobuf.Reader;
@@ -91,11 +96,15 @@ export function skip<T>(reader: Reader, tag: number, found: T): T {
   return found;
 }
 
+export function message<F extends AnyFields>(fields: F): Message<Shape<F>>;
+export function message<T extends object>(fields: Fields<T>): Message<T>;
 export function message<T extends object>(fields: Fields<T>): Message<T> {
   return messageOf(new Properties(fields));
 }
 
 /** A message with the properties of `fields` and those of the object in `inner`. */
+export function joined<S extends object, F extends AnyFields>(inner: Holder<S>, fields: F): Message<S & Shape<F>>;
+export function joined<S extends object, R extends object>(inner: Holder<S>, fields: Fields<R>): Message<S & R>;
 export function joined<S extends object, R extends object>(inner: Holder<S>, fields: Fields<R>): Message<S & R> {
   return messageOf(
     new Properties<S & R>(fields as unknown as Fields<S & R>, placeOf(inner) as unknown as Place<S & R>),

@@ -4,21 +4,16 @@ import type { VoterChange } from '../raft/voter-changes.ts';
 import type { Voter } from '../raft/voters.ts';
 import { consistency, type Question } from './commands/question.ts';
 import { flag, int32, kinds, nodeId, optional, uuid, within } from './fields.ts';
-import { type Message, message } from './message.ts';
+import { message } from './message.ts';
+import type { ValueOf } from './shape.ts';
 import { endpoints } from './shared.ts';
 
-export const describeQuorum: Message<Question> = message<Question>({ consistency: [1, consistency] });
-
-export interface VotersRequest {
-  readonly change: VoterChange;
-  /** Only checks whether the change would be made. */
-  readonly dryRun: boolean;
-}
+export const describeQuorum = message<Question>({ consistency: [1, consistency] });
 
 type Added = Voter & { readonly directoryId: Uuid };
 type Removed = Omit<Extract<VoterChange, { readonly kind: 'remove' }>, 'kind'>;
 
-export const changeVoters: Message<VotersRequest> = message<VotersRequest>({
+export const changeVoters = message({
   change: kinds<VoterChange>({
     add: [
       1,
@@ -33,16 +28,14 @@ export const changeVoters: Message<VotersRequest> = message<VotersRequest>({
     ],
     remove: [2, message<Removed>({ id: [1, nodeId], directoryId: [2, uuid] })],
   }),
+  /** Only checks whether the change would be made. */
   dryRun: [3, flag],
 });
+export type VotersRequest = ValueOf<typeof changeVoters>;
 
-export interface TransferRequest {
+export const transferLeadership = message({
   /** null: the voter with the longest log. */
-  readonly to: number | null;
-  readonly dryRun: boolean;
-}
-
-export const transferLeadership: Message<TransferRequest> = message<TransferRequest>({
   to: [1, optional(nodeId)],
   dryRun: [2, flag],
 });
+export type TransferRequest = ValueOf<typeof transferLeadership>;

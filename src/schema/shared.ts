@@ -14,44 +14,32 @@ import {
   toFailure,
   toWireError,
   WIRE_ERROR,
-  type WireError,
 } from './fields.ts';
-import { type Item, type Kind, type Message, message } from './message.ts';
+import { message } from './message.ts';
 
 /** A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the leader. */
 const MAX_ENDPOINTS = 16;
 /** The maximum length of a host name. */
 const endpointText = shortText(255);
 
-export const endpoints: Kind<readonly Endpoint[]> = list(
+export const endpoints = list(
   message<Endpoint>({ name: [1, endpointText], host: [2, endpointText], port: [3, port] }),
   MAX_ENDPOINTS,
 );
 
-export const position: Item<OffsetAndEpoch> = message<OffsetAndEpoch>({ offset: [1, offset], epoch: [2, epoch] });
+export const position = message<OffsetAndEpoch>({ offset: [1, offset], epoch: [2, epoch] });
 
-export const leaderAddress: Item<LeaderAddress> = message<LeaderAddress>({
-  id: [1, nodeId],
-  epoch: [2, epoch],
-  endpoints: [3, endpoints],
-});
-
-interface WithLeader {
-  readonly leader: LeaderAddress | null;
-}
+export const leaderAddress = message({ id: [1, nodeId], epoch: [2, epoch], endpoints: [3, endpoints] });
 
 /** An encoded error with the leader, for NOT_CONTROLLER. */
-export const errorWithLeader: Message<WireError & WithLeader> = message<WireError & WithLeader>({
-  ...WIRE_ERROR,
-  leader: [4, optional(leaderAddress)],
-});
+export const errorWithLeader = message({ ...WIRE_ERROR, leader: [4, optional(leaderAddress)] });
 
 /** An error with its leader, for the trailers of a failed call. */
 export function encodeError(problem: Failure, leader: LeaderAddress | null): Uint8Array {
   return errorWithLeader.encode({ ...toWireError(problem), leader });
 }
 
-export function decodeError(bytes: Uint8Array): { readonly failure: Failure } & WithLeader {
+export function decodeError(bytes: Uint8Array): { readonly failure: Failure; readonly leader: LeaderAddress | null } {
   const error = errorWithLeader.decode(bytes);
   return { failure: toFailure(error), leader: error.leader };
 }

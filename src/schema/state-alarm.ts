@@ -1,23 +1,13 @@
 /** Describes controllers with different states at the same offset, which must never happen. */
-import type { NodeId, Offset } from '../base/ids.ts';
-import type { Uuid } from '../base/uuid.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { stateAlarm } from './descriptions.ts';
+import type { ValueOf } from './shape.ts';
 
 /** Controllers with different states at one offset. */
-export interface StateAlarm {
-  readonly offset: Offset;
-  /** One group for each different state, the one with most voters first. */
-  readonly groups: readonly StateGroup[];
-  /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
-  readonly hasMajority: boolean;
-  /** Controllers with another state than the majority; without a majority, all that were compared. */
-  readonly suspects: readonly NodeId[];
-}
+export interface StateAlarm extends ValueOf<typeof stateAlarm> {}
 
 /** The controllers with the same state. */
-export interface StateGroup {
-  readonly hash: string;
-  readonly members: readonly { readonly id: NodeId; readonly directoryId: Uuid }[];
-}
+export type StateGroup = StateAlarm['groups'][number];
 
 /** The alarm as text. `leaderId`: the leader, which may be a suspect itself. */
 export function stateAlarmText(alarm: StateAlarm, leaderId: NodeId): string {

@@ -1,12 +1,12 @@
 /**
- * All commands. Each is declared beside its types, in the file of its subject. Everything that depends on the kind of a
+ * All commands. Each is declared in the file of its subject. Everything that depends on the kind of a
  * command is looked up in {@link COMMANDS}. A command that writes becomes records and a reply. The reply is sent once
  * the log that the command was checked against is stable (decision D6).
  */
 import * as acls from './acls.ts';
 import * as brokers from './brokers.ts';
 import * as configs from './configs.ts';
-import { type Declaration, isDeclaration } from './declared.ts';
+import { type CommandOf, type Declaration, isDeclaration, type ReplyOf } from './declared.ts';
 import * as explanations from './explanations.ts';
 import * as features from './features.ts';
 import * as partitions from './partitions.ts';
@@ -38,12 +38,14 @@ type Subjects = typeof acls &
   typeof topics &
   typeof users;
 
-type PairOf<Declared> = Declared extends Declaration<infer Request, infer Answer> ? [Request, Answer] : never;
-type KindOf<Declared> = Declared extends Declaration<infer Request, infer _Answer> ? Request['kind'] : never;
+type KindOf<Declared> = Declared extends { readonly kind: infer Kind extends string } ? Kind : never;
 
 /** Each kind of command that is declared as `Sort`, with its reply. */
 type Kinds<Sort = unknown> = {
-  [Name in keyof Subjects as Subjects[Name] extends Sort ? KindOf<Subjects[Name]> : never]: PairOf<Subjects[Name]>;
+  [Name in keyof Subjects as Subjects[Name] extends Sort ? KindOf<Subjects[Name]> : never]: [
+    CommandOf<Subjects[Name]>,
+    ReplyOf<Subjects[Name]>,
+  ];
 };
 type Reads = Kinds<{ readonly isQuestion: true }>;
 type OfBrokers = Kinds<{ readonly stream: 'session' }>;

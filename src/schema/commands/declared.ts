@@ -1,11 +1,13 @@
 /**
- * The declaration of a command, written once beside its types: the bytes of request and reply, who may send it, whether
+ * The declaration of a command: the fields of request and reply, from which their types follow, who may send it, whether
  * it may be repeated, and its log line. `commands.ts` has the table of all commands.
  */
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
-import { constant, type Fields, type Message, message } from '../message.ts';
+import { constant, type Message, message } from '../message.ts';
+import type { AnyFields, Plain, Shape } from '../shape.ts';
 import { type KnownTopics, type Need, onCluster } from './needs.ts';
+import type { Question, QuestionReply } from './question.ts';
 
 interface Named {
   readonly kind: string;
@@ -29,12 +31,10 @@ export interface Declaration<Command extends Named, Reply extends Named> {
   readonly changes: ((reply: Reply, command: Command) => Changes) | null;
 }
 
-export type QuestionDeclaration<Command extends Named, Reply extends Named> = Declaration<Command, Reply> & {
-  readonly isQuestion: true;
-};
-export type BrokerDeclaration<Command extends Named, Reply extends Named> = Declaration<Command, Reply> & {
-  readonly stream: 'session';
-};
+/** The type of a declared command. */
+export type CommandOf<Declared> = Declared extends { readonly request: Message<infer T> } ? Plain<T> : never;
+/** The type of its reply. */
+export type ReplyOf<Declared> = Declared extends { readonly reply: Message<infer T> } ? Plain<T> : never;
 
 /** The changes of a command, for the log: names, never values, which may be secrets. */
 export interface Changes {
@@ -69,61 +69,56 @@ export function done(name: string): Change {
   return { name, failure: null };
 }
 
-type Own<T> = Omit<T, 'kind'>;
-type Body<C extends Named, R extends Named> = Pick<Declaration<C, R>, 'field' | 'needs'> & {
-  readonly request: Fields<Own<C>>;
-  readonly reply: Fields<Own<R>>;
-};
+/** A command or reply of kind `K` with the fields `F`. */
+export type OfKind<K extends string, F> = { readonly kind: K } & Shape<F>;
 
-type Rest<C extends Named, R extends Named> = Pick<
-  Declaration<C, R>,
-  'stream' | 'isQuestion' | 'role' | 'isRepeatable' | 'changes'
->;
+/** The declaration of the command `K`, whose request has the fields `C`, and whose reply has the fields `R`. */
+export type Declared<K extends string, C, R> = Declaration<OfKind<K, C>, OfKind<K, R>>;
 
-function declared<C extends Named, R extends Named, Given extends Rest<C, R>>(
-  kind: C['kind'] & R['kind'],
-  body: Body<C, R>,
-  rest: Given,
-): Declaration<C, R> & Given {
-  const { field, needs, request, reply } = body;
-  const ofKind = <T extends Named>(fields: Fields<Own<T>>): Message<T> =>
-    message<T>({ kind: constant(kind), ...fields } as unknown as Fields<T>);
-  return { kind, field, needs, ...rest, request: ofKind<C>(request), reply: ofKind<R>(reply) };
+/** The same for a question. `Question` and `QuestionReply` add the doc comments of the common fields. */
+export type DeclaredQuestion<K extends string, C, R> = Declaration<
+  OfKind<K, C> & Question,
+  OfKind<K, R> & QuestionReply
+> & { readonly isQuestion: true };
+
+interface Body<C, R> {
+  readonly field: number;
+  readonly request: C;
+  readonly reply: R;
+}
+
+function messagesOf<K extends string, C extends AnyFields, R extends AnyFields>(
+  kind: K,
+  { field, request, reply }: Body<C, R>,
+): Pick<Declared<K, C, R>, 'kind' | 'field' | 'request' | 'reply'> {
+  const ofKind = <F extends AnyFields>(fields: F) =>
+    message({ kind: constant(kind), ...fields }) as unknown as Message<OfKind<K, F>>;
+  return { kind: kind as Declared<K, C, R>['kind'], field, request: ofKind(request), reply: ofKind(reply) };
 }
 
 /** Declares a question, which changes nothing. Every client that may read may send it. */
-export function question<C extends Named, R extends Named>(
-  kind: C['kind'] & R['kind'],
-  body: Body<C, R>,
-): QuestionDeclaration<C, R> {
-  return declared(kind, body, {
-    stream: 'commands',
-    isQuestion: true,
-    role: 'readOnly',
-    isRepeatable: true,
-    changes: null,
-  });
+export function question<K extends string, C extends AnyFields, R extends AnyFields>(
+  kind: K,
+  body: Body<C, R> & Pick<Declared<K, C, R>, 'needs'>,
+): DeclaredQuestion<K, C, R> {
+  return { ...change(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuestion: true };
 }
 
 /** Declares a command with which a client changes something. */
-export function change<C extends Named, R extends Named>(
-  kind: C['kind'] & R['kind'],
-  body: Body<C, R> & Pick<Declaration<C, R>, 'changes'> & Partial<Pick<Declaration<C, R>, 'role' | 'isRepeatable'>>,
-): Declaration<C, R> {
-  const { changes, role = 'admin', isRepeatable = false } = body;
-  return declared(kind, body, { stream: 'commands', isQuestion: false, role, isRepeatable, changes });
+export function change<K extends string, C extends AnyFields, R extends AnyFields>(
+  kind: K,
+  body: Body<C, R> &
+    Pick<Declared<K, C, R>, 'needs' | 'changes'> & { readonly role?: Role; readonly isRepeatable?: boolean },
+): Declared<K, C, R> {
+  const { needs, changes, role = 'admin', isRepeatable = false } = body;
+  return { ...messagesOf(kind, body), stream: 'commands', isQuestion: false, role, needs, isRepeatable, changes };
 }
 
 /** Declares a command that a broker sends by itself. */
-export function ofBroker<C extends Named, R extends Named>(
-  kind: C['kind'] & R['kind'],
-  body: Omit<Body<C, R>, 'needs'> & Pick<Declaration<C, R>, 'isRepeatable'>,
-): BrokerDeclaration<C, R> {
-  const needs: Declaration<C, R>['needs'] = () => [onCluster('CLUSTER_ACTION')];
-  const { isRepeatable } = body;
-  return declared(
-    kind,
-    { ...body, needs },
-    { stream: 'session', isQuestion: false, role: 'broker', isRepeatable, changes: null },
-  );
+export function ofBroker<K extends string, C extends AnyFields, R extends AnyFields>(
+  kind: K,
+  body: Body<C, R> & { readonly isRepeatable: boolean },
+): Declared<K, C, R> & { readonly stream: 'session' } {
+  const needs = () => [onCluster('CLUSTER_ACTION')];
+  return { ...change(kind, { ...body, role: 'broker', needs, changes: null }), stream: 'session' };
 }

@@ -1,13 +1,10 @@
-/** Commands for the ISRs, leaders and replicas of partitions, with Kafka's names and semantics. */
-import type { Failure } from '../../base/error.ts';
-import type { Uuid } from '../../base/uuid.ts';
-import type { LeaderRecoveryState } from '../../metadata/records.ts';
 import {
   failed,
   flag,
   int32,
   leftOut,
   list,
+  listOf,
   maybe,
   nodeId,
   oneOf,
@@ -18,253 +15,91 @@ import {
   text,
   uuid,
 } from '../fields.ts';
-import { type Fields, message } from '../message.ts';
-import {
-  type BrokerDeclaration,
-  type Change,
-  change,
-  type Declaration,
-  ofBroker,
-  type QuestionDeclaration,
-  question,
-} from './declared.ts';
+import { message } from '../message.ts';
+import type { ValueOf } from '../shape.ts';
+import { type Change, type CommandOf, change, ofBroker, question, type ReplyOf } from './declared.ts';
 import { onCluster, onTopics, onTopicsOf } from './needs.ts';
-import { consistency, type Question, type QuestionReply, readFrom } from './question.ts';
+import { consistency, readFrom } from './question.ts';
 import { recovery } from './topics.ts';
 
-export interface AlterPartitionCommand {
-  readonly kind: 'AlterPartition';
-  /** The sender, which must be the leader of each partition. */
-  readonly brokerId: number;
-  readonly brokerEpoch: number;
-  readonly topics: readonly {
-    readonly topicId: Uuid;
-    readonly partitions: readonly {
-      readonly partition: number;
-      readonly leaderEpoch: number;
-      readonly partitionEpoch: number;
-      /** The requested ISR, each member with the broker epoch that the leader knows; −1: not checked. */
-      readonly newIsr: readonly { readonly brokerId: number; readonly brokerEpoch: number }[];
-      readonly leaderRecoveryState: LeaderRecoveryState;
-    }[];
-  }[];
-}
+const isrChange = message({
+  partition: [1, int32],
+  leaderEpoch: [2, int32],
+  partitionEpoch: [3, int32],
+  /** The requested ISR, each member with the broker epoch that the leader knows; −1: not checked. */
+  newIsr: [4, listOf({ brokerId: [1, nodeId], brokerEpoch: [2, leftOut(-1, safe)] })],
+  leaderRecoveryState: [5, recovery],
+});
 
-export interface AlteredPartition {
-  readonly leader: number;
-  readonly leaderEpoch: number;
-  readonly isr: readonly number[];
-  readonly leaderRecoveryState: LeaderRecoveryState;
-  readonly partitionEpoch: number;
-}
+const alteredPartition = message({
+  leader: [1, leftOut(-1, int32)],
+  leaderEpoch: [2, int32],
+  isr: [3, list(int32)],
+  leaderRecoveryState: [4, recovery],
+  partitionEpoch: [5, int32],
+});
+export interface AlteredPartition extends ValueOf<typeof alteredPartition> {}
 
-export interface AlterPartitionReply {
-  readonly kind: 'AlterPartition';
-  readonly topics: readonly {
-    readonly topicId: Uuid;
-    readonly partitions: readonly { readonly partition: number; readonly result: AlteredPartition | Failure }[];
-  }[];
-}
+const isrOutcome = message({ partition: [1, int32], result: outcome([2, alteredPartition], 3) });
 
-type ChangedTopic = AlterPartitionCommand['topics'][number];
-type ChangedPartition = ChangedTopic['partitions'][number];
-type AnsweredTopic = AlterPartitionReply['topics'][number];
-
-export const alterPartition: BrokerDeclaration<AlterPartitionCommand, AlterPartitionReply> = ofBroker(
-  'AlterPartition',
-  {
-    field: 4,
-    request: {
-      brokerId: [1, nodeId],
-      brokerEpoch: [2, safe],
-      topics: [
-        3,
-        list(
-          message<ChangedTopic>({
-            topicId: [1, uuid],
-            partitions: [
-              2,
-              list(
-                message<ChangedPartition>({
-                  partition: [1, int32],
-                  leaderEpoch: [2, int32],
-                  partitionEpoch: [3, int32],
-                  newIsr: [
-                    4,
-                    list(
-                      message<ChangedPartition['newIsr'][number]>({
-                        brokerId: [1, nodeId],
-                        brokerEpoch: [2, leftOut(-1, safe)],
-                      }),
-                    ),
-                  ],
-                  leaderRecoveryState: [5, recovery],
-                }),
-              ),
-            ],
-          }),
-        ),
-      ],
-    },
-    reply: {
-      topics: [
-        1,
-        list(
-          message<AnsweredTopic>({
-            topicId: [1, uuid],
-            partitions: [
-              2,
-              list(
-                message<AnsweredTopic['partitions'][number]>({
-                  partition: [1, int32],
-                  result: outcome(
-                    [
-                      2,
-                      message<AlteredPartition>({
-                        leader: [1, leftOut(-1, int32)],
-                        leaderEpoch: [2, int32],
-                        isr: [3, list(int32)],
-                        leaderRecoveryState: [4, recovery],
-                        partitionEpoch: [5, int32],
-                      }),
-                    ],
-                    3,
-                  ),
-                }),
-              ),
-            ],
-          }),
-        ),
-      ],
-    },
-    // A repetition would be refused, because the first request has increased the epoch.
-    isRepeatable: false,
+export const alterPartition = ofBroker('AlterPartition', {
+  field: 4,
+  request: {
+    /** The sender, which must be the leader of each partition. */
+    brokerId: [1, nodeId],
+    brokerEpoch: [2, safe],
+    topics: [3, listOf({ topicId: [1, uuid], partitions: [2, list(isrChange)] })],
   },
-);
+  reply: { topics: [1, listOf({ topicId: [1, uuid], partitions: [2, list(isrOutcome)] })] },
+  // A repetition would be refused, because the first request has increased the epoch.
+  isRepeatable: false,
+});
+export type AlterPartitionCommand = CommandOf<typeof alterPartition>;
+export type AlterPartitionReply = ReplyOf<typeof alterPartition>;
+
+const partitionOutcome = message({ partition: [1, int32], failure: [2, optional(failed)] });
+const assignedTopic = message({ topicId: [1, uuid], partitions: [2, list(int32)] });
+const assignedOutcome = message({ topicId: [1, uuid], partitions: [2, list(partitionOutcome)] });
 
 /** A broker reports in which of its log directories its replicas are. */
-export interface AssignReplicasToDirsCommand {
-  readonly kind: 'AssignReplicasToDirs';
-  readonly brokerId: number;
-  readonly brokerEpoch: number;
-  readonly directories: readonly {
-    readonly directoryId: Uuid;
-    readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly number[] }[];
-  }[];
-}
-
-export interface AssignReplicasToDirsReply {
-  readonly kind: 'AssignReplicasToDirs';
-  /** In the order of the request. */
-  readonly directories: readonly {
-    readonly directoryId: Uuid;
-    readonly topics: readonly {
-      readonly topicId: Uuid;
-      readonly partitions: readonly { readonly partition: number; readonly failure: Failure | null }[];
-    }[];
-  }[];
-}
-
-type AssignedDirectory = AssignReplicasToDirsCommand['directories'][number];
-type AnsweredDirectory = AssignReplicasToDirsReply['directories'][number];
-
-interface PartitionOutcome {
-  readonly partition: number;
-  readonly failure: Failure | null;
-}
-const PARTITION_OUTCOME: Fields<PartitionOutcome> = { partition: [1, int32], failure: [2, optional(failed)] };
-
-export const assignReplicasToDirs: BrokerDeclaration<AssignReplicasToDirsCommand, AssignReplicasToDirsReply> = ofBroker(
-  'AssignReplicasToDirs',
-  {
-    field: 6,
-    request: {
-      brokerId: [1, nodeId],
-      brokerEpoch: [2, safe],
-      directories: [
-        3,
-        list(
-          message<AssignedDirectory>({
-            directoryId: [1, uuid],
-            topics: [
-              2,
-              list(message<AssignedDirectory['topics'][number]>({ topicId: [1, uuid], partitions: [2, list(int32)] })),
-            ],
-          }),
-        ),
-      ],
-    },
-    reply: {
-      directories: [
-        1,
-        list(
-          message<AnsweredDirectory>({
-            directoryId: [1, uuid],
-            topics: [
-              2,
-              list(
-                message<AnsweredDirectory['topics'][number]>({
-                  topicId: [1, uuid],
-                  partitions: [2, list(message(PARTITION_OUTCOME))],
-                }),
-              ),
-            ],
-          }),
-        ),
-      ],
-    },
-    // The request reports the broker's present state, and its epoch identifies the incarnation.
-    isRepeatable: true,
+export const assignReplicasToDirs = ofBroker('AssignReplicasToDirs', {
+  field: 6,
+  request: {
+    brokerId: [1, nodeId],
+    brokerEpoch: [2, safe],
+    directories: [3, listOf({ directoryId: [1, uuid], topics: [2, list(assignedTopic)] })],
   },
-);
+  reply: {
+    /** In the order of the request. */
+    directories: [1, listOf({ directoryId: [1, uuid], topics: [2, list(assignedOutcome)] })],
+  },
+  // The request reports the broker's present state, and its epoch identifies the incarnation.
+  isRepeatable: true,
+});
+export type AssignReplicasToDirsCommand = CommandOf<typeof assignReplicasToDirs>;
+export type AssignReplicasToDirsReply = ReplyOf<typeof assignReplicasToDirs>;
 
 /** DESIGNATED: like UNCLEAN, but only the replica that is named for each partition may become the leader. */
 export type ElectionType = 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
 
-export interface ElectLeadersCommand {
-  readonly kind: 'ElectLeaders';
-  readonly electionType: ElectionType;
-  /** null: every partition, which is not possible with DESIGNATED. */
-  readonly partitions: readonly ElectedPartition[] | null;
-}
-
-export interface ElectedPartition {
-  readonly topic: string;
-  readonly partition: number;
+const electedPartition = message({
+  topic: [1, text],
+  partition: [2, int32],
   /** For DESIGNATED: the new leader. */
-  readonly leader?: number;
-}
+  leader: [3, maybe(int32)],
+});
+export interface ElectedPartition extends ValueOf<typeof electedPartition> {}
 
-export interface ElectLeadersReply {
-  readonly kind: 'ElectLeaders';
-  /** If every partition was requested, those that needed no election are left out. */
-  readonly partitions: readonly {
-    readonly topic: string;
-    readonly partition: number;
-    readonly failure: Failure | null;
-  }[];
-}
-
-export const electLeaders: Declaration<ElectLeadersCommand, ElectLeadersReply> = change('ElectLeaders', {
+export const electLeaders = change('ElectLeaders', {
   field: 5,
   request: {
     electionType: [1, oneOf<ElectionType>({ PREFERRED: 1, UNCLEAN: 2, DESIGNATED: 3 })],
-    partitions: [
-      2,
-      optionalList(message<ElectedPartition>({ topic: [1, text], partition: [2, int32], leader: [3, maybe(int32)] })),
-    ],
+    /** null: every partition, which is not possible with DESIGNATED. */
+    partitions: [2, optionalList(electedPartition)],
   },
   reply: {
-    partitions: [
-      1,
-      list(
-        message<ElectLeadersReply['partitions'][number]>({
-          topic: [1, text],
-          partition: [2, int32],
-          failure: [3, optional(failed)],
-        }),
-      ),
-    ],
+    /** If every partition was requested, those that needed no election are left out. */
+    partitions: [1, listOf({ topic: [1, text], partition: [2, int32], failure: [3, optional(failed)] })],
   },
   needs: ({ partitions }) => [onCluster('ALTER'), ...onTopicsOf('ALTER', partitions ?? [])],
   changes: ({ partitions }, { electionType }) => ({
@@ -272,129 +107,59 @@ export const electLeaders: Declaration<ElectLeadersCommand, ElectLeadersReply> =
     more: { election: electionType },
   }),
 });
+export type ElectLeadersCommand = CommandOf<typeof electLeaders>;
+export type ElectLeadersReply = ReplyOf<typeof electLeaders>;
 
-function changeOf(topic: string, { partition, failure }: PartitionOutcome): Change {
+function changeOf(topic: string, { partition, failure }: ValueOf<typeof partitionOutcome>): Change {
   return { name: `${topic}-${partition}`, failure };
 }
 
-export interface AlterPartitionReassignmentsCommand {
-  readonly kind: 'AlterPartitionReassignments';
-  readonly topics: readonly {
-    readonly name: string;
-    readonly partitions: readonly {
-      readonly partition: number;
-      /** The new replicas, the preferred leader first; null: cancels the running reassignment. */
-      readonly replicas: readonly number[] | null;
-    }[];
-  }[];
-  /** Whether the number of replicas may change. */
-  readonly allowReplicationFactorChange: boolean;
-}
+const reassignment = message({
+  partition: [1, int32],
+  /** The new replicas, the preferred leader first; null: cancels the running reassignment. */
+  replicas: [2, optionalList(int32)],
+});
 
-/** In the order of the request; null: the reassignment has begun, and may be complete already, or was cancelled. */
-export interface AlterPartitionReassignmentsReply {
-  readonly kind: 'AlterPartitionReassignments';
-  readonly topics: readonly {
-    readonly name: string;
-    readonly partitions: readonly { readonly partition: number; readonly failure: Failure | null }[];
-  }[];
-}
-
-type MovedTopic = AlterPartitionReassignmentsCommand['topics'][number];
-
-export const alterPartitionReassignments: Declaration<
-  AlterPartitionReassignmentsCommand,
-  AlterPartitionReassignmentsReply
-> = change('AlterPartitionReassignments', {
+export const alterPartitionReassignments = change('AlterPartitionReassignments', {
   field: 14,
   request: {
-    topics: [
-      1,
-      list(
-        message<MovedTopic>({
-          name: [1, text],
-          partitions: [
-            2,
-            list(
-              message<MovedTopic['partitions'][number]>({ partition: [1, int32], replicas: [2, optionalList(int32)] }),
-            ),
-          ],
-        }),
-      ),
-    ],
+    topics: [1, listOf({ name: [1, text], partitions: [2, list(reassignment)] })],
+    /** Whether the number of replicas may change. */
     allowReplicationFactorChange: [2, flag],
   },
   reply: {
-    topics: [
-      1,
-      list(
-        message<AlterPartitionReassignmentsReply['topics'][number]>({
-          name: [1, text],
-          partitions: [2, list(message(PARTITION_OUTCOME))],
-        }),
-      ),
-    ],
+    /** In the order of the request; null: the reassignment has begun, and may be complete already, or was cancelled. */
+    topics: [1, listOf({ name: [1, text], partitions: [2, list(partitionOutcome)] })],
   },
   needs: ({ topics }, known) => [onCluster('ALTER'), ...onTopics('ALTER', topics, known)],
   changes: ({ topics }) => ({
     items: topics.flatMap(({ name, partitions }) => partitions.map((partition) => changeOf(name, partition))),
   }),
 });
+export type AlterPartitionReassignmentsCommand = CommandOf<typeof alterPartitionReassignments>;
+export type AlterPartitionReassignmentsReply = ReplyOf<typeof alterPartitionReassignments>;
 
-export interface ListPartitionReassignmentsCommand extends Question {
-  readonly kind: 'ListPartitionReassignments';
-  /** null: all. Unknown names and numbers are ignored. */
-  readonly topics: readonly { readonly name: string; readonly partitions: readonly number[] }[] | null;
-}
+const runningReassignment = message({
+  partition: [1, int32],
+  /** All present replicas. */
+  replicas: [2, list(int32)],
+  addingReplicas: [3, list(int32)],
+  removingReplicas: [4, list(int32)],
+});
 
-/** Only partitions with a running reassignment; topics in ascending order of name. */
-export interface ListPartitionReassignmentsReply extends QuestionReply {
-  readonly kind: 'ListPartitionReassignments';
-  readonly topics: readonly {
-    readonly name: string;
-    readonly partitions: readonly {
-      readonly partition: number;
-      /** All present replicas. */
-      readonly replicas: readonly number[];
-      readonly addingReplicas: readonly number[];
-      readonly removingReplicas: readonly number[];
-    }[];
-  }[];
-}
-
-type AskedTopic = NonNullable<ListPartitionReassignmentsCommand['topics']>[number];
-type MovingTopic = ListPartitionReassignmentsReply['topics'][number];
-
-export const listPartitionReassignments: QuestionDeclaration<
-  ListPartitionReassignmentsCommand,
-  ListPartitionReassignmentsReply
-> = question('ListPartitionReassignments', {
+export const listPartitionReassignments = question('ListPartitionReassignments', {
   field: 16,
   request: {
-    topics: [1, optionalList(message<AskedTopic>({ name: [1, text], partitions: [2, list(int32)] }))],
+    /** null: all. Unknown names and numbers are ignored. */
+    topics: [1, optionalList(message({ name: [1, text], partitions: [2, list(int32)] }))],
     consistency: [2, consistency],
   },
   reply: {
-    topics: [
-      1,
-      list(
-        message<MovingTopic>({
-          name: [1, text],
-          partitions: [
-            2,
-            list(
-              message<MovingTopic['partitions'][number]>({
-                partition: [1, int32],
-                replicas: [2, list(int32)],
-                addingReplicas: [3, list(int32)],
-                removingReplicas: [4, list(int32)],
-              }),
-            ),
-          ],
-        }),
-      ),
-    ],
+    /** Only partitions with a running reassignment; topics in ascending order of name. */
+    topics: [1, listOf({ name: [1, text], partitions: [2, list(runningReassignment)] })],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],
 });
+export type ListPartitionReassignmentsCommand = CommandOf<typeof listPartitionReassignments>;
+export type ListPartitionReassignmentsReply = ReplyOf<typeof listPartitionReassignments>;

@@ -1,6 +1,7 @@
 /** The common fields of all questions and their answers. */
 import { maybe, nodeId, oneOf, optional, safe } from '../fields.ts';
-import { type Kind, message } from '../message.ts';
+import { message } from '../message.ts';
+import type { ValueOf } from '../shape.ts';
 
 /**
  * The state that an answer is based on. `linearizable`: it shows every change that was acknowledged before the question was sent.
@@ -14,15 +15,16 @@ export interface Question {
   readonly consistency?: Consistency;
 }
 
-/** The state that an answer is based on. */
-export interface ReadFrom {
+const answeringState = message({
   /** The controller that answers. */
-  readonly nodeId: number;
+  nodeId: [1, nodeId],
   /** The answer shows every committed record below this offset, except for those of a transaction that is open there, and none after it. */
-  readonly endOffset: number;
+  endOffset: [2, safe],
   /** Whole milliseconds since the leader last answered that controller; 0: it is the leader. null: never since it started. */
-  readonly msSinceLeader: number | null;
-}
+  msSinceLeader: [3, optional(safe)],
+});
+/** The state that an answer is based on. */
+export interface ReadFrom extends ValueOf<typeof answeringState> {}
 
 /** The common fields of all answers. */
 export interface QuestionReply {
@@ -31,10 +33,6 @@ export interface QuestionReply {
 }
 
 /** Left out in linearizable questions. */
-export const consistency: Kind<Consistency | undefined> = maybe(
-  oneOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }),
-);
+export const consistency = maybe(oneOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }));
 
-export const readFrom: Kind<ReadFrom | undefined> = maybe(
-  message<ReadFrom>({ nodeId: [1, nodeId], endOffset: [2, safe], msSinceLeader: [3, optional(safe)] }),
-);
+export const readFrom = maybe<ReadFrom>(answeringState);

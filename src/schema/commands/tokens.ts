@@ -1,11 +1,12 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
 import { type Failure, failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security-records.ts';
-import { bytes, flag, list, optional, optionalList, outcomeWithin, safe, selector, text } from '../fields.ts';
-import { type Fields, type Item, message } from '../message.ts';
-import { type Changes, change, type Declaration, done, type QuestionDeclaration, question } from './declared.ts';
+import { bytes, flag, list, optional, optionalList, outcomeWithin, safe, selector, text, unsent } from '../fields.ts';
+import { message } from '../message.ts';
+import type { Shape } from '../shape.ts';
+import { type Changes, type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, type Question, type QuestionReply, readFrom } from './question.ts';
+import { consistency, readFrom } from './question.ts';
 
 /** The principal of clients that have not authenticated. */
 export const ANONYMOUS = 'User:ANONYMOUS';
@@ -24,7 +25,7 @@ export interface RequestOfSomebody {
   readonly requester?: Requester;
 }
 
-const delegationToken: Item<DelegationToken> = message<DelegationToken>({
+const delegationToken = message<DelegationToken>({
   tokenId: [1, text],
   owner: [2, text],
   requester: [3, text],
@@ -34,156 +35,101 @@ const delegationToken: Item<DelegationToken> = message<DelegationToken>({
   maxTimestampMs: [7, safe],
 });
 
-export interface CreateDelegationTokenCommand extends RequestOfSomebody {
-  readonly kind: 'CreateDelegationToken';
-  /** null: the requester. */
-  readonly owner: string | null;
-  /** Principals that may renew it, in addition to its owner. */
-  readonly renewers: readonly string[];
-  /** Maximum lifetime in milliseconds; null, or more than the controllers allow: their maximum. */
-  readonly maxLifetimeMs: number | null;
-  /** Checks everything, writes nothing. */
-  readonly validateOnly: boolean;
-}
-
-export interface CreateDelegationTokenReply {
-  readonly kind: 'CreateDelegationToken';
-  /** Has no id if the command was only checked. */
-  readonly token: DelegationToken;
-  /** The secret of the token, which only the requester gets; empty if the command was only checked. */
-  readonly hmac: Uint8Array;
-}
-
-export const createDelegationToken: Declaration<CreateDelegationTokenCommand, CreateDelegationTokenReply> = change(
-  'CreateDelegationToken',
-  {
-    field: 27,
-    request: {
-      owner: [1, optional(text)],
-      renewers: [2, list(text)],
-      maxLifetimeMs: [3, optional(safe)],
-      validateOnly: [4, flag],
-      requester: null,
-    },
-    reply: { token: [1, delegationToken], hmac: [2, bytes] },
-    // No right is needed to create a token for oneself.
-    needs: ({ owner, requester }) =>
-      owner === null || owner === requester?.principal
-        ? []
-        : [{ operation: 'CREATE_TOKENS', resourceType: 'USER', resourceName: owner }],
-    changes: ({ token }) => ({ items: [done(token.tokenId)], more: { owner: token.owner } }),
+export const createDelegationToken = change('CreateDelegationToken', {
+  field: 27,
+  request: {
+    /** null: the requester. */
+    owner: [1, optional(text)],
+    /** Principals that may renew it, in addition to its owner. */
+    renewers: [2, list(text)],
+    /** Maximum lifetime in milliseconds; null, or more than the controllers allow: their maximum. */
+    maxLifetimeMs: [3, optional(safe)],
+    /** Checks everything, writes nothing. */
+    validateOnly: [4, flag],
+    /** Left out: {@link ANONYMOUS}, who may do nothing. */
+    requester: unsent<Requester>(),
   },
-);
+  reply: {
+    /** Has no id if the command was only checked. */
+    token: [1, delegationToken],
+    /** The secret of the token, which only the requester gets; empty if the command was only checked. */
+    hmac: [2, bytes],
+  },
+  // No right is needed to create a token for oneself.
+  needs: ({ owner, requester }) =>
+    owner === null || owner === requester?.principal
+      ? []
+      : [{ operation: 'CREATE_TOKENS', resourceType: 'USER', resourceName: owner }],
+  changes: ({ token }) => ({ items: [done(token.tokenId)], more: { owner: token.owner } }),
+});
+export type CreateDelegationTokenCommand = CommandOf<typeof createDelegationToken>;
+export type CreateDelegationTokenReply = ReplyOf<typeof createDelegationToken>;
 
 /** A token is named by its secret or by its id. */
 export type TokenSelector = { readonly hmac: Uint8Array } | { readonly tokenId: string };
 
-export interface ChangedToken {
-  readonly tokenId: string;
-  readonly expiryTimestampMs: number;
-}
+const tokenSelector = selector<TokenSelector>(
+  { hmac: [1, bytes], tokenId: [2, text] },
+  'the request names no token; give its hmac or its id',
+);
 
-/** The common fields for renewing and expiring a token. The controller checks its owner. */
-interface TokenChange {
-  readonly token: TokenSelector;
-  readonly periodMs: number | null;
-  readonly validateOnly: boolean;
-  readonly requester?: Requester;
-}
-const CHANGE: Fields<TokenChange> = {
-  token: [
-    1,
-    selector<TokenSelector>(
-      { hmac: [1, bytes], tokenId: [2, text] },
-      'the request names no token; give its hmac or its id',
-    ),
-  ],
-  periodMs: [2, optional(safe)],
-  validateOnly: [3, flag],
-  requester: null,
-};
+const CHANGED_TOKEN = { tokenId: [1, text], expiryTimestampMs: [2, safe] } as const;
+export interface ChangedToken extends Shape<typeof CHANGED_TOKEN> {}
 
-interface TokenChanged {
-  readonly result: ChangedToken | Failure;
-}
-const CHANGED: Fields<TokenChanged> = {
-  result: outcomeWithin<ChangedToken>({ tokenId: [1, text], expiryTimestampMs: [2, safe] }, 3),
-};
-
-function changesOf({ result }: TokenChanged): Changes {
-  return { items: ['code' in result ? { name: null, failure: failure(result.code, '') } : done(result.tokenId)] };
-}
+/** What renewing and expiring a token have in common. The controller checks the token's owner, so no ACL is needed. */
+const TOKEN_CHANGE = {
+  reply: { result: outcomeWithin(CHANGED_TOKEN, 3) },
+  role: 'readOnly',
+  needs: () => [],
+  changes: ({ result }: { readonly result: ChangedToken | Failure }): Changes => ({
+    items: ['code' in result ? { name: null, failure: failure(result.code, '') } : done(result.tokenId)],
+  }),
+} as const;
 
 /** Extends the lifetime of a token, up to its maximum. */
-export interface RenewDelegationTokenCommand extends RequestOfSomebody {
-  readonly kind: 'RenewDelegationToken';
-  readonly token: TokenSelector;
-  /** Milliseconds from now; null, or more than the controllers allow: their maximum. */
-  readonly periodMs: number | null;
-  readonly validateOnly: boolean;
-}
-
-export interface RenewDelegationTokenReply {
-  readonly kind: 'RenewDelegationToken';
-  readonly result: ChangedToken | Failure;
-}
-
-export const renewDelegationToken: Declaration<RenewDelegationTokenCommand, RenewDelegationTokenReply> = change<
-  RenewDelegationTokenCommand,
-  RenewDelegationTokenReply
->('RenewDelegationToken', {
+export const renewDelegationToken = change('RenewDelegationToken', {
   field: 28,
-  request: CHANGE,
-  reply: CHANGED,
-  role: 'readOnly',
-  needs: () => [],
-  changes: changesOf,
+  request: {
+    token: [1, tokenSelector],
+    /** Milliseconds from now; null, or more than the controllers allow: their maximum. */
+    periodMs: [2, optional(safe)],
+    validateOnly: [3, flag],
+    /** Left out: {@link ANONYMOUS}, who may do nothing. */
+    requester: unsent<Requester>(),
+  },
+  ...TOKEN_CHANGE,
 });
+export type RenewDelegationTokenCommand = CommandOf<typeof renewDelegationToken>;
+export type RenewDelegationTokenReply = ReplyOf<typeof renewDelegationToken>;
 
-export interface ExpireDelegationTokenCommand extends RequestOfSomebody {
-  readonly kind: 'ExpireDelegationToken';
-  readonly token: TokenSelector;
-  /** Milliseconds from now; null: it is removed at once. */
-  readonly periodMs: number | null;
-  readonly validateOnly: boolean;
-}
-
-export interface ExpireDelegationTokenReply {
-  readonly kind: 'ExpireDelegationToken';
-  readonly result: ChangedToken | Failure;
-}
-
-export const expireDelegationToken: Declaration<ExpireDelegationTokenCommand, ExpireDelegationTokenReply> = change<
-  ExpireDelegationTokenCommand,
-  ExpireDelegationTokenReply
->('ExpireDelegationToken', {
+export const expireDelegationToken = change('ExpireDelegationToken', {
   field: 29,
-  request: CHANGE,
-  reply: CHANGED,
-  role: 'readOnly',
-  needs: () => [],
-  changes: changesOf,
+  request: {
+    token: [1, tokenSelector],
+    /** Milliseconds from now; null: it is removed at once. */
+    periodMs: [2, optional(safe)],
+    validateOnly: [3, flag],
+    /** Left out: {@link ANONYMOUS}, who may do nothing. */
+    requester: unsent<Requester>(),
+  },
+  ...TOKEN_CHANGE,
 });
+export type ExpireDelegationTokenCommand = CommandOf<typeof expireDelegationToken>;
+export type ExpireDelegationTokenReply = ReplyOf<typeof expireDelegationToken>;
 
-export interface DescribeDelegationTokenCommand extends Question {
-  readonly kind: 'DescribeDelegationToken';
-  /** Tokens that one of these principals owns or may renew; null: all. */
-  readonly owners: readonly string[] | null;
-}
-
-/** Without the secrets of the tokens. */
-export interface DescribeDelegationTokenReply extends QuestionReply {
-  readonly kind: 'DescribeDelegationToken';
-  /** By owner, oldest first. */
-  readonly tokens: readonly DelegationToken[];
-}
-
-export const describeDelegationToken: QuestionDeclaration<
-  DescribeDelegationTokenCommand,
-  DescribeDelegationTokenReply
-> = question('DescribeDelegationToken', {
+export const describeDelegationToken = question('DescribeDelegationToken', {
   field: 30,
-  request: { owners: [1, optionalList(text)], consistency: [2, consistency] },
-  reply: { tokens: [1, list(delegationToken)], readFrom: [2, readFrom] },
+  request: {
+    /** Tokens that one of these principals owns or may renew; null: all. */
+    owners: [1, optionalList(text)],
+    consistency: [2, consistency],
+  },
+  reply: {
+    /** By owner, oldest first, without their secrets. */
+    tokens: [1, list(delegationToken)],
+    readFrom: [2, readFrom],
+  },
   needs: () => [onCluster('DESCRIBE')],
 });
+export type DescribeDelegationTokenCommand = CommandOf<typeof describeDelegationToken>;
+export type DescribeDelegationTokenReply = ReplyOf<typeof describeDelegationToken>;

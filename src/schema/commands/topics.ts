@@ -1,29 +1,30 @@
 /** Commands for topics, with Kafka's names and semantics. */
-import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState } from '../../metadata/records.ts';
 import {
   boxed,
-  either,
+  describedOrFailed,
   failed,
   flag,
   int32,
-  isFailure,
   leftOut,
   list,
+  listOf,
   mapped,
   optional,
   optionalList,
   outcome,
   selector,
   text,
+  unsent,
   uuid,
 } from '../fields.ts';
-import { type Item, joined, message } from '../message.ts';
-import type { ConfigDescription } from './configs.ts';
-import { change, type Declaration, type QuestionDeclaration, question } from './declared.ts';
+import { message } from '../message.ts';
+import type { ValueOf } from '../shape.ts';
+import { type ConfigDescription, sentConfig } from './configs.ts';
+import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { onTopic, onTopics } from './needs.ts';
-import { consistency, type Question, type QuestionReply, readFrom } from './question.ts';
+import { consistency, readFrom } from './question.ts';
 
 /** The client that creates or deletes partitions, for quotas. Left out of a command if no quota can apply. */
 export interface MutationClient {
@@ -35,89 +36,38 @@ export interface MutationClient {
   readonly isStrict: boolean;
 }
 
-/** The common field of answers to clients that create or delete partitions. */
-interface Throttled {
-  /** How long the client must wait before its next request. Left out: not at all. */
-  readonly throttleMs?: number;
-}
-
-export interface NewTopic {
-  readonly name: string;
+const newTopic = message({
+  name: [1, text],
   /** −1: the cluster's default. Must be −1 with a manual assignment. */
-  readonly partitions: number;
+  partitions: [2, leftOut(-1, int32)],
   /** −1: the cluster's default. Must be −1 with a manual assignment. */
-  readonly replicationFactor: number;
+  replicationFactor: [3, leftOut(-1, int32)],
   /** Replica lists by partition number; null: the controller places them. */
-  readonly assignments: readonly { readonly partition: number; readonly replicas: readonly number[] }[] | null;
-  readonly configs: readonly { readonly name: string; readonly value: string | null }[];
-}
+  assignments: [4, optionalList(message({ partition: [1, int32], replicas: [2, list(int32)] }))],
+  configs: [5, list(sentConfig)],
+});
+export interface NewTopic extends ValueOf<typeof newTopic> {}
 
-export interface CreateTopicsCommand {
-  readonly kind: 'CreateTopics';
-  readonly topics: readonly NewTopic[];
-  /** Checks everything, writes nothing. */
-  readonly validateOnly: boolean;
-  readonly client?: MutationClient;
-  /** Whether to return the settings of a topic without its own. */
-  readonly includeDefaultConfigs?: true;
-}
+const createdTopic = message({ topicId: [1, uuid], partitions: [2, int32], replicationFactor: [3, int32] });
+export interface CreatedTopic extends ValueOf<typeof createdTopic> {}
 
-export interface CreatedTopic {
-  readonly topicId: Uuid;
-  readonly partitions: number;
-  readonly replicationFactor: number;
-}
-
-export interface CreateTopicsReply extends Throttled {
-  readonly kind: 'CreateTopics';
-  /** In the order of the request. */
-  readonly topics: readonly { readonly name: string; readonly result: CreatedTopic | Failure }[];
-  /** The settings of a topic without its own. Left out: not requested. */
-  readonly defaultConfigs?: readonly ConfigDescription[];
-}
-
-interface SentConfig {
-  readonly name: string;
-  readonly value: string | null;
-}
-export const sentConfig: Item<SentConfig> = message<SentConfig>({ name: [1, text], value: [2, optional(text)] });
-
-type Assignment = NonNullable<NewTopic['assignments']>[number];
-
-export const createTopics: Declaration<CreateTopicsCommand, CreateTopicsReply> = change('CreateTopics', {
+export const createTopics = change('CreateTopics', {
   field: 2,
   request: {
-    topics: [
-      1,
-      list(
-        message<NewTopic>({
-          name: [1, text],
-          partitions: [2, leftOut(-1, int32)],
-          replicationFactor: [3, leftOut(-1, int32)],
-          assignments: [4, optionalList(message<Assignment>({ partition: [1, int32], replicas: [2, list(int32)] }))],
-          configs: [5, list(sentConfig)],
-        }),
-      ),
-    ],
+    topics: [1, list(newTopic)],
+    /** Checks everything, writes nothing. */
     validateOnly: [2, flag],
-    client: null,
-    includeDefaultConfigs: null,
+    client: unsent<MutationClient>(),
+    /** Whether to return the settings of a topic without its own. */
+    includeDefaultConfigs: unsent<true>(),
   },
   reply: {
-    topics: [
-      1,
-      list(
-        message<CreateTopicsReply['topics'][number]>({
-          name: [1, text],
-          result: outcome(
-            [2, message<CreatedTopic>({ topicId: [1, uuid], partitions: [2, int32], replicationFactor: [3, int32] })],
-            3,
-          ),
-        }),
-      ),
-    ],
-    throttleMs: null,
-    defaultConfigs: null,
+    /** In the order of the request. */
+    topics: [1, listOf({ name: [1, text], result: outcome([2, createdTopic], 3) })],
+    /** How long the client must wait before its next request. Left out: not at all. */
+    throttleMs: unsent<number>(),
+    /** The settings of a topic without its own. Left out: not requested. */
+    defaultConfigs: unsent<readonly ConfigDescription[]>(),
   },
   needs: ({ topics }, known) => onTopics('CREATE', topics, known),
   changes: ({ topics }) => ({
@@ -125,46 +75,25 @@ export const createTopics: Declaration<CreateTopicsCommand, CreateTopicsReply> =
     items: topics.map(({ name, result }) => ({ name, failure: 'code' in result ? result : null })),
   }),
 });
+export type CreateTopicsCommand = CommandOf<typeof createTopics>;
+export type CreateTopicsReply = ReplyOf<typeof createTopics>;
 
 /** A topic by name or by id. */
 export type TopicSelector = { readonly name: string } | { readonly topicId: Uuid };
 
-export const topicSelector: Item<TopicSelector> = selector<TopicSelector>(
+const topicSelector = selector<TopicSelector>(
   { name: [1, text], topicId: [2, uuid] },
   'a topic must be given by name or by id',
 );
 
-export interface DeleteTopicsCommand {
-  readonly kind: 'DeleteTopics';
-  readonly topics: readonly TopicSelector[];
-  readonly client?: MutationClient;
-}
-
-export interface DeleteTopicsReply extends Throttled {
-  readonly kind: 'DeleteTopics';
-  /** In the order of the request; null: deleted. */
-  readonly topics: readonly {
-    readonly name: string | null;
-    readonly topicId: Uuid | null;
-    readonly failure: Failure | null;
-  }[];
-}
-
-export const deleteTopics: Declaration<DeleteTopicsCommand, DeleteTopicsReply> = change('DeleteTopics', {
+export const deleteTopics = change('DeleteTopics', {
   field: 3,
-  request: { topics: [1, list(topicSelector)], client: null },
+  request: { topics: [1, list(topicSelector)], client: unsent<MutationClient>() },
   reply: {
-    topics: [
-      1,
-      list(
-        message<DeleteTopicsReply['topics'][number]>({
-          name: [1, optional(text)],
-          topicId: [2, optional(uuid)],
-          failure: [3, optional(failed)],
-        }),
-      ),
-    ],
-    throttleMs: null,
+    /** In the order of the request; null: deleted. */
+    topics: [1, listOf({ name: [1, optional(text)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] })],
+    /** How long the client must wait before its next request. Left out: not at all. */
+    throttleMs: unsent<number>(),
   },
   // A client that may see that there is no such topic is told so.
   needs: ({ topics }, known) =>
@@ -177,168 +106,88 @@ export const deleteTopics: Declaration<DeleteTopicsCommand, DeleteTopicsReply> =
     items: topics.map(({ name, topicId, failure }) => ({ name: name ?? topicId ?? '?', failure })),
   }),
 });
+export type DeleteTopicsCommand = CommandOf<typeof deleteTopics>;
+export type DeleteTopicsReply = ReplyOf<typeof deleteTopics>;
 
-export interface CreatePartitionsCommand {
-  readonly kind: 'CreatePartitions';
-  readonly topics: readonly {
-    readonly name: string;
-    /** The new total number of partitions. */
-    readonly count: number;
-    /** One replica list for each new partition; null: the controller places them. */
-    readonly assignments: readonly (readonly number[])[] | null;
-  }[];
-  readonly validateOnly: boolean;
-  readonly client?: MutationClient;
-}
+const grownTopic = message({
+  name: [1, text],
+  /** The new total number of partitions. */
+  count: [2, int32],
+  /** One replica list for each new partition; null: the controller places them. */
+  assignments: [3, optionalList(boxed(list(int32)))],
+});
 
-export interface CreatePartitionsReply extends Throttled {
-  readonly kind: 'CreatePartitions';
-  readonly topics: readonly { readonly name: string; readonly failure: Failure | null }[];
-}
-
-export const createPartitions: Declaration<CreatePartitionsCommand, CreatePartitionsReply> = change(
-  'CreatePartitions',
-  {
-    field: 4,
-    request: {
-      topics: [
-        1,
-        list(
-          message<CreatePartitionsCommand['topics'][number]>({
-            name: [1, text],
-            count: [2, int32],
-            assignments: [3, optionalList(boxed(list(int32)))],
-          }),
-        ),
-      ],
-      validateOnly: [2, flag],
-      client: null,
-    },
-    reply: {
-      topics: [
-        1,
-        list(message<CreatePartitionsReply['topics'][number]>({ name: [1, text], failure: [2, optional(failed)] })),
-      ],
-      throttleMs: null,
-    },
-    needs: ({ topics }) =>
-      topics.map(({ name }) => ({ operation: 'ALTER', resourceType: 'TOPIC', resourceName: name })),
-    changes: ({ topics }) => ({ event: 'partitions-created', items: topics }),
+export const createPartitions = change('CreatePartitions', {
+  field: 4,
+  request: { topics: [1, list(grownTopic)], validateOnly: [2, flag], client: unsent<MutationClient>() },
+  reply: {
+    topics: [1, listOf({ name: [1, text], failure: [2, optional(failed)] })],
+    /** How long the client must wait before its next request. Left out: not at all. */
+    throttleMs: unsent<number>(),
   },
-);
+  needs: ({ topics }) => topics.map(({ name }) => ({ operation: 'ALTER', resourceType: 'TOPIC', resourceName: name })),
+  changes: ({ topics }) => ({ event: 'partitions-created', items: topics }),
+});
+export type CreatePartitionsCommand = CommandOf<typeof createPartitions>;
+export type CreatePartitionsReply = ReplyOf<typeof createPartitions>;
 
-export interface ListTopicsCommand extends Question {
-  readonly kind: 'ListTopics';
-}
-
-export interface ListTopicsReply extends QuestionReply {
-  readonly kind: 'ListTopics';
-  /** In ascending order of name. */
-  readonly topics: readonly { readonly name: string; readonly topicId: Uuid; readonly partitions: number }[];
-}
-
-export const listTopics: QuestionDeclaration<ListTopicsCommand, ListTopicsReply> = question('ListTopics', {
+export const listTopics = question('ListTopics', {
   field: 7,
   request: { consistency: [2, consistency] },
   reply: {
-    topics: [
-      1,
-      list(message<ListTopicsReply['topics'][number]>({ name: [1, text], topicId: [2, uuid], partitions: [3, int32] })),
-    ],
+    /** In ascending order of name. */
+    topics: [1, listOf({ name: [1, text], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
   },
   needs: () => [onTopic('DESCRIBE', null)],
 });
-
-export interface DescribeTopicsCommand extends Question {
-  readonly kind: 'DescribeTopics';
-  /** null: all topics. */
-  readonly topics: readonly TopicSelector[] | null;
-}
-
-export interface PartitionDescription {
-  readonly partition: number;
-  readonly leader: number;
-  readonly leaderEpoch: number;
-  readonly partitionEpoch: number;
-  readonly leaderRecoveryState: LeaderRecoveryState;
-  readonly replicas: readonly number[];
-  readonly isr: readonly number[];
-  readonly directories: readonly Uuid[];
-  readonly addingReplicas: readonly number[];
-  readonly removingReplicas: readonly number[];
-  readonly elr: readonly number[];
-  readonly lastKnownElr: readonly number[];
-}
-
-export interface TopicDescription {
-  readonly name: string;
-  readonly topicId: Uuid;
-  readonly partitions: readonly PartitionDescription[];
-  readonly configs: readonly { readonly name: string; readonly value: string }[];
-}
-
-export interface DescribeTopicsReply extends QuestionReply {
-  readonly kind: 'DescribeTopics';
-  /** In the order of the request; if all were requested, in ascending order of name. */
-  readonly topics: readonly (TopicDescription | (Failure & { readonly topic: TopicSelector }))[];
-}
+export type ListTopicsCommand = CommandOf<typeof listTopics>;
+export type ListTopicsReply = ReplyOf<typeof listTopics>;
 
 /** Whether the leader is still recovering from an unclean election. */
-export const recovery: Item<LeaderRecoveryState> = mapped<boolean, LeaderRecoveryState>(
+export const recovery = mapped<boolean, LeaderRecoveryState>(
   flag,
   (recovering) => (recovering ? 'RECOVERING' : 'RECOVERED'),
   (state) => state === 'RECOVERING',
 );
 
-const topicDescription: Item<TopicDescription> = message<TopicDescription>({
+const partitionDescription = message({
+  partition: [1, int32],
+  leader: [2, leftOut(-1, int32)],
+  leaderEpoch: [3, int32],
+  partitionEpoch: [4, int32],
+  leaderRecoveryState: [5, recovery],
+  replicas: [6, list(int32)],
+  isr: [7, list(int32)],
+  directories: [8, list(uuid)],
+  addingReplicas: [9, list(int32)],
+  removingReplicas: [10, list(int32)],
+  elr: [11, list(int32)],
+  lastKnownElr: [12, list(int32)],
+});
+export interface PartitionDescription extends ValueOf<typeof partitionDescription> {}
+
+const topicDescription = message({
   name: [1, text],
   topicId: [2, uuid],
-  partitions: [
-    3,
-    list(
-      message<PartitionDescription>({
-        partition: [1, int32],
-        leader: [2, leftOut(-1, int32)],
-        leaderEpoch: [3, int32],
-        partitionEpoch: [4, int32],
-        leaderRecoveryState: [5, recovery],
-        replicas: [6, list(int32)],
-        isr: [7, list(int32)],
-        directories: [8, list(uuid)],
-        addingReplicas: [9, list(int32)],
-        removingReplicas: [10, list(int32)],
-        elr: [11, list(int32)],
-        lastKnownElr: [12, list(int32)],
-      }),
-    ),
-  ],
-  configs: [4, list(message<TopicDescription['configs'][number]>({ name: [1, text], value: [2, text] }))],
+  partitions: [3, list(partitionDescription)],
+  configs: [4, listOf({ name: [1, text], value: [2, text] })],
 });
+export interface TopicDescription extends ValueOf<typeof topicDescription> {}
 
-type RefusedTopic = Failure & { readonly topic: TopicSelector };
-
-export const describeTopics: QuestionDeclaration<DescribeTopicsCommand, DescribeTopicsReply> = question(
-  'DescribeTopics',
-  {
-    field: 8,
-    request: { topics: [1, optionalList(topicSelector)], consistency: [2, consistency] },
-    reply: {
-      topics: [
-        1,
-        list(
-          joined(
-            either<TopicDescription, RefusedTopic>(
-              [1, topicDescription],
-              [2, joined<Failure, Pick<RefusedTopic, 'topic'>>([2, failed], { topic: [1, topicSelector] })],
-              isFailure,
-            ),
-            {},
-          ),
-        ),
-      ],
-      readFrom: [2, readFrom],
-    },
-    needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),
+export const describeTopics = question('DescribeTopics', {
+  field: 8,
+  request: {
+    /** null: all topics. */
+    topics: [1, optionalList(topicSelector)],
+    consistency: [2, consistency],
   },
-);
+  reply: {
+    /** In the order of the request; if all were requested, in ascending order of name. */
+    topics: [1, list(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
+    readFrom: [2, readFrom],
+  },
+  needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),
+});
+export type DescribeTopicsCommand = CommandOf<typeof describeTopics>;
+export type DescribeTopicsReply = ReplyOf<typeof describeTopics>;
