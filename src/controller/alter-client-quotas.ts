@@ -1,6 +1,6 @@
 /** AlterClientQuotas: changes quotas of clients, by Kafka's rules. An error in one entity does not affect the others. */
 import { type Failure, failure } from '../base/error.ts';
-import { entityKey } from '../metadata/client-quotas.ts';
+import { entityKey } from '../metadata/entity-tables.ts';
 import { bytesOfAddress } from '../metadata/host-pattern.ts';
 import { QUOTA_ENTITY_TYPES, type QuotaEntity } from '../metadata/security-records.ts';
 import type { AlterClientQuotasCommand, AlterClientQuotasReply } from '../schema/commands/commands.ts';

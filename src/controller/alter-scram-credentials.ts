@@ -1,6 +1,6 @@
 /** AlterUserScramCredentials, by Kafka's rules. An error in one credential rejects all credentials of that user, but not those of others. */
 import { type Failure, failure } from '../base/error.ts';
-import { credentialKey } from '../metadata/scram-credentials.ts';
+import { credentialKey } from '../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../metadata/security-records.ts';
 import type { AlterUserScramCredentialsCommand, AlterUserScramCredentialsReply } from '../schema/commands/commands.ts';
 import { BatchBuilder } from './batch-builder.ts';

@@ -5,7 +5,7 @@
  */
 import { type Failure, failure } from '../base/error.ts';
 import { randomUuid } from '../base/uuid.ts';
-import { hasExpired } from '../metadata/delegation-tokens.ts';
+import { hasExpired } from '../metadata/entity-tables.ts';
 import type { DelegationToken } from '../metadata/security-records.ts';
 import {
   ANONYMOUS,

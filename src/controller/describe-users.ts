@@ -1,7 +1,6 @@
 /** Answers questions about quotas and SCRAM credentials, in steps. */
 import { failure } from '../base/error.ts';
-import { entityKey } from '../metadata/client-quotas.ts';
-import { credentialKey } from '../metadata/scram-credentials.ts';
+import { credentialKey, entityKey } from '../metadata/entity-tables.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../metadata/security-records.ts';
 import type {
   DescribeClientQuotasCommand,

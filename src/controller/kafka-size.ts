@@ -5,7 +5,7 @@
 import { type Failure, failure } from '../base/error.ts';
 import { utf8Length } from '../base/utf8.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
-import { lengthOf } from '../metadata/snapshot-security.ts';
+import { lengthOf } from '../metadata/snapshot-content.ts';
 
 /** The framing of a record within a batch, and of the message within the record. */
 const FRAME = 20;

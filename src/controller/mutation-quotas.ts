@@ -8,7 +8,7 @@
  * 3. A full bucket has no information, and may be forgotten.
  */
 import { type Failure, failure } from '../base/error.ts';
-import type { ClientQuotaTable } from '../metadata/client-quotas.ts';
+import type { ClientQuotaTable } from '../metadata/entity-tables.ts';
 import type { QuotaEntity } from '../metadata/security-records.ts';
 import type { MutationClient } from '../schema/commands/commands.ts';
 import type { Decision } from './context.ts';

@@ -5,16 +5,13 @@
  */
 import type { Uuid } from '../base/uuid.ts';
 import { AclIndex } from './acl-index.ts';
-import { CowMap, type MapView } from './cow-map.ts';
+import { CowMap } from './cow-map.ts';
 import type { Acl } from './security-records.ts';
 
 /** An ACL with the id that is used to remove it. */
 export interface StoredAcl extends Acl {
   readonly id: Uuid;
 }
-
-/** Read access to the ACLs, live or frozen. */
-export type AclsView = MapView<StoredAcl>;
 
 export class AclTable extends CowMap<StoredAcl> {
   readonly index: AclIndex = new AclIndex();

@@ -5,10 +5,12 @@ import type { BrokerRegistrationChangeRecord, RecordOf, RegisterBrokerRecord } f
 import { ReplayError } from './replay-error.ts';
 import type { StateParts } from './state-parts.ts';
 
+type BrokerRecord = RegisterBrokerRecord | RecordOf<'UnregisterBroker'> | BrokerRegistrationChangeRecord;
+
 export function applyRegisterBroker(state: StateParts, record: RegisterBrokerRecord, offset: number): void {
   const { brokerId, brokerEpoch, incarnationId } = record;
   const before = state.brokers.get(brokerId);
-  const refuse = (reason: string): never => refuseRecord(record.kind, offset, brokerId, reason);
+  const refuse = refuser(record, offset);
   if (!isId(brokerId)) refuse('a broker id is a whole number from 0 to 2^31 - 1');
   if (!Number.isSafeInteger(brokerEpoch) || brokerEpoch < 0) refuse(`${brokerEpoch} is not a broker epoch`);
   if (before !== undefined && brokerEpoch < before.brokerEpoch) {
@@ -46,11 +48,7 @@ export function applyBrokerRegistrationChange(
   offset: number,
 ): void {
   const before = current(state, record, offset);
-  if (record.logDirs !== null) {
-    checkDirectories(state, record.logDirs, record.brokerId, (reason) => {
-      return refuseRecord(record.kind, offset, record.brokerId, reason);
-    });
-  }
+  if (record.logDirs !== null) checkDirectories(state, record.logDirs, record.brokerId, refuser(record, offset));
   put(state, offset, {
     ...before,
     fenced: record.fenced ?? before.fenced,
@@ -69,16 +67,12 @@ function put(state: StateParts, offset: number, registration: BrokerRegistration
 }
 
 /** The registration that the record changes. The record must name its epoch. */
-function current(
-  state: StateParts,
-  record: RecordOf<'UnregisterBroker'> | BrokerRegistrationChangeRecord,
-  offset: number,
-): BrokerRegistration {
+function current(state: StateParts, record: BrokerRecord, offset: number): BrokerRegistration {
   const registration = state.brokers.get(record.brokerId);
-  if (registration === undefined) return refuseRecord(record.kind, offset, record.brokerId, 'it is not registered');
-  if (registration.brokerEpoch === record.brokerEpoch) return registration;
-  const reason = `its epoch is ${registration.brokerEpoch}, not ${record.brokerEpoch}`;
-  return refuseRecord(record.kind, offset, record.brokerId, reason);
+  if (registration?.brokerEpoch === record.brokerEpoch) return registration;
+  const refuse = refuser(record, offset);
+  if (registration === undefined) return refuse('it is not registered');
+  return refuse(`its epoch is ${registration.brokerEpoch}, not ${record.brokerEpoch}`);
 }
 
 function checkDirectories(
@@ -101,11 +95,8 @@ function isId(id: number): boolean {
   return Number.isInteger(id) && id >= 0 && id < 2 ** 31;
 }
 
-function refuseRecord(
-  kind: 'RegisterBroker' | 'UnregisterBroker' | 'BrokerRegistrationChange',
-  offset: number,
-  brokerId: number,
-  reason: string,
-): never {
-  throw new ReplayError(kind, offset, `broker ${brokerId}: ${reason}`);
+function refuser({ kind, brokerId }: BrokerRecord, offset: number): (reason: string) => never {
+  return (reason) => {
+    throw new ReplayError(kind, offset, `broker ${brokerId}: ${reason}`);
+  };
 }

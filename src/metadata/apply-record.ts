@@ -1,14 +1,13 @@
 /** Finds the function that applies a record by its name: `applyTopic` applies a Topic. */
 import { must } from '../base/assert.ts';
-import * as acls from './apply-acl.ts';
 import * as brokers from './apply-broker.ts';
 import * as cluster from './apply-cluster.ts';
 import * as partitions from './apply-partition.ts';
 import * as partitionChanges from './apply-partition-changes.ts';
 import * as manyPartitions from './apply-partitions.ts';
+import * as security from './apply-security.ts';
 import * as topics from './apply-topic.ts';
 import * as transactions from './apply-transaction.ts';
-import * as users from './apply-user.ts';
 import type { MetadataRecord } from './records.ts';
 import type { StateParts } from './state-parts.ts';
 
@@ -16,7 +15,6 @@ type Apply<R> = (state: StateParts, record: R, offset: number) => void;
 type Functions = { readonly [R in MetadataRecord as `apply${R['kind']}`]: Apply<R> };
 
 const FUNCTIONS: Functions = {
-  ...acls,
   ...brokers,
   ...cluster,
   ...partitions,
@@ -24,7 +22,7 @@ const FUNCTIONS: Functions = {
   ...manyPartitions,
   ...topics,
   ...transactions,
-  ...users,
+  ...security,
 };
 const BY_KIND: ReadonlyMap<string, Apply<MetadataRecord>> = new Map(
   Object.entries(FUNCTIONS).map(([name, apply]) => [name.slice('apply'.length), apply as Apply<MetadataRecord>]),

@@ -39,16 +39,9 @@ export function brokerKindOf(registration: BrokerRegistration): 'native' | 'kafk
 }
 
 /** Read access to the brokers, live or frozen. */
-export interface BrokersView {
-  readonly size: number;
-  get(brokerId: number): BrokerRegistration | undefined;
-  /** In ascending order of id. */
-  all(): readonly BrokerRegistration[];
-  /** The kind of the cluster's brokers; null while none is registered. */
-  clusterKind(): 'native' | 'kafka' | null;
-}
+export type BrokersView = Pick<BrokerTable, 'size' | 'get' | 'all' | 'clusterKind'>;
 
-export class BrokerTable implements BrokersView {
+export class BrokerTable {
   #registrations = new Map<number, BrokerRegistration>();
   readonly #directoryOwners = new Map<Uuid, number>();
   #sorted: readonly BrokerRegistration[] | null = null;
@@ -63,6 +56,7 @@ export class BrokerTable implements BrokersView {
     return this.#registrations.get(brokerId);
   }
 
+  /** In ascending order of id. */
   all(): readonly BrokerRegistration[] {
     this.#sorted ??= [...this.#registrations.values()].sort((a, b) => a.brokerId - b.brokerId);
     return this.#sorted;
@@ -91,6 +85,7 @@ export class BrokerTable implements BrokersView {
     return this.#directoryOwners.get(directory);
   }
 
+  /** The kind of the cluster's brokers; null while none is registered. */
   clusterKind(): 'native' | 'kafka' | null {
     for (const registration of this.#registrations.values()) return brokerKindOf(registration);
     return null;

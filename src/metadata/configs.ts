@@ -2,7 +2,9 @@
  * Dynamic configs: (resource type, resource name) → key → value. The keys of a resource are an immutable map, which a write
  * replaces, so frozen views and the undo log may keep the old one. No resource has an empty map.
  */
+
 import { CowMap, type MapView } from './cow-map.ts';
+import { NO_VALUES, withValue } from './entity-tables.ts';
 import type { ConfigResourceType } from './records.ts';
 
 /** The resource name for the defaults of all brokers. */
@@ -16,28 +18,14 @@ export interface ResourceConfigs {
 }
 
 /** Read access to the configs, live or frozen. */
-export interface ConfigsView {
-  /** The number of resources with configs. */
-  readonly size: number;
-  valueOf(resourceType: ConfigResourceType, resourceName: string, name: string): string | null;
-  /** Empty if there are none. */
-  configsOf(resourceType: ConfigResourceType, resourceName: string): ReadonlyMap<string, string>;
-  /** In no particular order. */
-  all(): IterableIterator<ResourceConfigs>;
-  /** For iteration in steps: the number of shards, and the resources in one. */
-  readonly shardCount: number;
-  shard(index: number): ReadonlyMap<string, ResourceConfigs>;
-}
-
-const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
-
-class ConfigShards implements ConfigsView {
+export class ConfigsView {
   readonly #byResource: MapView<ResourceConfigs>;
 
   constructor(byResource: MapView<ResourceConfigs>) {
     this.#byResource = byResource;
   }
 
+  /** The number of resources with configs. */
   get size(): number {
     return this.#byResource.size;
   }
@@ -46,14 +34,17 @@ class ConfigShards implements ConfigsView {
     return this.configsOf(resourceType, resourceName).get(name) ?? null;
   }
 
+  /** Empty if there are none. */
   configsOf(resourceType: ConfigResourceType, resourceName: string): ReadonlyMap<string, string> {
-    return this.#byResource.get(resourceKey(resourceType, resourceName))?.values ?? NO_CONFIGS;
+    return this.#byResource.get(resourceKey(resourceType, resourceName))?.values ?? NO_VALUES;
   }
 
+  /** In no particular order. */
   all(): IterableIterator<ResourceConfigs> {
     return this.#byResource.values();
   }
 
+  /** For iteration in steps: the number of shards, and the resources in one. */
   get shardCount(): number {
     return this.#byResource.shardCount;
   }
@@ -63,7 +54,7 @@ class ConfigShards implements ConfigsView {
   }
 }
 
-export class ConfigTable extends ConfigShards {
+export class ConfigTable extends ConfigsView {
   readonly #resources: CowMap<ResourceConfigs>;
 
   constructor() {
@@ -74,10 +65,7 @@ export class ConfigTable extends ConfigShards {
 
   /** Sets one key; null deletes it. */
   set(resourceType: ConfigResourceType, resourceName: string, name: string, value: string | null): void {
-    const values = new Map(this.configsOf(resourceType, resourceName));
-    if (value === null) values.delete(name);
-    else values.set(name, value);
-    this.replace(resourceType, resourceName, values);
+    this.replace(resourceType, resourceName, withValue(this.configsOf(resourceType, resourceName), name, value));
   }
 
   /** Sets all keys of a resource at once; an empty map removes the resource. */
@@ -89,7 +77,7 @@ export class ConfigTable extends ConfigShards {
 
   /** A view that does not change with later writes. */
   freeze(): ConfigsView {
-    return new ConfigShards(this.#resources.freeze());
+    return new ConfigsView(this.#resources.freeze());
   }
 }
 

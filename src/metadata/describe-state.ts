@@ -1,9 +1,9 @@
 /** The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and tools. */
+import { compareText, sortedByKey } from '../base/text-order.ts';
 import type { StoredAcl } from './acls.ts';
 import type { BrokerRegistration } from './brokers.ts';
-import { entityKey } from './client-quotas.ts';
+import type { MapView } from './cow-map.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
-import { credentialKey } from './scram-credentials.ts';
 import type { DelegationToken, ScramCredential } from './security-records.ts';
 import type { StateView } from './state-view.ts';
 
@@ -30,41 +30,31 @@ export interface StateDescription {
 
 /** Dumps everything in one step, so not for large clusters. */
 export function describeState(view: StateView): StateDescription {
-  const configs = [...view.configs.all()].map((resource) => {
-    const values = Object.fromEntries([...resource.values].sort(byText));
-    return [`${resource.resourceType} ${resource.resourceName}`, values] as const;
-  });
+  const { clientQuotas, scramCredentials, delegationTokens, acls } = view;
+  const configs = [...view.configs.all()].map(
+    ({ resourceType, resourceName, values }) => [`${resourceType} ${resourceName}`, objectOf(values)] as const,
+  );
+  const quotas = entriesOf(clientQuotas).map(([key, { values }]) => [key, objectOf(values)] as const);
   return {
-    features: Object.fromEntries(view.features.all()),
+    features: objectOf(view.features.all()),
     brokers: view.brokers.all().map(({ registrationOffset: _, ...registration }) => registration),
     topics: [...view.topics.all()]
-      .sort((a, b) => (a.id < b.id ? -1 : 1))
+      .sort((a, b) => compareText(a.id, b.id))
       .map((topic) => ({ id: topic.id, name: topic.name, partitions: partitionsOf(view, topic) })),
-    configs: Object.fromEntries(configs.sort(byText)),
+    configs: objectOf(configs),
     nextProducerId: view.producerIds.nextProducerId,
-    ...(view.clientQuotas.size === 0 ? {} : { quotas: quotasOf(view) }),
-    ...(view.scramCredentials.size === 0 ? {} : { scram: credentialsOf(view) }),
-    ...(view.delegationTokens.size === 0 ? {} : { tokens: tokensOf(view) }),
-    ...(view.acls.size === 0 ? {} : { acls: [...view.acls.values()].sort((a, b) => (a.id < b.id ? -1 : 1)) }),
+    ...(clientQuotas.size === 0 ? {} : { quotas: objectOf(quotas) }),
+    ...(scramCredentials.size === 0 ? {} : { scram: objectOf(entriesOf(scramCredentials)) }),
+    ...(delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) }),
+    ...(acls.size === 0 ? {} : { acls: entriesOf(acls).map(([, acl]) => acl) }),
   };
 }
 
-function quotasOf({ clientQuotas }: StateView): NonNullable<StateDescription['quotas']> {
-  const all = [...clientQuotas.values()].map(({ entity, values }) => {
-    return [entityKey(entity), Object.fromEntries([...values].sort(byText))] as const;
-  });
-  return Object.fromEntries(all.sort(byText));
+/** In ascending order of key. */
+function entriesOf<V>(table: MapView<V>): (readonly [string, V])[] {
+  return sortedByKey(Array.from({ length: table.shardCount }, (_, index) => [...table.shard(index)]).flat());
 }
 
-function credentialsOf({ scramCredentials }: StateView): NonNullable<StateDescription['scram']> {
-  const all = [...scramCredentials.values()].map((each) => [credentialKey(each), each] as const);
-  return Object.fromEntries(all.sort(byText));
-}
-
-function tokensOf({ delegationTokens }: StateView): readonly DelegationToken[] {
-  return [...delegationTokens.values()].sort((a, b) => (a.tokenId < b.tokenId ? -1 : 1));
-}
-
-function byText(a: readonly [string, unknown], b: readonly [string, unknown]): number {
-  return a[0] < b[0] ? -1 : 1;
+function objectOf<V>(entries: Iterable<readonly [string, V]>): Readonly<Record<string, V>> {
+  return Object.fromEntries(sortedByKey(entries));
 }

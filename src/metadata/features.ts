@@ -1,4 +1,5 @@
 /** Finalised features: name → level. `metadata.version` is one of them. */
+import { sortedByKey } from '../base/text-order.ts';
 
 /** The feature that determines which record versions are written. */
 export const METADATA_VERSION = 'metadata.version';
@@ -54,16 +55,12 @@ export function changesMetadata(lower: number, higher: number): boolean {
 }
 
 /** Read access to the features, live or frozen. */
-export interface FeaturesView {
-  /** 0: not finalised. */
-  levelOf(name: string): number;
-  /** Names and levels in ascending order of name. */
-  all(): (readonly [name: string, level: number])[];
-}
+export type FeaturesView = Pick<FeatureTable, 'levelOf' | 'all'>;
 
-export class FeatureTable implements FeaturesView {
+export class FeatureTable {
   #levels = new Map<string, number>();
 
+  /** 0: not finalised. */
   levelOf(name: string): number {
     return this.#levels.get(name) ?? 0;
   }
@@ -73,8 +70,9 @@ export class FeatureTable implements FeaturesView {
     return this.levelOf(METADATA_VERSION);
   }
 
+  /** Names and levels in ascending order of name. */
   all(): (readonly [name: string, level: number])[] {
-    return [...this.#levels].sort(([a], [b]) => (a < b ? -1 : 1));
+    return sortedByKey(this.#levels);
   }
 
   /** Sets a level; 0 removes the feature. */

@@ -1,6 +1,7 @@
+/** Checks the numbered invariants of a state, independently of the code that changes it. For the simulator and tests. */
 import { isReservedDirectoryId } from '../base/uuid.ts';
 import { NATIVE_BROKER_FEATURE } from './brokers.ts';
-import { ELR_FEATURE } from './features.ts';
+import { ELR_FEATURE, KRAFT_VERSION } from './features.ts';
 import { effectiveTopicConfig } from './image-readers.ts';
 import { maskSize } from './isr-mask.ts';
 import { NO_LEADER } from './records.ts';
@@ -194,10 +195,7 @@ export function configsHaveTheirTopic(state: CheckedState): string[] {
   return found;
 }
 
-/** This feature is in the log of consensus, not in the metadata. */
-const KRAFT_VERSION = 'kraft.version';
-
-/** M19: the levels of features are within the ranges of all registered brokers. */
+/** M19: the levels of features are within the ranges of all registered brokers. kraft.version is not in the metadata. */
 export function featuresFitBrokers(state: CheckedState): string[] {
   const found: string[] = [];
   for (const { brokerId, features } of state.brokers.all()) {

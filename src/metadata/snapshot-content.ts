@@ -1,17 +1,12 @@
-/**
- * A frozen state as the records of its snapshot, in canonical order, so that equal states give equal records: metadata.version,
- * other features by name, brokers by id, topics by id, each with its partitions, configs by type, resource and key, producer ids,
- * ACLs, quotas, SCRAM credentials, delegation tokens. They come in slices that take a few milliseconds at most (decision D8).
- */
-import type { BrokerRegistration } from './brokers.ts';
+import { compareText, sortedByKey } from '../base/text-order.ts';
 import { ColumnSpace } from './column-space.ts';
 import type { ResourceConfigs } from './configs.ts';
+import type { MapView } from './cow-map.ts';
 import { METADATA_VERSION } from './features.ts';
 import { partitionView } from './image-readers.ts';
 import { CONFIG_RESOURCE_TYPES, type MetadataRecord, offsetSpan } from './records.ts';
 import { RunMerge } from './run-merge.ts';
 import { partitionRun } from './snapshot-partitions.ts';
-import { lengthOf, securitySteps } from './snapshot-security.ts';
 import type { StateView } from './state-view.ts';
 import { rowOf, type Topic } from './topics.ts';
 
@@ -62,14 +57,35 @@ function costOf(record: MetadataRecord): number {
   return common + Math.floor(bytes / BYTES_PER_OFFSET);
 }
 
-/** Returns one record at a time; null after a step of work without a record. */
-function* snapshotSteps(view: StateView, space: ColumnSpace): Generator<MetadataRecord | null, void, undefined> {
+/** The length of the variable data in a record. */
+export function lengthOf(record: MetadataRecord): number {
+  switch (record.kind) {
+    case 'AccessControlEntry':
+      return record.resourceName.length + record.principal.length + record.host.length;
+    case 'ClientQuota':
+      return record.entity.reduce((sum, { name }) => sum + (name?.length ?? 0), record.key.length);
+    case 'UserScramCredential':
+      return record.name.length + record.salt.length + record.storedKey.length + record.serverKey.length;
+    case 'DelegationToken':
+      return record.renewers.reduce(
+        (sum, each) => sum + each.length + 1,
+        record.owner.length + record.requester.length,
+      );
+    default:
+      return 0;
+  }
+}
+
+/** One record at a time; null after a step of work without a record. */
+type Steps = Generator<MetadataRecord | null, void, undefined>;
+
+function* snapshotSteps(view: StateView, space: ColumnSpace): Steps {
   const version = view.features.levelOf(METADATA_VERSION);
   if (version !== 0) yield { kind: 'FeatureLevel', name: METADATA_VERSION, level: version };
   for (const [name, level] of view.features.all()) {
     if (name !== METADATA_VERSION) yield { kind: 'FeatureLevel', name, level };
   }
-  for (const broker of view.brokers.all()) yield registrationRecord(broker);
+  for (const { registrationOffset: _, ...broker } of view.brokers.all()) yield { kind: 'RegisterBroker', ...broker };
   yield* topicSteps(view, space);
   yield* configSteps(view);
   const { nextProducerId } = view.producerIds;
@@ -77,14 +93,9 @@ function* snapshotSteps(view: StateView, space: ColumnSpace): Generator<Metadata
   yield* securitySteps(view);
 }
 
-function* topicSteps(view: StateView, space: ColumnSpace): Generator<MetadataRecord | null, void, undefined> {
+function* topicSteps(view: StateView, space: ColumnSpace): Steps {
   const order = new RunMerge<Topic>((a, b) => compareText(a.id, b.id));
-  for (let shard = 0; shard < view.topics.shardCount; shard++) {
-    const topics = view.topics.shard(shard);
-    if (topics.size === 0) continue;
-    order.add(topics.values());
-    if (topics.size > 1) yield null;
-  }
+  yield* addShards(order, view.topics, (shard) => shard.values());
   for (let topic = order.take(); topic !== undefined; topic = order.take()) {
     yield { kind: 'Topic', name: topic.name, topicId: topic.id };
     for (let next = 0; next < topic.partitionCount; ) {
@@ -95,28 +106,46 @@ function* topicSteps(view: StateView, space: ColumnSpace): Generator<MetadataRec
   }
 }
 
-function* configSteps(view: StateView): Generator<MetadataRecord | null, void, undefined> {
-  const order = new RunMerge<ResourceConfigs>((a, b) => {
-    const byType = CONFIG_RESOURCE_TYPES[a.resourceType] - CONFIG_RESOURCE_TYPES[b.resourceType];
-    return byType !== 0 ? byType : compareText(a.resourceName, b.resourceName);
-  });
-  for (let shard = 0; shard < view.configs.shardCount; shard++) {
-    const resources = view.configs.shard(shard);
-    if (resources.size === 0) continue;
-    order.add(resources.values());
-    if (resources.size > 1) yield null;
-  }
+function* configSteps({ configs }: StateView): Steps {
+  const order = new RunMerge<ResourceConfigs>(
+    (a, b) =>
+      CONFIG_RESOURCE_TYPES[a.resourceType] - CONFIG_RESOURCE_TYPES[b.resourceType] ||
+      compareText(a.resourceName, b.resourceName),
+  );
+  yield* addShards(order, configs, (shard) => shard.values());
   for (let resource = order.take(); resource !== undefined; resource = order.take()) {
-    const { resourceType, resourceName } = resource;
-    for (const [name, value] of [...resource.values].sort(([a], [b]) => compareText(a, b))) {
-      yield { kind: 'Config', resourceType, resourceName, name, value };
-    }
+    const { resourceType, resourceName, values } = resource;
+    for (const [name, value] of sortedByKey(values)) yield { kind: 'Config', resourceType, resourceName, name, value };
   }
 }
 
-function registrationRecord(broker: BrokerRegistration): MetadataRecord {
-  const { registrationOffset: _, ...registration } = broker;
-  return { kind: 'RegisterBroker', ...registration };
+function* securitySteps({ acls, clientQuotas, scramCredentials, delegationTokens }: StateView): Steps {
+  yield* entitySteps(acls, (acl) => [{ kind: 'AccessControlEntry', ...acl }]);
+  yield* entitySteps(clientQuotas, ({ entity, values }) =>
+    sortedByKey(values).map(([key, value]) => ({ kind: 'ClientQuota', entity, key, value })),
+  );
+  yield* entitySteps(scramCredentials, (credential) => [{ kind: 'UserScramCredential', ...credential }]);
+  yield* entitySteps(delegationTokens, (token) => [{ kind: 'DelegationToken', ...token }]);
+}
+
+/** The records of a table's entities, in the order of their keys. */
+function* entitySteps<T>(table: MapView<T>, recordsOf: (entity: T) => readonly MetadataRecord[]): Steps {
+  const order = new RunMerge<readonly [string, T]>(([a], [b]) => compareText(a, b));
+  yield* addShards(order, table, (shard) => shard.entries());
+  for (let entry = order.take(); entry !== undefined; entry = order.take()) yield* recordsOf(entry[1]);
+}
+
+/** Sorts the items of one shard in each step. */
+function* addShards<T, Item>(
+  order: RunMerge<Item>,
+  table: Pick<MapView<T>, 'shardCount' | 'shard'>,
+  itemsOf: (shard: ReadonlyMap<string, T>) => Iterable<Item>,
+): Steps {
+  for (let index = 0; index < table.shardCount; index++) {
+    const shard = table.shard(index);
+    order.add(itemsOf(shard));
+    if (shard.size > 1) yield null;
+  }
 }
 
 function singleRecord(view: StateView, topic: Topic, partition: number): MetadataRecord {
@@ -125,9 +154,4 @@ function singleRecord(view: StateView, topic: Topic, partition: number): Metadat
     topicId: topic.id,
     ...partitionView(view.partitions, rowOf(topic, partition), partition),
   };
-}
-
-/** Compares by code units, which gives the same order everywhere. Locales do not. */
-function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -1,13 +1,10 @@
 /** The parts of the metadata state, for the functions that apply and undo records. */
 import { AclTable } from './acls.ts';
 import { BrokerTable } from './brokers.ts';
-import { ClientQuotaTable } from './client-quotas.ts';
 import { ConfigTable } from './configs.ts';
-import { DelegationTokenTable } from './delegation-tokens.ts';
+import { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './entity-tables.ts';
 import { FeatureTable } from './features.ts';
 import { PartitionTable } from './partition-table.ts';
-import { ProducerIds } from './producer-ids.ts';
-import { ScramCredentialTable } from './scram-credentials.ts';
 import { type Topic, TopicTable } from './topics.ts';
 import { UndoLog } from './undo-log.ts';
 
@@ -25,16 +22,17 @@ export interface StateOptions {
 }
 
 export class StateParts {
-  readonly features: FeatureTable = new FeatureTable();
-  readonly brokers: BrokerTable = new BrokerTable();
-  readonly topics: TopicTable = new TopicTable();
+  readonly features = new FeatureTable();
+  readonly brokers = new BrokerTable();
+  readonly topics = new TopicTable();
   readonly partitions: PartitionTable;
-  readonly configs: ConfigTable = new ConfigTable();
-  readonly producerIds: ProducerIds = new ProducerIds();
-  readonly acls: AclTable = new AclTable();
-  readonly clientQuotas: ClientQuotaTable = new ClientQuotaTable();
-  readonly scramCredentials: ScramCredentialTable = new ScramCredentialTable();
-  readonly delegationTokens: DelegationTokenTable = new DelegationTokenTable();
+  readonly configs = new ConfigTable();
+  /** The first id of the next block; null: no block was handed out yet. */
+  readonly producerIds: { nextProducerId: number | null } = { nextProducerId: null };
+  readonly acls = new AclTable();
+  readonly clientQuotas = new ClientQuotaTable();
+  readonly scramCredentials = new ScramCredentialTable();
+  readonly delegationTokens = new DelegationTokenTable();
   readonly undo: UndoLog;
   /** Oldest first. */
   readonly pendingRemovals: PendingRemoval[] = [];

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MutationQuotas } from '../../src/controller/mutation-quotas.ts';
-import { ClientQuotaTable } from '../../src/metadata/client-quotas.ts';
+import { ClientQuotaTable } from '../../src/metadata/entity-tables.ts';
 
 const KEY = 'controller_mutation_rate';
 const BURST_SECONDS = 11;

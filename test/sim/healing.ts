@@ -5,7 +5,7 @@
  * leaders after a request. At last, if there are observers, the same checks once more without the leader.
  */
 
-import { hasExpired } from '../../src/metadata/delegation-tokens.ts';
+import { hasExpired } from '../../src/metadata/entity-tables.ts';
 import { formatImageHash, imageHash } from '../../src/metadata/image-hash.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { HealingTrial, type TrialHost } from './healing-trial.ts';

@@ -1,7 +1,7 @@
 /** Logging in with a delegation token, as Kafka's clients do with `tokenauth="true"`. */
 import { createHash, createHmac } from 'node:crypto';
 import { beforeEach, expect, test } from 'vitest';
-import { DelegationTokenTable } from '../../../src/metadata/delegation-tokens.ts';
+import { DelegationTokenTable } from '../../../src/metadata/entity-tables.ts';
 import type { SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownTokens } from '../../../src/net/sasl/known-tokens.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';

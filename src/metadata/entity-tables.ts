@@ -1,0 +1,81 @@
+/**
+ * The tables of small entities: quotas, SCRAM credentials and delegation tokens. ACLs and settings have files of their own.
+ * An entity is an immutable value, which a write replaces. So frozen views and the undo log may keep the old one.
+ */
+import { CowMap } from './cow-map.ts';
+import type { DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from './security-records.ts';
+
+/** Entities by a key. `Id`: the properties of an entity that the key is made from. */
+export abstract class EntityTable<Entity extends Id, Id> extends CowMap<Entity> {
+  protected abstract readonly keyOf: (id: Id) => string;
+
+  /** Adds or replaces an entity. */
+  put(entity: Entity): void {
+    this.set(this.keyOf(entity), entity);
+  }
+
+  /** Removes the entity with this id or key. */
+  remove(which: Id | string): void {
+    this.delete(typeof which === 'string' ? which : this.keyOf(which));
+  }
+}
+
+/** The values of a resource without settings, or of a client without quotas. Such entities are not stored. */
+export const NO_VALUES: ReadonlyMap<string, never> = new Map<string, never>();
+
+/** A copy of the values with one of them changed; null deletes it. */
+export function withValue<V>(values: ReadonlyMap<string, V>, name: string, value: V | null): ReadonlyMap<string, V> {
+  const changed = new Map(values);
+  if (value === null) changed.delete(name);
+  else changed.set(name, value);
+  return changed;
+}
+
+export interface EntityQuotas {
+  readonly entity: QuotaEntity;
+  readonly values: ReadonlyMap<string, number>;
+}
+
+export function entityKey(entity: QuotaEntity): string {
+  return JSON.stringify(entity.map(({ type, name }) => [type, name]));
+}
+
+export class ClientQuotaTable extends CowMap<EntityQuotas> {
+  valuesOf(entity: QuotaEntity): ReadonlyMap<string, number> {
+    return this.get(entityKey(entity))?.values ?? NO_VALUES;
+  }
+
+  /** Sets one value; null deletes it. */
+  change(entity: QuotaEntity, key: string, value: number | null): void {
+    this.replace(entity, withValue(this.valuesOf(entity), key, value));
+  }
+
+  /** Sets all values of an entity at once. */
+  replace(entity: QuotaEntity, values: ReadonlyMap<string, number>): void {
+    if (values.size === 0) this.delete(entityKey(entity));
+    else this.set(entityKey(entity), { entity, values });
+  }
+}
+
+type CredentialId = Pick<ScramCredential, 'name' | 'mechanism'>;
+
+export function credentialKey({ name, mechanism }: CredentialId): string {
+  return `${mechanism} ${name}`;
+}
+
+export class ScramCredentialTable extends EntityTable<ScramCredential, CredentialId> {
+  protected readonly keyOf = credentialKey;
+
+  of(name: string, mechanism: ScramMechanism): ScramCredential | null {
+    return this.get(credentialKey({ name, mechanism })) ?? null;
+  }
+}
+
+export class DelegationTokenTable extends EntityTable<DelegationToken, DelegationToken> {
+  protected readonly keyOf = ({ tokenId }: DelegationToken): string => tokenId;
+}
+
+/** An expired token can no longer be used to log in, nor be renewed. */
+export function hasExpired({ expiryTimestampMs, maxTimestampMs }: DelegationToken, nowMs: number): boolean {
+  return Math.min(expiryTimestampMs, maxTimestampMs) < nowMs;
+}
