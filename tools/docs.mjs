@@ -135,7 +135,7 @@ function settingsTable(section) {
   );
 }
 
-/** @param {ReadonlyMap<string, import('../dist/controller/other-configs.js').OtherSetting>} settings */
+/** @param {import('../dist/controller/setting-types.js').Settings} settings */
 function otherSettingsTable(settings) {
   return table(
     ['setting', 'what it does', 'default', 'allowed'],

@@ -6,9 +6,10 @@
  * from an earlier release never prevents another change. (3) While ELR is on, partitions whose ISR is large enough for the
  * new min.insync.replicas lose their ELR in the same unit.
  */
+
 import { assertNever } from '../base/assert.ts';
 import { type Failure, failure } from '../base/error.ts';
-import { DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
+import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../metadata/features.ts';
 import type { ConfigRecord } from '../metadata/records.ts';
 import type {
@@ -22,18 +23,18 @@ import type {
 import { BatchBuilder } from './batch-builder.ts';
 import { brokerConfigProblem } from './broker-configs.ts';
 import { brokerConfigConflict } from './broker-conflicts.ts';
-import { ChangedConfigs } from './changed-configs.ts';
-import { defaultListOf, resourceProblem, settingProblem, unknownSettingProblem } from './config-resources.ts';
+import { defaultListOf, IN_WORDS, resourceProblem, SETTINGS } from './config-resources.ts';
 import type { Decision } from './context.ts';
 import { clearFilledElrs } from './filled-elrs.ts';
 import { topicSettingsFor } from './former-topic-settings.ts';
 import { valueSizeProblem } from './kafka-size.ts';
-import { groupConflict, groupRangeProblem } from './other-configs.ts';
+import { groupConflict, otherConfigProblem } from './other-configs.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 import { settingPolicy } from './policies.ts';
+import { repeatedIn } from './repeated.ts';
 import { lastBatch } from './row-scan.ts';
-import { itemsOf } from './setting-types.ts';
-import { brokersProblem, type TopicSetting, topicConfigProblem } from './topic-configs.ts';
+import { itemsOf, type Settings } from './setting-types.ts';
+import { brokersProblem, topicConfigProblem } from './topic-configs.ts';
 import { topicConfigConflict } from './topic-conflicts.ts';
 import { elrEnabled, MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
 
@@ -60,23 +61,23 @@ export function mayAllowUncleanElections(command: Alteration): boolean {
   );
 }
 
-/** A setting and its new value; null removes it. */
-type Wanted = Pick<ConfigRecord, 'name' | 'value'>;
+/** A setting and its new value; null removes it. `isLeftOut`: it has no value on purpose. */
+type Wanted = Pick<ConfigRecord, 'name' | 'value'> & { readonly isLeftOut?: boolean };
 
 class ConfigAlteration {
   readonly results: AlteredResource[] = [];
   readonly #decision: Decision;
   readonly #validateOnly: boolean;
   readonly #builder: BatchBuilder;
-  readonly #after: ChangedConfigs;
-  readonly #topicSettings: ReadonlyMap<string, TopicSetting>;
+  /** The new values by {@link settingKey}, because the records of the unit are not applied yet. */
+  readonly #written = new Map<string, string | null>();
+  readonly #topicSettings: Settings;
   #changesMinIsr = false;
 
   constructor(decision: Decision, validateOnly: boolean) {
     this.#decision = decision;
     this.#validateOnly = validateOnly;
     this.#builder = new BatchBuilder(decision.options);
-    this.#after = new ChangedConfigs(decision.state.configs);
     this.#topicSettings = topicSettingsFor(decision.state.brokers);
   }
 
@@ -90,7 +91,7 @@ class ConfigAlteration {
 
   *change({ resources }: IncrementalAlterConfigsCommand): Steps {
     yield* this.#each(resources, ({ configs, ...resource }) => {
-      const wanted: (Wanted & { readonly isLeftOut?: boolean })[] = [];
+      const wanted: Wanted[] = [];
       for (const change of configs) {
         const value = this.#changed(resource, change);
         if (value !== null && typeof value === 'object') return value;
@@ -100,22 +101,20 @@ class ConfigAlteration {
     });
   }
 
-  /** `wantedOf`: the new settings of a resource; `isLeftOut`: it has no value on purpose. */
+  /** `wantedOf`: the new settings of a resource. */
   *#each<R extends ConfigResource & { readonly configs: readonly { readonly name: string }[] }>(
     resources: readonly R[],
-    wantedOf: (resource: R) => readonly (Wanted & { readonly isLeftOut?: boolean })[] | Failure,
+    wantedOf: (resource: R) => readonly Wanted[] | Failure,
   ): Steps {
-    const counts = new Map<string, number>();
     const keyOf = ({ resourceType, resourceName }: ConfigResource): string => `${resourceType}/${resourceName}`;
-    for (const resource of resources) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
+    const repeated = repeatedIn(resources.map(keyOf));
     let worked = 0;
     for (const resource of resources) {
       if (++worked % RESOURCES_PER_STEP === 0) yield [];
       const { resourceType, resourceName } = resource;
-      const problem =
-        (counts.get(keyOf(resource)) ?? 0) > 1
-          ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
-          : twice(resource.configs);
+      const problem = repeated.has(keyOf(resource))
+        ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
+        : twice(resource.configs);
       const wanted = problem ?? wantedOf(resource);
       const records = 'code' in wanted ? wanted : this.#records(resource, wanted);
       this.results.push({ resourceType, resourceName, failure: 'code' in records ? records : null });
@@ -123,15 +122,20 @@ class ConfigAlteration {
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
         this.#builder.add(record);
-        this.#after.note(record);
+        this.#written.set(settingKey(resourceType, resourceName, record.name), record.value);
         if (record.name === MIN_INSYNC_REPLICAS) this.#changesMinIsr = true;
       }
     }
     if (this.#changesMinIsr && elrEnabled(this.#decision)) {
-      yield* clearFilledElrs(this.#decision, this.#after, this.#builder);
+      yield* clearFilledElrs(this.#decision, { valueOf: this.#valueAfter }, this.#builder);
     }
     yield* lastBatch(this.#builder);
   }
+
+  readonly #valueAfter: ConfigsView['valueOf'] = (...setting) => {
+    const written = this.#written.get(settingKey(...setting));
+    return written === undefined ? this.#decision.state.configs.valueOf(...setting) : written;
+  };
 
   #configsOf({ resourceType, resourceName }: ConfigResource): ReadonlyMap<string, string> {
     return this.#decision.state.configs.configsOf(resourceType, resourceName);
@@ -147,10 +151,7 @@ class ConfigAlteration {
       case 'APPEND':
       case 'SUBTRACT': {
         const unset = defaultListOf(resource.resourceType, name);
-        if (unset === null) {
-          const message = `'${name}' is no list that items can be added to or taken from; set it as a whole`;
-          return unknownSettingProblem(resource.resourceType, name) ?? failure('INVALID_CONFIG', message);
-        }
+        if (typeof unset === 'object') return unset;
         const current = this.#configsOf(resource).get(name) ?? null;
         const items = itemsOf(current ?? unset);
         const known = new Set(items);
@@ -166,10 +167,7 @@ class ConfigAlteration {
     }
   }
 
-  #records(
-    resource: ConfigResource,
-    wanted: readonly (Wanted & { readonly isLeftOut?: boolean })[],
-  ): readonly ConfigRecord[] | Failure {
+  #records(resource: ConfigResource, wanted: readonly Wanted[]): readonly ConfigRecord[] | Failure {
     const { resourceType, resourceName } = resource;
     const before = this.#configsOf(resource);
     // Settings of an unregistered broker can still be deleted.
@@ -226,7 +224,7 @@ class ConfigAlteration {
     if (type === 'TOPIC')
       return topicConfigProblem(name, value, this.#topicSettings) ?? brokersProblem(kind, name, value);
     const range = type === 'GROUP' ? this.#decision.options.groupRanges.get(name) : undefined;
-    const problem = range === undefined ? settingProblem(type, name, value) : groupRangeProblem(name, value, range);
+    const problem = otherConfigProblem(SETTINGS[type], IN_WORDS[type], name, value, range);
     return problem ?? (kind === 'kafka' ? valueSizeProblem(name, value) : null);
   }
 
@@ -252,11 +250,11 @@ class ConfigAlteration {
   }
 }
 
+function settingKey(resourceType: string, resourceName: string, name: string): string {
+  return `${resourceType}/${resourceName}/${name}`;
+}
+
 function twice(configs: readonly { readonly name: string }[]): Failure | null {
-  const seen = new Set<string>();
-  for (const { name } of configs) {
-    if (seen.has(name)) return failure('INVALID_REQUEST', `the setting '${name}' is given twice`);
-    seen.add(name);
-  }
-  return null;
+  const [name] = repeatedIn(configs.map((config) => config.name));
+  return name === undefined ? null : failure('INVALID_REQUEST', `the setting '${name}' is given twice`);
 }

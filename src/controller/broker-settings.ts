@@ -2,6 +2,7 @@
  * Settings that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and defaults
  * are those of Kafka 4.4. Other brokers may have others.
  */
+import { sortedByKey } from '../base/text-order.ts';
 import {
   ANY_LIST,
   BOOLEAN,
@@ -12,19 +13,11 @@ import {
   NUMBER,
   oneOf,
   SECRET,
+  type Settings,
   type SettingValues,
+  setting,
   TEXT,
 } from './setting-types.ts';
-
-export interface BrokerSetting {
-  readonly values: SettingValues;
-  /** null: there is no default. */
-  readonly defaultValue: string | null;
-  /** What it does, as a sentence. */
-  readonly what: string;
-  /** It can be set only for single brokers. */
-  readonly isForSingleBrokers: boolean;
-}
 
 const MAX_INT = '2147483647';
 const MAX_LONG = '9223372036854775807';
@@ -252,12 +245,13 @@ const FOR_SINGLE_BROKERS: readonly Row[] = [
   ['ssl.truststore.type', TEXT, 'JKS', 'The format of that file: JKS, PKCS12 or PEM.'],
 ];
 
-/** All except the defaults for topics, in ascending order of name. */
-export const OWN_BROKER_SETTINGS: ReadonlyMap<string, BrokerSetting> = new Map(
-  [...FOR_ALL, ...FOR_SINGLE_BROKERS]
-    .map(([name, values, defaultValue, what]): [string, BrokerSetting] => {
-      const isForSingleBrokers = FOR_SINGLE_BROKERS.some(([single]) => single === name);
-      return [name, { values, defaultValue, what, isForSingleBrokers }];
-    })
-    .sort(([a], [b]) => (a < b ? -1 : 1)),
+/** All except the defaults for topics. */
+export const OWN_BROKER_SETTINGS: Settings = new Map(
+  sortedByKey([...FOR_ALL, ...FOR_SINGLE_BROKERS]).map(([name, values, defaultValue, what]) => [
+    name,
+    setting(values, defaultValue, { what }),
+  ]),
 );
+
+/** The settings that can be set only for single brokers. */
+export const SINGLE_BROKER_SETTINGS: ReadonlySet<string> = new Set(FOR_SINGLE_BROKERS.map(([name]) => name));

@@ -1,16 +1,26 @@
 /** The resources that can have settings, and which settings each type has. */
+
 import { assertNever } from '../base/assert.ts';
 import { type Failure, failure } from '../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
 import type { ConfigResourceType } from '../metadata/records.ts';
 import type { ConfigResource } from '../schema/commands/commands.ts';
 import type { Asked } from './answer-steps.ts';
-import { defaultBrokerList } from './broker-configs.ts';
-import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, type OtherSetting, otherConfigProblem } from './other-configs.ts';
+import { BROKER_SETTINGS } from './broker-configs.ts';
+import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, otherConfigProblem } from './other-configs.ts';
+import type { Settings } from './setting-types.ts';
 import { TOPIC_SETTINGS, topicConfigProblem } from './topic-configs.ts';
 
-/** The types of resources whose settings are all known. */
-export type OtherResourceType = Exclude<ConfigResourceType, 'BROKER'>;
+/** The known settings for each type of resource. Brokers may have others. */
+export const SETTINGS: Readonly<Record<ConfigResourceType, Settings>> = {
+  TOPIC: TOPIC_SETTINGS,
+  BROKER: BROKER_SETTINGS,
+  GROUP: GROUP_SETTINGS,
+  CLIENT_METRICS: CLIENT_METRICS_SETTINGS,
+};
+
+/** The types of resources as messages name them. */
+export const IN_WORDS = { GROUP: 'a group', CLIENT_METRICS: 'client metrics' } as const;
 
 /** Why there is no such resource, or null if there is one. */
 export function resourceProblem(
@@ -36,44 +46,21 @@ export function resourceProblem(
     case 'CLIENT_METRICS':
     case 'GROUP':
       if (resourceName !== '') return null;
-      return failure('INVALID_REQUEST', `settings of ${whatIs(resourceType)} need its name; there are none for all`);
+      return failure('INVALID_REQUEST', `settings of ${IN_WORDS[resourceType]} need its name; there are none for all`);
     default:
       return assertNever(resourceType);
   }
 }
 
-/** Why the resource cannot have this value, or null if it can. */
-export function settingProblem(type: OtherResourceType, name: string, value: string | null): Failure | null {
-  switch (type) {
-    case 'TOPIC':
-      return topicConfigProblem(name, value);
-    case 'CLIENT_METRICS':
-      return otherConfigProblem(CLIENT_METRICS_SETTINGS, whatIs(type), name, value);
-    case 'GROUP':
-      return otherConfigProblem(GROUP_SETTINGS, whatIs(type), name, value);
-    default:
-      return assertNever(type);
-  }
+/** The default of a list, or why items cannot be added to this setting or taken from it. */
+export function defaultListOf(type: ConfigResourceType, name: string): string | Failure {
+  const known = SETTINGS[type].get(name);
+  if (known?.values.type === 'LIST' && known.defaultValue !== null) return known.defaultValue;
+  const message = `'${name}' is no list that items can be added to or taken from; set it as a whole`;
+  return (known === undefined ? unknownSettingProblem(type, name) : null) ?? failure('INVALID_CONFIG', message);
 }
 
-/** Why there is no such setting; null if there is one, or may be. */
-export function unknownSettingProblem(type: ConfigResourceType, name: string): Failure | null {
-  return type === 'BROKER' || otherSettingsOf(type).has(name) ? null : settingProblem(type, name, '');
-}
-
-/** The default of a list; null: the setting is not a list. */
-export function defaultListOf(type: ConfigResourceType, name: string): string | null {
-  if (type === 'BROKER') return defaultBrokerList(name);
-  const setting = otherSettingsOf(type).get(name);
-  return setting?.values.type === 'LIST' ? setting.defaultValue : null;
-}
-
-/** All settings for a type of resource. */
-export function otherSettingsOf(type: OtherResourceType): ReadonlyMap<string, OtherSetting> {
-  if (type === 'TOPIC') return TOPIC_SETTINGS;
-  return type === 'GROUP' ? GROUP_SETTINGS : CLIENT_METRICS_SETTINGS;
-}
-
-function whatIs(type: 'CLIENT_METRICS' | 'GROUP'): string {
-  return type === 'GROUP' ? 'a group' : 'client metrics';
+function unknownSettingProblem(type: ConfigResourceType, name: string): Failure | null {
+  if (type === 'BROKER') return null;
+  return type === 'TOPIC' ? topicConfigProblem(name, '') : otherConfigProblem(SETTINGS[type], IN_WORDS[type], name, '');
 }

@@ -1,6 +1,8 @@
 /** DescribeConfigs: settings with their effective value and its source. */
+
 import { assertNever } from '../base/assert.ts';
 import { isSecretSetting } from '../base/secret-settings.ts';
+import { sortedByKey } from '../base/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
 import type { ConfigResourceType } from '../metadata/records.ts';
 import type {
@@ -12,19 +14,18 @@ import type {
 } from '../schema/commands/commands.ts';
 import { AnswerRoom } from './answer-room.ts';
 import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from './answer-steps.ts';
-import { BROKER_SETTINGS, typeOfBrokerSetting } from './broker-configs.ts';
-import { otherSettingsOf, resourceProblem } from './config-resources.ts';
+import { BROKER_SETTINGS } from './broker-configs.ts';
+import { SINGLE_BROKER_SETTINGS } from './broker-settings.ts';
+import { resourceProblem, SETTINGS } from './config-resources.ts';
 import { FORMER_TOPIC_SETTINGS, topicSettingsFor } from './former-topic-settings.ts';
 import { brokerSettingFor, CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, HIDDEN_GROUP_SETTINGS } from './other-configs.ts';
-import { TEXT, wantedOf } from './setting-types.ts';
-import { TOPIC_SETTINGS, type TopicSetting } from './topic-configs.ts';
+import { type Setting, TEXT, wantedOf } from './setting-types.ts';
+import { TOPIC_SETTINGS } from './topic-configs.ts';
 import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
 
-const UNKNOWN: Pick<TopicSetting, 'values' | 'brokerSetting'> & { readonly defaultValue: null } = {
-  values: TEXT,
-  defaultValue: null,
-  brokerSetting: null,
-};
+type Context = Pick<Asked, 'state' | 'options'>;
+
+const UNKNOWN: Omit<Setting, 'what'> = { values: TEXT, defaultValue: null, brokerSetting: null };
 
 /** The work to describe and send one setting of a resource. */
 const DESCRIBE = 1_000;
@@ -55,7 +56,7 @@ function* describedResources(
   return null;
 }
 
-function settingsOf(context: Pick<Asked, 'state' | 'options'>, resource: ConfigResource): readonly ConfigDescription[] {
+function settingsOf(context: Context, resource: ConfigResource): readonly ConfigDescription[] {
   switch (resource.resourceType) {
     case 'TOPIC':
       return topicSettings(context, resource.resourceName);
@@ -71,18 +72,18 @@ function settingsOf(context: Pick<Asked, 'state' | 'options'>, resource: ConfigR
 }
 
 /** The effective settings of a topic without settings of its own. */
-export function defaultTopicConfigs(context: Pick<Asked, 'state' | 'options'>): readonly ConfigDescription[] {
+export function defaultTopicConfigs(context: Context): readonly ConfigDescription[] {
   // No topic has an empty name.
   return topicSettings(context, '');
 }
 
-function topicSettings(context: Pick<Asked, 'state' | 'options'>, topic: string): ConfigDescription[] {
+function topicSettings(context: Context, topic: string): ConfigDescription[] {
   const { configs, brokers } = context.state;
-  const settings = new Map<string, TopicSetting | undefined>(topicSettingsFor(brokers));
+  const settings = new Map<string, Setting | undefined>(topicSettingsFor(brokers));
   // Clusters that were migrated from Kafka's controllers may have others.
   const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !settings.has(name));
   for (const name of others) settings.set(name, FORMER_TOPIC_SETTINGS.get(name));
-  const sorted = others.length === 0 ? [...settings] : [...settings].sort(([a], [b]) => (a < b ? -1 : 1));
+  const sorted = others.length === 0 ? [...settings] : sortedByKey(settings);
   return sorted.map(([name, { values, defaultValue, brokerSetting } = UNKNOWN]) => {
     const source = brokerSetting ?? name;
     const dynamic = brokerSetting === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
@@ -96,7 +97,7 @@ function topicSettings(context: Pick<Asked, 'state' | 'options'>, topic: string)
 }
 
 /** The value in this controller's configuration, for settings that the controller itself uses; null: Kafka's default. */
-function ownFile({ options }: Pick<Asked, 'state' | 'options'>, name: string): string | null {
+function ownFile({ options }: Context, name: string): string | null {
   const values: Readonly<Record<string, string>> = {
     [MIN_INSYNC_REPLICAS]: String(options.minInsyncReplicas),
     [UNCLEAN_LEADER_ELECTION]: String(options.uncleanLeaderElection),
@@ -105,7 +106,7 @@ function ownFile({ options }: Pick<Asked, 'state' | 'options'>, name: string): s
   return value === TOPIC_SETTINGS.get(name)?.defaultValue ? null : value;
 }
 
-function brokerSettings(context: Pick<Asked, 'state' | 'options'>, brokerId: string): ConfigDescription[] {
+function brokerSettings(context: Context, brokerId: string): ConfigDescription[] {
   const { state } = context;
   const isForAll = brokerId === DEFAULT_BROKER_RESOURCE;
   const defaults = state.configs.configsOf('BROKER', DEFAULT_BROKER_RESOURCE);
@@ -113,12 +114,12 @@ function brokerSettings(context: Pick<Asked, 'state' | 'options'>, brokerId: str
   // Settings for single brokers are usually in the brokers' own files, which are not known here.
   const unset =
     state.brokers.clusterKind() === 'kafka'
-      ? [...BROKER_SETTINGS].filter(([, known]) => !known.isForSingleBrokers)
+      ? [...BROKER_SETTINGS.keys()].filter((name) => !SINGLE_BROKER_SETTINGS.has(name))
       : [];
   const decided = [MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION].filter(
     (name) => isForAll && ownFile(context, name) !== null,
   );
-  const names = [...own.keys(), ...defaults.keys(), ...unset.map(([name]) => name), ...decided];
+  const names = [...own.keys(), ...defaults.keys(), ...unset, ...decided];
   return [...new Set(names)].sort().map((name) =>
     described(name, typeOfBrokerSetting(name), isSecretSetting(name), [
       { name, value: own.get(name) ?? null, source: 'DYNAMIC_BROKER_CONFIG' },
@@ -129,7 +130,11 @@ function brokerSettings(context: Pick<Asked, 'state' | 'options'>, brokerId: str
   );
 }
 
-function groupSettings({ state }: Pick<Asked, 'state' | 'options'>, group: string): ConfigDescription[] {
+function typeOfBrokerSetting(name: string): ConfigDescription['type'] {
+  return isSecretSetting(name) ? 'PASSWORD' : (BROKER_SETTINGS.get(name)?.values.type ?? 'STRING');
+}
+
+function groupSettings({ state }: Context, group: string): ConfigDescription[] {
   const own = state.configs.configsOf('GROUP', group);
   const shown = [...GROUP_SETTINGS].filter(([name]) => own.has(name) || !HIDDEN_GROUP_SETTINGS.has(name));
   return shown.map(([name, { values, defaultValue }]) => {
@@ -144,7 +149,7 @@ function groupSettings({ state }: Pick<Asked, 'state' | 'options'>, group: strin
   });
 }
 
-function clientMetricsSettings({ state }: Pick<Asked, 'state' | 'options'>, name: string): ConfigDescription[] {
+function clientMetricsSettings({ state }: Context, name: string): ConfigDescription[] {
   const own = state.configs.configsOf('CLIENT_METRICS', name);
   return [...CLIENT_METRICS_SETTINGS].map(([setting, { values, defaultValue }]) =>
     described(setting, values.type, false, [
@@ -156,7 +161,7 @@ function clientMetricsSettings({ state }: Pick<Asked, 'state' | 'options'>, name
 
 /** Adds what the setting does and which values it accepts. */
 function withDocumentation(type: ConfigResourceType, config: ConfigDescription): ConfigDescription {
-  const known = (type === 'BROKER' ? BROKER_SETTINGS : otherSettingsOf(type)).get(config.name);
+  const known = SETTINGS[type].get(config.name);
   return known === undefined
     ? config
     : { ...config, documentation: `${known.what} It takes ${wantedOf(known.values)}.` };

@@ -2,10 +2,12 @@
  * Topic settings that Kafka 4.0 removed. Topics of older clusters have them, and brokers of 3.x still use them. They can be
  * set while such a broker is registered. Stored values stay, are shown, and can be deleted.
  */
+
+import { sortedByKey } from '../base/text-order.ts';
 import type { BrokersView } from '../metadata/brokers.ts';
 import { METADATA_VERSION } from '../metadata/features.ts';
-import { BOOLEAN, long, type SettingValues } from './setting-types.ts';
-import { TOPIC_SETTINGS, type TopicSetting } from './topic-configs.ts';
+import { BOOLEAN, long, type Settings, type SettingValues, setting, settingsOf } from './setting-types.ts';
+import { TOPIC_SETTINGS } from './topic-configs.ts';
 
 /** The newest metadata.version that every broker of Kafka 4.0 supports, and no broker of 3.x. */
 const KAFKA_4 = 25;
@@ -34,42 +36,25 @@ const FORMAT: SettingValues = {
   },
 };
 
-export const FORMER_TOPIC_SETTINGS: ReadonlyMap<string, TopicSetting> = new Map([
-  [
-    'message.downconversion.enable',
-    {
-      values: BOOLEAN,
-      defaultValue: 'true',
-      brokerSetting: 'log.message.downconversion.enable',
-      what: 'Whether brokers of Kafka 3 convert records for consumers that only know older formats.',
-    },
-  ],
-  [
-    'message.format.version',
-    {
-      values: FORMAT,
-      defaultValue: '3.0-IV1',
-      brokerSetting: 'log.message.format.version',
-      what: 'The format in which brokers of Kafka 2 keep records.',
-    },
-  ],
-  [
-    'message.timestamp.difference.max.ms',
-    {
-      values: long(0n),
-      defaultValue: '9223372036854775807',
-      brokerSetting: 'log.message.timestamp.difference.max.ms',
-      what: "How far a record's timestamp may differ from the clock of a broker of Kafka 3.",
-    },
-  ],
-]);
+export const FORMER_TOPIC_SETTINGS = settingsOf({
+  'message.downconversion.enable': setting(BOOLEAN, 'true', {
+    brokerSetting: 'log.message.downconversion.enable',
+    what: 'Whether brokers of Kafka 3 convert records for consumers that only know older formats.',
+  }),
+  'message.format.version': setting(FORMAT, '3.0-IV1', {
+    brokerSetting: 'log.message.format.version',
+    what: 'The format in which brokers of Kafka 2 keep records.',
+  }),
+  'message.timestamp.difference.max.ms': setting(long(0n), '9223372036854775807', {
+    brokerSetting: 'log.message.timestamp.difference.max.ms',
+    what: "How far a record's timestamp may differ from the clock of a broker of Kafka 3.",
+  }),
+});
 
-const WITH_FORMER: ReadonlyMap<string, TopicSetting> = new Map(
-  [...TOPIC_SETTINGS, ...FORMER_TOPIC_SETTINGS].sort(([a], [b]) => (a < b ? -1 : 1)),
-);
+const WITH_FORMER: Settings = new Map(sortedByKey([...TOPIC_SETTINGS, ...FORMER_TOPIC_SETTINGS]));
 
 /** The settings that topics can have with these brokers. */
-export function topicSettingsFor(brokers: BrokersView): ReadonlyMap<string, TopicSetting> {
+export function topicSettingsFor(brokers: BrokersView): Settings {
   if (brokers.clusterKind() !== 'kafka') return TOPIC_SETTINGS;
   for (const { features } of brokers.all()) {
     const known = features.find(({ name }) => name === METADATA_VERSION);

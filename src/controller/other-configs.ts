@@ -2,6 +2,7 @@
  * Settings of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4. The
  * ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
  */
+
 import { didYouMean } from '../base/closest-name.ts';
 import { type Failure, failure } from '../base/error.ts';
 import type { ConfigRecord } from '../metadata/records.ts';
@@ -13,22 +14,15 @@ import {
   int,
   itemsOf,
   long,
+  missingValue,
   oneOf,
+  type Settings,
   type SettingValues,
+  setting,
+  settingsOf,
   TEXT,
+  valueProblem,
 } from './setting-types.ts';
-
-export interface OtherSetting {
-  readonly values: SettingValues;
-  /** null: there is no default. */
-  readonly defaultValue: string | null;
-  /** What it does, as a sentence. */
-  readonly what: string;
-}
-
-function setting(values: SettingValues, defaultValue: string | null, what: string): OtherSetting {
-  return { values, defaultValue, what };
-}
 
 const OFFSET_RESET: SettingValues = {
   type: 'STRING',
@@ -45,109 +39,87 @@ const DEAD_LETTER_TOPIC: SettingValues = {
   problemOf: (value) => (value.trim().startsWith('__') ? 'a name that does not begin with __' : null),
 };
 
-/** In ascending order of name. */
-export const GROUP_SETTINGS: ReadonlyMap<string, OtherSetting> = new Map([
-  [
-    'consumer.assignment.interval.ms',
-    setting(int(0, 15_000), '1000', 'How long a new assignment waits at least after the one before.'),
-  ],
-  [
-    'consumer.assignor.offload.enable',
-    setting(BOOLEAN, 'true', "Whether assignments are worked out beside the group coordinator's own thread."),
-  ],
-  [
-    'consumer.heartbeat.interval.ms',
-    setting(int(5000, 15_000), '5000', 'How often members are asked to send heartbeats.'),
-  ],
-  [
-    'consumer.session.timeout.ms',
-    setting(int(45_000, 60_000), '45000', 'After how long without a heartbeat a member is removed.'),
-  ],
-  [
-    'errors.deadletterqueue.copy.record.enable',
-    setting(BOOLEAN, 'false', 'Whether the record itself goes to the dead letter queue, not only where it was.'),
-  ],
-  [
-    'errors.deadletterqueue.topic.name',
-    setting(DEAD_LETTER_TOPIC, '', 'The topic for records that could not be processed; empty is none.'),
-  ],
-  [
-    'share.assignment.interval.ms',
-    setting(int(0, 15_000), '1000', 'How long a new assignment waits at least after the one before.'),
-  ],
-  [
-    'share.assignor.offload.enable',
-    setting(BOOLEAN, 'true', "Whether assignments are worked out beside the group coordinator's own thread."),
-  ],
-  ['share.auto.offset.reset', setting(OFFSET_RESET, 'latest', 'Where a share group begins that has no position yet.')],
-  [
-    'share.delivery.count.limit',
-    setting(int(2, 10), '5', 'How often a record is handed out before it counts as undeliverable.'),
-  ],
-  [
-    'share.heartbeat.interval.ms',
-    setting(int(5000, 15_000), '5000', 'How often members are asked to send heartbeats.'),
-  ],
-  [
-    'share.isolation.level',
-    setting(
-      oneOf('read_committed', 'read_uncommitted'),
-      'read_uncommitted',
-      'Whether records of transactions that are open or aborted are handed out too.',
-    ),
-  ],
-  [
-    'share.partition.max.record.locks',
-    setting(int(100, 4000), '2000', 'How many records of a partition may be handed out at once.'),
-  ],
-  [
-    'share.record.lock.duration.ms',
-    setting(int(15_000, 60_000), '30000', 'How long a member has for a record before another one gets it.'),
-  ],
-  ['share.renew.acknowledge.enable', setting(BOOLEAN, 'true', 'Whether members may ask for more time for a record.')],
-  [
-    'share.session.timeout.ms',
-    setting(int(45_000, 60_000), '45000', 'After how long without a heartbeat a member is removed.'),
-  ],
-  [
-    'streams.acceptable.recovery.lag',
-    setting(long(0n), '10000', 'How many records a task may be behind and still count as caught up.'),
-  ],
-  [
-    'streams.assignment.interval.ms',
-    setting(int(0, 15_000), '1000', 'How long a new assignment waits at least after the one before.'),
-  ],
-  ['streams.assignor.name', setting(TEXT, 'sticky', 'Who assigns the tasks.')],
-  [
-    'streams.assignor.offload.enable',
-    setting(BOOLEAN, 'true', "Whether assignments are worked out beside the group coordinator's own thread."),
-  ],
-  [
-    'streams.heartbeat.interval.ms',
-    setting(int(5000, 15_000), '5000', 'How often members are asked to send heartbeats.'),
-  ],
-  [
-    'streams.initial.rebalance.delay.ms',
-    setting(int(0), '3000', 'How long a new group waits for more members before its first assignment.'),
-  ],
-  [
-    'streams.num.standby.replicas',
-    setting(int(0, 2), '0', 'How many copies of the state of each task are kept ready.'),
-  ],
-  [
-    'streams.num.warmup.replicas',
-    setting(int(0, 20), '2', 'How many tasks may be made ready elsewhere at once before they move.'),
-  ],
-  [
-    'streams.rack.aware.assignment.tags',
-    setting(DISTINCT_LIST, '', 'Tags of clients by which standby copies are kept apart.'),
-  ],
-  [
-    'streams.session.timeout.ms',
-    setting(int(45_000, 60_000), '45000', 'After how long without a heartbeat a member is removed.'),
-  ],
-  ['streams.task.offset.interval.ms', setting(int(15_000), '60000', 'How often members tell how far their tasks are.')],
-]);
+export const GROUP_SETTINGS = settingsOf({
+  'consumer.assignment.interval.ms': setting(int(0, 15_000), '1000', {
+    what: 'How long a new assignment waits at least after the one before.',
+  }),
+  'consumer.assignor.offload.enable': setting(BOOLEAN, 'true', {
+    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+  }),
+  'consumer.heartbeat.interval.ms': setting(int(5000, 15_000), '5000', {
+    what: 'How often members are asked to send heartbeats.',
+  }),
+  'consumer.session.timeout.ms': setting(int(45_000, 60_000), '45000', {
+    what: 'After how long without a heartbeat a member is removed.',
+  }),
+  'errors.deadletterqueue.copy.record.enable': setting(BOOLEAN, 'false', {
+    what: 'Whether the record itself goes to the dead letter queue, not only where it was.',
+  }),
+  'errors.deadletterqueue.topic.name': setting(DEAD_LETTER_TOPIC, '', {
+    what: 'The topic for records that could not be processed; empty is none.',
+  }),
+  'share.assignment.interval.ms': setting(int(0, 15_000), '1000', {
+    what: 'How long a new assignment waits at least after the one before.',
+  }),
+  'share.assignor.offload.enable': setting(BOOLEAN, 'true', {
+    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+  }),
+  'share.auto.offset.reset': setting(OFFSET_RESET, 'latest', {
+    what: 'Where a share group begins that has no position yet.',
+  }),
+  'share.delivery.count.limit': setting(int(2, 10), '5', {
+    what: 'How often a record is handed out before it counts as undeliverable.',
+  }),
+  'share.heartbeat.interval.ms': setting(int(5000, 15_000), '5000', {
+    what: 'How often members are asked to send heartbeats.',
+  }),
+  'share.isolation.level': setting(oneOf('read_committed', 'read_uncommitted'), 'read_uncommitted', {
+    what: 'Whether records of transactions that are open or aborted are handed out too.',
+  }),
+  'share.partition.max.record.locks': setting(int(100, 4000), '2000', {
+    what: 'How many records of a partition may be handed out at once.',
+  }),
+  'share.record.lock.duration.ms': setting(int(15_000, 60_000), '30000', {
+    what: 'How long a member has for a record before another one gets it.',
+  }),
+  'share.renew.acknowledge.enable': setting(BOOLEAN, 'true', {
+    what: 'Whether members may ask for more time for a record.',
+  }),
+  'share.session.timeout.ms': setting(int(45_000, 60_000), '45000', {
+    what: 'After how long without a heartbeat a member is removed.',
+  }),
+  'streams.acceptable.recovery.lag': setting(long(0n), '10000', {
+    what: 'How many records a task may be behind and still count as caught up.',
+  }),
+  'streams.assignment.interval.ms': setting(int(0, 15_000), '1000', {
+    what: 'How long a new assignment waits at least after the one before.',
+  }),
+  'streams.assignor.name': setting(TEXT, 'sticky', { what: 'Who assigns the tasks.' }),
+  'streams.assignor.offload.enable': setting(BOOLEAN, 'true', {
+    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+  }),
+  'streams.heartbeat.interval.ms': setting(int(5000, 15_000), '5000', {
+    what: 'How often members are asked to send heartbeats.',
+  }),
+  'streams.initial.rebalance.delay.ms': setting(int(0), '3000', {
+    what: 'How long a new group waits for more members before its first assignment.',
+  }),
+  'streams.num.standby.replicas': setting(int(0, 2), '0', {
+    what: 'How many copies of the state of each task are kept ready.',
+  }),
+  'streams.num.warmup.replicas': setting(int(0, 20), '2', {
+    what: 'How many tasks may be made ready elsewhere at once before they move.',
+  }),
+  'streams.rack.aware.assignment.tags': setting(DISTINCT_LIST, '', {
+    what: 'Tags of clients by which standby copies are kept apart.',
+  }),
+  'streams.session.timeout.ms': setting(int(45_000, 60_000), '45000', {
+    what: 'After how long without a heartbeat a member is removed.',
+  }),
+  'streams.task.offset.interval.ms': setting(int(15_000), '60000', {
+    what: 'How often members tell how far their tasks are.',
+  }),
+});
 
 /** Settings for experts. As in Kafka, the description of a group contains them only if they are set. */
 export const HIDDEN_GROUP_SETTINGS: ReadonlySet<string> = new Set([
@@ -177,42 +149,27 @@ const CLIENT_MATCH: SettingValues = {
       : 'a list like client_id=app.*,client_software_name=java, where each value is a regular expression',
 };
 
-/** In ascending order of name. */
-export const CLIENT_METRICS_SETTINGS: ReadonlyMap<string, OtherSetting> = new Map([
-  ['interval.ms', setting(int(100, 3_600_000), '300000', 'How often the clients send their metrics.')],
-  ['match', setting(CLIENT_MATCH, '', 'Which clients are meant; nothing is all.')],
-  ['metrics', setting(ANY_LIST, '', 'Which metrics they send: names or beginnings of names; nothing is none.')],
-]);
+export const CLIENT_METRICS_SETTINGS = settingsOf({
+  'interval.ms': setting(int(100, 3_600_000), '300000', { what: 'How often the clients send their metrics.' }),
+  match: setting(CLIENT_MATCH, '', { what: 'Which clients are meant; nothing is all.' }),
+  metrics: setting(ANY_LIST, '', { what: 'Which metrics they send: names or beginnings of names; nothing is none.' }),
+});
 
-/** Why this value cannot be stored, or null. `what` names the kind of `settings` in messages. */
+/** Why this value cannot be stored, or null. `what` names the kind of `settings` in messages. `range`: the cluster's own. */
 export function otherConfigProblem(
-  settings: ReadonlyMap<string, OtherSetting>,
+  settings: Settings,
   what: string,
   name: string,
   value: string | null,
+  range?: readonly [min: number, max: number],
 ): Failure | null {
   const known = settings.get(name);
   if (known === undefined) {
     const hint = didYouMean(name, settings.keys()) || `; there are ${[...settings.keys()].join(', ')}`;
     return failure('INVALID_CONFIG', `'${name}' is not a setting of ${what}${hint}`);
   }
-  if (value === null)
-    return failure('INVALID_CONFIG', `the setting '${name}' has no value; delete it to get its default`);
-  const wanted = known.values.problemOf(value);
-  return wanted === null
-    ? null
-    : failure('INVALID_CONFIG', `'${value}' is no value for '${name}': it must be ${wanted}`);
-}
-
-/** Why a group cannot have this value, if the cluster has its own range for the setting; null: it can. */
-export function groupRangeProblem(
-  name: string,
-  value: string | null,
-  [min, max]: readonly [min: number, max: number],
-): Failure | null {
-  const known = GROUP_SETTINGS.get(name);
-  const settings = known === undefined ? GROUP_SETTINGS : new Map([[name, { ...known, values: int(min, max) }]]);
-  return otherConfigProblem(settings, 'a group', name, value);
+  if (value === null) return missingValue(name, 'delete it');
+  return valueProblem(name, value, range === undefined ? known.values : int(...range));
 }
 
 /** Why the settings of a group conflict: a member would be removed between two heartbeats. null: they do not. */

@@ -1,16 +1,55 @@
 /**
- * Types of setting values, with Kafka's rules for reading them from text: spaces around a value are ignored. For an invalid
- * value, each type says what is allowed.
+ * Settings and the types of their values, with Kafka's rules for reading them from text: spaces around a value are ignored.
+ * For an invalid value, each type says what is allowed.
  */
 
-/** Kafka's names for the types of settings. */
-export type SettingType = 'BOOLEAN' | 'STRING' | 'INT' | 'LONG' | 'DOUBLE' | 'LIST' | 'PASSWORD';
+import { type Failure, failure } from '../base/error.ts';
+import { sortedByKey } from '../base/text-order.ts';
+import type { ConfigType } from '../schema/commands/commands.ts';
 
 /** The values that a setting accepts. */
 export interface SettingValues {
-  readonly type: SettingType;
+  readonly type: ConfigType;
   /** What is allowed, if the value is invalid; otherwise null. */
   readonly problemOf: (value: string) => string | null;
+}
+
+/** A setting of topics, brokers, groups or client metrics. */
+export interface Setting {
+  readonly values: SettingValues;
+  /** null: there is no default. */
+  readonly defaultValue: string | null;
+  /** What it does, as a sentence. */
+  readonly what: string;
+  /** The brokers' setting that applies if this one is not set; null: there is none. */
+  readonly brokerSetting: string | null;
+}
+
+/** Settings by name, in ascending order. */
+export type Settings = ReadonlyMap<string, Setting>;
+
+export function setting(
+  values: SettingValues,
+  defaultValue: string | null,
+  { what, brokerSetting = null }: { readonly what: string; readonly brokerSetting?: string | null },
+): Setting {
+  return { values, defaultValue, what, brokerSetting };
+}
+
+export function settingsOf(settings: Readonly<Record<string, Setting>>): Settings {
+  return new Map(sortedByKey(Object.entries(settings)));
+}
+
+/** Why the setting cannot have this value, or null. */
+export function valueProblem(name: string, value: string, { problemOf }: SettingValues): Failure | null {
+  const wanted = problemOf(value);
+  if (wanted === null) return null;
+  return failure('INVALID_CONFIG', `'${value}' is no value for '${name}': it must be ${wanted}`);
+}
+
+/** The failure for a setting without a value. `wayOut`: how the client gets its default instead. */
+export function missingValue(name: string, wayOut: 'delete it' | 'leave it out'): Failure {
+  return failure('INVALID_CONFIG', `the setting '${name}' has no value; ${wayOut} to get its default`);
 }
 
 /** Describes the accepted values, with the message for a value that no type accepts. */

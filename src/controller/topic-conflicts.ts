@@ -41,10 +41,10 @@ export function topicConfigConflict(
 
 /** The default for topics: the value set for all brokers, or Kafka's own default. */
 function defaultOf({ state }: Pick<ControllerContext, 'state'>, name: string): string {
-  const { brokerSetting = null, defaultValue = '' } = TOPIC_SETTINGS.get(name) ?? {};
+  const { brokerSetting = null, defaultValue } = TOPIC_SETTINGS.get(name) ?? {};
   const ofBrokers =
     brokerSetting === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
-  return ofBrokers ?? defaultValue;
+  return ofBrokers ?? defaultValue ?? '';
 }
 
 function remoteStorageProblem(inForce: InForce, isEnabled: boolean): Failure | null {
