@@ -4,9 +4,9 @@
  */
 import { failure } from '../base/error.ts';
 import type { AllocateProducerIdsCommand } from '../schema/commands/commands.ts';
-import { staleEpoch } from './broker-heartbeat.ts';
 import type { Decision } from './context.ts';
-import type { Outcome } from './outcome.ts';
+import { findSender } from './lookups.ts';
+import { failed, type Outcome } from './outcome.ts';
 
 /** The number of ids in a block, as Kafka's brokers expect. */
 export const PRODUCER_ID_BLOCK = 1000;
@@ -14,15 +14,13 @@ export const PRODUCER_ID_BLOCK = 1000;
 /** Allocates a block. */
 export function allocateProducerIds({ state }: Decision, command: AllocateProducerIdsCommand): Outcome {
   const { brokerId, brokerEpoch } = command;
-  const broker = state.brokers.get(brokerId);
-  if (broker === undefined || broker.brokerEpoch !== brokerEpoch) {
-    return { kind: 'failed', failure: staleEpoch(brokerId, brokerEpoch, broker) };
-  }
+  const broker = findSender(state, command);
+  if ('code' in broker) return failed(broker);
   const producerIdStart = state.producerIds.nextProducerId ?? 0;
   const nextProducerId = producerIdStart + PRODUCER_ID_BLOCK;
   if (nextProducerId > Number.MAX_SAFE_INTEGER) {
     const message = `all producer ids are given out: the next block would begin at ${producerIdStart}`;
-    return { kind: 'failed', failure: failure('UNKNOWN_SERVER_ERROR', message) };
+    return failed(failure('UNKNOWN_SERVER_ERROR', message));
   }
   return {
     kind: 'records',

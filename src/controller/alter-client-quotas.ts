@@ -4,10 +4,9 @@ import { entityKey } from '../metadata/entity-tables.ts';
 import { bytesOfAddress } from '../metadata/host-pattern.ts';
 import { QUOTA_ENTITY_TYPES, type QuotaEntity } from '../metadata/security-records.ts';
 import type { AlterClientQuotasCommand, AlterClientQuotasReply } from '../schema/commands/commands.ts';
-import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
-import { lastBatch } from './row-scan.ts';
+import { inBatches, type Outcome, type Records, unit } from './outcome.ts';
+import { repeatedIn } from './repeated.ts';
 
 interface Limit {
   /** The maximum of a whole number; null: fractions are allowed. */
@@ -30,36 +29,26 @@ type Changes = AlterClientQuotasCommand['entries'][number]['changes'];
 const MAX_LETTERS = 10_000;
 const ENTITIES_PER_STEP = 500;
 
-export function alterClientQuotas(decision: Decision, command: AlterClientQuotasCommand): Outcome {
+export function alterClientQuotas({ state, options }: Decision, command: AlterClientQuotasCommand): Outcome {
+  const { entries, validateOnly, unknownHosts = [] } = command;
   const results: AlterClientQuotasReply['results'][number][] = [];
-  return unit('quotas', steps(decision, command, results), () => ({ kind: 'AlterClientQuotas', results }));
-}
-
-function* steps(
-  { state, options }: Decision,
-  { entries, validateOnly, unknownHosts = [] }: AlterClientQuotasCommand,
-  results: AlterClientQuotasReply['results'][number][],
-): Steps {
-  const builder = new BatchBuilder(options);
-  const ordered = entries.map(({ entity, changes }) => ({ entity: inOrder(entity), changes }));
-  const times = new Map<string, number>();
-  for (const { entity } of ordered) times.set(entityKey(entity), (times.get(entityKey(entity)) ?? 0) + 1);
-  for (const [at, { entity, changes }] of ordered.entries()) {
-    if (at % ENTITIES_PER_STEP === ENTITIES_PER_STEP - 1) yield [];
-    const isTwice = (times.get(entityKey(entity)) ?? 0) > 1;
-    const problem = isTwice
-      ? invalid('the request names it twice')
-      : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
-    results.push({ failure: problem });
-    if (problem !== null || validateOnly) continue;
-    const before = state.clientQuotas.valuesOf(entity);
-    for (const { key, value } of changes) {
-      if ((before.get(key) ?? null) === value) continue;
-      if (builder.isFull) yield builder.take();
-      builder.add({ kind: 'ClientQuota', entity, key, value });
+  function* records(): Records {
+    const ordered = entries.map(({ entity, changes }) => ({ entity: inOrder(entity), changes }));
+    const repeated = repeatedIn(ordered.map(({ entity }) => entityKey(entity)));
+    for (const [at, { entity, changes }] of ordered.entries()) {
+      if ((at + 1) % ENTITIES_PER_STEP === 0) yield null;
+      const problem = repeated.has(entityKey(entity))
+        ? invalid('the request names it twice')
+        : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
+      results.push({ failure: problem });
+      if (problem !== null || validateOnly) continue;
+      const before = state.clientQuotas.valuesOf(entity);
+      for (const { key, value } of changes) {
+        if ((before.get(key) ?? null) !== value) yield { kind: 'ClientQuota', entity, key, value };
+      }
     }
   }
-  yield* lastBatch(builder);
+  return unit('quotas', inBatches(options, records()), () => ({ kind: 'AlterClientQuotas', results }));
 }
 
 function invalid(message: string): Failure {

@@ -6,7 +6,6 @@
  * from an earlier release never prevents another change. (3) While ELR is on, partitions whose ISR is large enough for the
  * new min.insync.replicas lose their ELR in the same unit.
  */
-
 import { assertNever } from '../base/assert.ts';
 import { type Failure, failure } from '../base/error.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';
@@ -19,6 +18,7 @@ import type {
   ConfigResource,
   IncrementalAlterConfigsCommand,
   IncrementalAlterConfigsReply,
+  WriteCommand,
 } from '../schema/commands/commands.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { brokerConfigProblem } from './broker-configs.ts';
@@ -54,7 +54,8 @@ export function alterConfigs(decision: Decision, command: Alteration): Outcome {
 }
 
 /** Whether the command may allow partitions without a leader to get one. */
-export function mayAllowUncleanElections(command: Alteration): boolean {
+export function mayAllowUncleanElections(command: WriteCommand): boolean {
+  if (command.kind !== 'AlterConfigs' && command.kind !== 'IncrementalAlterConfigs') return false;
   return (
     !command.validateOnly &&
     command.resources.some(({ configs }) => configs.some(({ name }) => name === UNCLEAN_LEADER_ELECTION))

@@ -16,13 +16,13 @@ import type {
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
+import { findPartition, findTopic } from './lookups.ts';
 import { replicasProblem } from './manual-assignment.ts';
 import { NewReplicas } from './new-partitions.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
-import { findPartition } from './partition-at.ts';
 import { buildPartitionChange, goalOf, type PartitionGoal } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
-import { electsUncleanly, elrEnabled, minInsyncReplicas } from './topic-settings.ts';
+import { electsUncleanly, elrEnabled, rulesFor } from './topic-settings.ts';
 
 type Reassigned = AlterPartitionReassignmentsReply['topics'][number];
 
@@ -32,9 +32,10 @@ const PARTITIONS_PER_STEP = 2000;
 /** Decides reassignments. */
 export function alterPartitionReassignments(decision: Decision, command: AlterPartitionReassignmentsCommand): Outcome {
   const run = new Reassignment(decision, command.allowReplicationFactorChange);
-  return unit('reassignment of partitions', run.steps(command), () => {
-    return { kind: 'AlterPartitionReassignments', topics: run.results };
-  });
+  return unit('reassignment of partitions', run.steps(command), () => ({
+    kind: 'AlterPartitionReassignments',
+    topics: run.results,
+  }));
 }
 
 class Reassignment {
@@ -57,7 +58,7 @@ class Reassignment {
     const done = new Set<string>();
     let worked = 0;
     for (const { name, partitions } of topics) {
-      const topic = this.#decision.state.topics.byName(name);
+      const topic = findTopic(this.#decision.state, { name });
       const answered: Reassigned['partitions'][number][] = [];
       this.results.push({ name, partitions: answered });
       for (const { partition, replicas } of partitions) {
@@ -66,8 +67,8 @@ class Reassignment {
         const key = `${name}/${partition}`;
         const problem = done.has(key)
           ? failure('INVALID_REQUEST', `the request names partition ${name}-${partition} twice`)
-          : topic === undefined
-            ? failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'; see the list of topics`)
+          : 'code' in topic
+            ? topic
             : this.#reassign(topic, partition, replicas);
         done.add(key);
         answered.push({ partition, failure: problem });
@@ -78,17 +79,15 @@ class Reassignment {
 
   #reassign(topic: Topic, index: number, replicas: readonly number[] | null): Failure | null {
     const partition = findPartition(this.#decision.state, topic, index);
-    if (partition === null) {
-      return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${index}`);
-    }
+    if ('code' in partition) return partition;
     const name = `${topic.name}-${index}`;
     const goal = replicas === null ? this.#cancelled(name, topic, partition) : this.#begun(name, partition, replicas);
     if ('code' in goal) return goal;
-    const change = buildPartitionChange(partition, goal, {
-      elrEnabled: elrEnabled(this.#decision),
-      minIsr: minInsyncReplicas(this.#decision, topic.name),
-      isAcceptable: this.#acceptable.accepts,
-    });
+    const change = buildPartitionChange(
+      partition,
+      goal,
+      rulesFor(this.#decision, topic.name, this.#acceptable.accepts),
+    );
     if (change !== null) this.#builder.addChange(change);
     return null;
   }

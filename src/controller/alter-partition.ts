@@ -9,13 +9,12 @@ import type { Topic } from '../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../schema/commands/commands.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { staleEpoch } from './broker-heartbeat.ts';
 import type { ControllerContext, Decision } from './context.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
-import { findPartition } from './partition-at.ts';
+import { findPartition, findSender, findTopic } from './lookups.ts';
+import { failed, type Outcome, type Steps, unit } from './outcome.ts';
 import { buildPartitionChange, changedPartition, goalOf } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
-import { electsUncleanly, elrEnabled, minInsyncReplicas } from './topic-settings.ts';
+import { electionFor, rulesFor } from './topic-settings.ts';
 
 type WantedPartition = AlterPartitionCommand['topics'][number]['partitions'][number];
 type AlteredTopic = AlterPartitionReply['topics'][number];
@@ -31,14 +30,13 @@ const LAST_EPOCH_ASKED_FOR = 2 ** 31 - 2 ** 24;
 
 /** Decides ISR changes. */
 export function alterPartition(decision: Decision, command: AlterPartitionCommand): Outcome {
-  const sender = decision.state.brokers.get(command.brokerId);
-  if (sender === undefined || sender.brokerEpoch !== command.brokerEpoch) {
-    return { kind: 'failed', failure: staleEpoch(command.brokerId, command.brokerEpoch, sender) };
-  }
+  const sender = findSender(decision.state, command);
+  if ('code' in sender) return failed(sender);
   const results: AlteredTopic[] = [];
-  return unit(`ISR changes of broker ${command.brokerId}`, steps(decision, command, results), () => {
-    return { kind: 'AlterPartition', topics: results };
-  });
+  return unit(`ISR changes of broker ${command.brokerId}`, steps(decision, command, results), () => ({
+    kind: 'AlterPartition',
+    topics: results,
+  }));
 }
 
 function* steps(decision: Decision, command: AlterPartitionCommand, results: AlteredTopic[]): Steps {
@@ -47,17 +45,17 @@ function* steps(decision: Decision, command: AlterPartitionCommand, results: Alt
   const done = new Set<string>();
   let worked = 0;
   for (const { topicId, partitions } of command.topics) {
-    const topic = decision.state.topics.byId(topicId);
+    const topic = findTopic(decision.state, { topicId });
     const altered: { partition: number; result: AlteredPartition | Failure }[] = [];
     results.push({ topicId, partitions: altered });
-    for (const wanted of inPartitionOrder(partitions)) {
+    for (const wanted of partitions.toSorted((a, b) => a.partition - b.partition)) {
       if (++worked % PARTITIONS_PER_STEP === 0) yield [];
       if (builder.isFull) yield builder.take();
       const key = `${topicId}/${wanted.partition}`;
       const result = done.has(key)
         ? failure('INVALID_REQUEST', `the request names partition ${wanted.partition} of topic ${topicId} twice`)
-        : topic === undefined
-          ? failure('UNKNOWN_TOPIC_ID', `there is no topic with the id ${topicId}; it may have been deleted`)
+        : 'code' in topic
+          ? topic
           : alterOne(decision, command.brokerId, topic, wanted, acceptable, builder);
       done.add(key);
       altered.push({ partition: wanted.partition, result });
@@ -75,9 +73,7 @@ function alterOne(
   builder: BatchBuilder,
 ): AlteredPartition | Failure {
   const partition = findPartition(context.state, topic, wanted.partition);
-  if (partition === null) {
-    return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${wanted.partition}`);
-  }
+  if ('code' in partition) return partition;
   const name = `${topic.name}-${wanted.partition}`;
   const problem =
     epochProblem(name, sender, partition, wanted) ??
@@ -88,19 +84,12 @@ function alterOne(
     return problem;
   }
 
-  const change = buildPartitionChange(
-    partition,
-    {
-      ...goalOf(partition, electsUncleanly(context, topic.name) ? 'UNCLEAN' : 'ONLINE'),
-      isr: wanted.newIsr.map((member) => member.brokerId),
-      leaderRecoveryState: wanted.leaderRecoveryState,
-    },
-    {
-      elrEnabled: elrEnabled(context),
-      minIsr: minInsyncReplicas(context, topic.name),
-      isAcceptable: acceptable.accepts,
-    },
-  );
+  const goal = {
+    ...goalOf(partition, electionFor(context, topic.name)),
+    isr: wanted.newIsr.map((member) => member.brokerId),
+    leaderRecoveryState: wanted.leaderRecoveryState,
+  };
+  const change = buildPartitionChange(partition, goal, rulesFor(context, topic.name, acceptable.accepts));
   if (change === null) {
     sometimes('controller: ISR change asks for what is there');
     return asAltered(partition);
@@ -195,8 +184,4 @@ function ineligibleBecause(context: ControllerContext, brokerId: number, brokerE
 function asAltered(partition: PartitionRecord): AlteredPartition {
   const { leader, leaderEpoch, isr, leaderRecoveryState, partitionEpoch } = partition;
   return { leader, leaderEpoch, isr, leaderRecoveryState, partitionEpoch };
-}
-
-function inPartitionOrder(partitions: readonly WantedPartition[]): readonly WantedPartition[] {
-  return [...partitions].sort((a, b) => a.partition - b.partition);
 }

@@ -2,11 +2,9 @@
 import { type Failure, failure } from '../base/error.ts';
 import { credentialKey } from '../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../metadata/security-records.ts';
-import type { AlterUserScramCredentialsCommand, AlterUserScramCredentialsReply } from '../schema/commands/commands.ts';
-import { BatchBuilder } from './batch-builder.ts';
+import type { AlterUserScramCredentialsCommand } from '../schema/commands/commands.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
-import { lastBatch } from './row-scan.ts';
+import { inBatches, type Outcome, unit } from './outcome.ts';
 
 export const FEWEST_ITERATIONS = 4_096;
 export const MOST_ITERATIONS = 16_384;
@@ -16,30 +14,16 @@ const MAX_LETTERS = 10_000;
 
 export function alterScramCredentials(decision: Decision, command: AlterUserScramCredentialsCommand): Outcome {
   const problems = problemsOf(decision, command);
-  return unit('SCRAM credentials', steps(decision, command, problems), () => ({
-    kind: 'AlterUserScramCredentials',
-    results: [...problems].map(([user, problem]): AlterUserScramCredentialsReply['results'][number] => {
-      return { user, failure: problem };
-    }),
-  }));
-}
-
-function* steps(
-  { options }: Decision,
-  { deletions, upsertions }: AlterUserScramCredentialsCommand,
-  problems: ReadonlyMap<string, Failure | null>,
-): Steps {
-  const builder = new BatchBuilder(options);
   const records = [
-    ...deletions.map(({ name, mechanism }) => ({ kind: 'RemoveUserScramCredential', name, mechanism }) as const),
-    ...upsertions.map((credential) => ({ ...credential, kind: 'UserScramCredential' }) as const),
-  ];
-  for (const record of records) {
-    if (problems.get(record.name) !== null) continue;
-    if (builder.isFull) yield builder.take();
-    builder.add(record);
-  }
-  yield* lastBatch(builder);
+    ...command.deletions.map(
+      ({ name, mechanism }) => ({ kind: 'RemoveUserScramCredential', name, mechanism }) as const,
+    ),
+    ...command.upsertions.map((credential) => ({ ...credential, kind: 'UserScramCredential' }) as const),
+  ].filter(({ name }) => problems.get(name) === null);
+  return unit('SCRAM credentials', inBatches(decision.options, records), () => ({
+    kind: 'AlterUserScramCredentials',
+    results: [...problems].map(([user, problem]) => ({ user, failure: problem })),
+  }));
 }
 
 /** The first problem of each named user; null: there is none. */

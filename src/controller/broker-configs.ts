@@ -2,7 +2,6 @@
  * Settings of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its settings. It checks values
  * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known settings.
  */
-
 import { type Failure, failure } from '../base/error.ts';
 import { isSecretSetting } from '../base/secret-settings.ts';
 import { sortedByKey } from '../base/text-order.ts';

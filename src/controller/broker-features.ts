@@ -2,12 +2,10 @@
 import { type Failure, failure } from '../base/error.ts';
 import { isFeatureLevel, MAX_FEATURE_LEVEL } from '../base/feature-level.ts';
 import { type BrokerRegistration, NATIVE_BROKER_FEATURE } from '../metadata/brokers.ts';
-import { METADATA_VERSION } from '../metadata/features.ts';
+import { KRAFT_VERSION, METADATA_VERSION } from '../metadata/features.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { FeatureRange } from '../metadata/records.ts';
 import type { BrokerKind } from '../schema/commands/commands.ts';
-
-const KRAFT_VERSION = 'kraft.version';
 
 /** The features to register: those that the broker sent, and for a native broker the feature that marks it as native. */
 export function registeredFeatures(kind: BrokerKind, sent: readonly FeatureRange[]): readonly FeatureRange[] {

@@ -2,10 +2,9 @@
  * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut down.
  * A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
  */
-
 import { assertNever } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
-import { failure } from '../base/error.ts';
+import { timeText } from '../base/time-text.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import { CORDONED_DIRECTORIES } from '../metadata/features.ts';
@@ -15,15 +14,13 @@ import { arrivalSteps, departureSteps, directoryLossSteps } from './broker-moves
 import type { BrokerSession } from './broker-sessions.ts';
 import { type BrokerState, type NextBrokerState, nextBrokerState } from './broker-state.ts';
 import type { ControllerContext, Decision } from './context.ts';
-import { answer, type Outcome, type Steps, unit } from './outcome.ts';
-import { timestampText } from './timestamp.ts';
+import { findSender } from './lookups.ts';
+import { answer, failed, type Outcome, type Steps, unit } from './outcome.ts';
 
 /** Decides a heartbeat. */
 export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatCommand): Outcome {
-  const broker = decision.state.brokers.get(command.brokerId);
-  if (broker === undefined || broker.brokerEpoch !== command.brokerEpoch) {
-    return { kind: 'failed', failure: staleEpoch(command.brokerId, command.brokerEpoch, broker) };
-  }
+  const broker = findSender(decision.state, command);
+  if ('code' in broker) return failed(broker);
   const session = decision.sessions.touch(command.brokerId, decision.now.monotonicMs);
   session.metadataEndOffset = Math.max(session.metadataEndOffset, command.metadataEndOffset);
   session.wantFence = command.wantFence;
@@ -88,16 +85,6 @@ export function registrationChange(
   };
 }
 
-/** The error for a broker epoch that is not the current one. */
-export function staleEpoch(
-  brokerId: number,
-  brokerEpoch: number,
-  broker: BrokerRegistration | undefined,
-): ReturnType<typeof failure> {
-  const truth = broker === undefined ? 'is not registered' : `has the epoch ${broker.brokerEpoch}, not ${brokerEpoch}`;
-  return failure('STALE_BROKER_EPOCH', `broker ${brokerId} ${truth}; it has to register again`);
-}
-
 /** Whether the broker has applied its own registration. */
 function isCaughtUp(broker: BrokerRegistration, session: BrokerSession): boolean {
   return session.metadataEndOffset >= broker.registrationOffset + 1;
@@ -123,7 +110,7 @@ function noteMove(
   if (next === 'SHUTDOWN_NOW') session.fencedBecause = 'it was shut down';
   else if (next === 'FENCED' && state !== 'FENCED') {
     const why = hasDirectory ? 'it asked to be fenced' : 'all of its log directories are offline';
-    session.fencedBecause = `${why} at ${timestampText(decision.now.wallMs)}`;
+    session.fencedBecause = `${why} at ${timeText(decision.now.wallMs)}`;
   }
 }
 

@@ -12,7 +12,7 @@ import { BatchBuilder } from './batch-builder.ts';
 import type { ControllerContext } from './context.ts';
 import type { Steps } from './outcome.ts';
 import { RowElections } from './row-elections.ts';
-import { lastBatch, visitRows } from './row-scan.ts';
+import { lastBatch, leaderless, type Scan, visitRows } from './row-scan.ts';
 import { elrEnabled } from './topic-settings.ts';
 
 /** The cost of deciding a row, in units of rows scanned. */
@@ -39,20 +39,11 @@ export function* departureSteps(context: ControllerContext, departure: Departure
     const plan = { changed, leaving: brokerId, unclean: departure.unclean, election: 'ONLINE' } as const;
     const elections = new RowElections(context, plan, builder);
     const everywhere = withElr && departure.unclean;
-    yield* visitRows(
-      context,
-      builder,
-      {
-        scan: (from, max, out) =>
-          everywhere
-            ? partitions.scanReplicas(brokerId, from, max, out)
-            : partitions.scanBroker(brokerId, from, max, out),
-        rowCost: 1,
-        visitCost: VISIT_COST,
-        expected: everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId),
-      },
-      (rows, count) => elections.decide(rows, count),
-    );
+    const scan: Scan = (from, max, out) =>
+      everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
+    const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
+    const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected };
+    yield* visitRows(context, builder, search, (rows, count) => elections.decide(rows, count));
   }
   if (builder.isFull) yield builder.take();
   builder.add(departure.last);
@@ -70,12 +61,8 @@ export function* directoryLossSteps(
   const { brokerId } = broker;
   const builder = new BatchBuilder(context.options);
   const active = context.state.brokers.isActive(brokerId);
-  const plan = {
-    changed: { brokerId, registration: active ? after : null },
-    leaving: brokerId,
-    unclean: false,
-    election: 'ONLINE',
-  } as const;
+  const changed = { brokerId, registration: active ? after : null };
+  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE' } as const;
   const elections = new RowElections(context, plan, builder);
   /** By the number of the directory. There are few. */
   const losses = new Map<number, boolean>();
@@ -90,21 +77,13 @@ export function* directoryLossSteps(
     }
     return isLost;
   };
-  yield* visitRows(
-    context,
-    builder,
-    {
-      scan: (from, max, out) => partitions.scanBroker(brokerId, from, max, out),
-      rowCost: 1,
-      visitCost: VISIT_COST,
-      expected: active ? partitions.inIsrOf(brokerId) : 0,
-    },
-    (rows, count) => {
-      let kept = 0;
-      for (let i = 0; i < count; i++) if (isAffected(rows[i] as number)) rows[kept++] = rows[i] as number;
-      elections.decide(rows, kept);
-    },
-  );
+  const scan: Scan = (from, max, out) => partitions.scanBroker(brokerId, from, max, out);
+  const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected: active ? partitions.inIsrOf(brokerId) : 0 };
+  yield* visitRows(context, builder, search, (rows, count) => {
+    let kept = 0;
+    for (let i = 0; i < count; i++) if (isAffected(rows[i] as number)) rows[kept++] = rows[i] as number;
+    elections.decide(rows, kept);
+  });
   if (builder.isFull) yield builder.take();
   builder.add(last);
   yield* lastBatch(builder);
@@ -118,16 +97,8 @@ export function* arrivalSteps(context: ControllerContext, arrived: BrokerRegistr
   const changed = { brokerId: arrived.brokerId, registration: arrived };
   const plan = { changed, leaving: -1, unclean: false, election: 'ONLINE' } as const;
   const elections = new RowElections(context, plan, builder);
-  yield* visitRows(
-    context,
-    builder,
-    {
-      scan: (from, max, out) => partitions.scanLeaderless(from, max, out),
-      rowCost: 1,
-      visitCost: VISIT_COST,
-      expected: partitions.leaderless,
-    },
-    (rows, count) => elections.decide(rows, count),
+  yield* visitRows(context, builder, leaderless(partitions, VISIT_COST), (rows, count) =>
+    elections.decide(rows, count),
   );
   yield* lastBatch(builder);
 }

@@ -1,5 +1,4 @@
 /** The resources that can have settings, and which settings each type has. */
-
 import { assertNever } from '../base/assert.ts';
 import { type Failure, failure } from '../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../metadata/configs.ts';

@@ -32,6 +32,13 @@ export interface OtherController {
   readonly newestMetadataVersion: number | null;
 }
 
+/** The context of a question about the state of brokers and partitions. */
+export interface Inquiry extends ControllerContext {
+  readonly now: Now;
+  /** Whether this is the active controller. Only that one gets heartbeats. */
+  readonly isActive: boolean;
+}
+
 /** The context of a single decision. */
 export interface Decision extends ControllerContext {
   readonly now: Now;

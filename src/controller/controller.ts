@@ -13,7 +13,8 @@ import { ELR_FEATURE } from '../metadata/features.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
-import { type Command, isRead, type ReadCommand } from '../schema/commands/commands.ts';
+import { type Command, isRead, type ReadCommand, type WriteCommand } from '../schema/commands/commands.ts';
+import { createAcls, deleteAcls, describeAcls } from './acls.ts';
 import { allocateProducerIds } from './allocate-producer-ids.ts';
 import { alterClientQuotas } from './alter-client-quotas.ts';
 import { alterConfigs, mayAllowUncleanElections } from './alter-configs.ts';
@@ -25,8 +26,7 @@ import { assignReplicasToDirs } from './assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './broker-heartbeat.ts';
 import { BrokerSessions } from './broker-sessions.ts';
 import { checkHealth } from './check-health.ts';
-import type { ControllerContext, Decision } from './context.ts';
-import { createAcls } from './create-acls.ts';
+import type { ControllerContext, Decision, Inquiry } from './context.ts';
 import { createPartitions } from './create-partitions.ts';
 import { createTopics } from './create-topics.ts';
 import {
@@ -35,26 +35,51 @@ import {
   expireDelegationToken,
   renewDelegationToken,
 } from './delegation-tokens.ts';
-import { deleteAcls } from './delete-acls.ts';
 import { deleteTopics } from './delete-topics.ts';
-import { describeAcls } from './describe-acls.ts';
 import { describeBrokers } from './describe-brokers.ts';
-import { describeConfigs } from './describe-configs.ts';
+import { describeConfigs, listConfigResources } from './describe-configs.ts';
 import { describeTopics, listTopics } from './describe-topics.ts';
 import { describeClientQuotas, describeScramCredentials } from './describe-users.ts';
 import { electLeaders } from './elect-leaders.ts';
 import { explain } from './explain.ts';
 import { fencingOf } from './explain-broker.ts';
-import { listConfigResources } from './list-config-resources.ts';
 import { listPartitionReassignments } from './list-partition-reassignments.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
 import type { ControllerOptions } from './options.ts';
-import { answer, type Now, type Outcome, type TickOutcome } from './outcome.ts';
+import { answer, failed, type Now, type Outcome, type TickOutcome } from './outcome.ts';
 import { PeriodicWork } from './periodic-work.ts';
 import { registerBroker } from './register-broker.ts';
 import { TokenHmacs } from './token-hmacs.ts';
 import { unregisterBroker } from './unregister-broker.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './update-features.ts';
+
+type Decide<C> = (decision: Decision, command: C) => Outcome;
+
+/** The function for each command that may write. */
+const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
+  AllocateProducerIds: allocateProducerIds,
+  AlterClientQuotas: alterClientQuotas,
+  AlterConfigs: alterConfigs,
+  AlterPartition: alterPartition,
+  AlterPartitionReassignments: alterPartitionReassignments,
+  AlterUserScramCredentials: alterScramCredentials,
+  AssignReplicasToDirs: assignReplicasToDirs,
+  BrokerHeartbeat: brokerHeartbeat,
+  CheckHealth: checkHealth,
+  CreateAcls: createAcls,
+  CreateDelegationToken: createDelegationToken,
+  CreatePartitions: createPartitions,
+  CreateTopics: createTopics,
+  DeleteAcls: deleteAcls,
+  DeleteTopics: deleteTopics,
+  ElectLeaders: electLeaders,
+  ExpireDelegationToken: expireDelegationToken,
+  IncrementalAlterConfigs: alterConfigs,
+  RegisterBroker: registerBroker,
+  RenewDelegationToken: renewDelegationToken,
+  UnregisterBroker: unregisterBroker,
+  UpdateFeatures: updateFeatures,
+};
 
 /** Decides what the active controller writes and replies. */
 export class Controller {
@@ -106,7 +131,7 @@ export class Controller {
   /** Why a broker is fenced, as text; null: it is not fenced, or not registered. */
   whyFenced(brokerId: number, now: Now): string | null {
     const broker = this.#context.state.brokers.get(brokerId);
-    return broker === undefined ? null : (fencingOf(this.#context, broker, now, true)?.why ?? null);
+    return broker === undefined ? null : (fencingOf({ ...this.#context, now, isActive: true }, broker)?.why ?? null);
   }
 
   /** Another node is the active controller: discards what was known from heartbeats. */
@@ -123,57 +148,11 @@ export class Controller {
   execute(command: Command, now: Now, nextOffset: number): Outcome {
     if (isRead(command)) {
       const reply = this.read(command, now);
-      return 'code' in reply ? { kind: 'failed', failure: reply } : answer(reply);
+      return 'code' in reply ? failed(reply) : answer(reply);
     }
-    const decision = this.#decision(now, nextOffset);
-    switch (command.kind) {
-      case 'RegisterBroker':
-        return registerBroker(decision, command);
-      case 'BrokerHeartbeat':
-        return brokerHeartbeat(decision, command);
-      case 'UnregisterBroker':
-        return unregisterBroker(decision, command);
-      case 'CreateTopics':
-        return createTopics(decision, command);
-      case 'DeleteTopics':
-        return deleteTopics(decision, command);
-      case 'CreatePartitions':
-        return createPartitions(decision, command);
-      case 'AlterPartition':
-        return alterPartition(decision, command);
-      case 'AllocateProducerIds':
-        return allocateProducerIds(decision, command);
-      case 'AssignReplicasToDirs':
-        return assignReplicasToDirs(decision, command);
-      case 'AlterConfigs':
-      case 'IncrementalAlterConfigs':
-        if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
-        return alterConfigs(decision, command);
-      case 'UpdateFeatures':
-        return updateFeatures(decision, command);
-      case 'AlterPartitionReassignments':
-        return alterPartitionReassignments(decision, command);
-      case 'ElectLeaders':
-        return electLeaders(decision, command);
-      case 'CreateAcls':
-        return createAcls(decision, command);
-      case 'AlterClientQuotas':
-        return alterClientQuotas(decision, command);
-      case 'AlterUserScramCredentials':
-        return alterScramCredentials(decision, command);
-      case 'DeleteAcls':
-        return deleteAcls(decision, command);
-      case 'CreateDelegationToken':
-        return createDelegationToken(decision, command);
-      case 'RenewDelegationToken':
-        return renewDelegationToken(decision, command);
-      case 'ExpireDelegationToken':
-        return expireDelegationToken(decision, command);
-      case 'CheckHealth':
-        return checkHealth(decision);
-      default:
-        return assertNever(command);
-    }
+    if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
+    const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
+    return decide(this.#decision(now, nextOffset), command);
   }
 
   /** Answers a question from the current state in one step, on any controller. */
@@ -193,7 +172,7 @@ export class Controller {
       case 'DescribeTopics':
         return describeTopics(asked, command);
       case 'DescribeBrokers':
-        return inOnePart(describeBrokers(this.#context, command, now, this.#periodic !== null));
+        return inOnePart(describeBrokers(this.#inquiry(now), command));
       case 'DescribeConfigs':
         return describeConfigs(asked, command);
       case 'ListConfigResources':
@@ -209,7 +188,7 @@ export class Controller {
       case 'DescribeAcls':
         return describeAcls(asked, command);
       case 'Explain':
-        return inOnePart(explain(this.#context, command, now, this.#periodic !== null));
+        return inOnePart(explain(this.#inquiry(now), command));
       case 'DescribeFeatures':
         return inOnePart(describeFeatures(this.#context));
       default:
@@ -236,6 +215,10 @@ export class Controller {
   tick(now: Now, nextOffset: number): TickOutcome | null {
     const periodic = must(this.#periodic, 'only the active controller ticks');
     return periodic.tick(this.#decision(now, nextOffset));
+  }
+
+  #inquiry(now: Now): Inquiry {
+    return { ...this.#context, now, isActive: this.#periodic !== null };
   }
 
   #decision(now: Now, nextOffset: number): Decision {

@@ -7,8 +7,9 @@ import type { Decision } from './context.ts';
 import { assignmentProblem } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partitions.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
+import { failed, type Outcome, type Steps, unit } from './outcome.ts';
 import { partitionsPolicy } from './policies.ts';
+import { repeatedIn } from './repeated.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { lastBatch } from './row-scan.ts';
 import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
@@ -23,7 +24,7 @@ export function createPartitions(decision: Decision, command: CreatePartitionsCo
   const { topics } = decision.state;
   const requested = command.topics.map(({ name, count }) => count - (topics.byName(name)?.partitionCount ?? count));
   const tooMany = requestSizeProblem(decision, requested);
-  if (tooMany !== null) return { kind: 'failed', failure: tooMany };
+  if (tooMany !== null) return failed(tooMany);
   const growth = new TopicGrowth(decision, command);
   return unit('creation of partitions', growth.steps(), () => ({
     kind: 'CreatePartitions',
@@ -38,14 +39,14 @@ class TopicGrowth {
   readonly #decision: Decision;
   readonly #command: CreatePartitionsCommand;
   readonly #layout: BrokerLayout;
-  readonly #named = new Map<string, number>();
+  readonly #repeated: ReadonlySet<string>;
 
   constructor(decision: Decision, command: CreatePartitionsCommand) {
     this.#decision = decision;
     this.#command = command;
     this.#layout = layoutOf(decision.state.brokers.usable());
     this.allowance = allowanceOf(decision, command);
-    for (const { name } of command.topics) this.#named.set(name, (this.#named.get(name) ?? 0) + 1);
+    this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
   }
 
   *steps(): Steps {
@@ -55,19 +56,15 @@ class TopicGrowth {
     for (const growth of this.#command.topics) {
       if (++checked % TOPICS_PER_STEP === 0) yield [];
       const run = this.#plan(growth);
-      if ('code' in run) {
-        this.results.push({ name: growth.name, failure: run });
-        continue;
-      }
-      this.results.push({ name: growth.name, failure: null });
-      if (!this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
+      this.results.push({ name: growth.name, failure: 'code' in run ? run : null });
+      if (!('code' in run) && !this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
     }
     yield* lastBatch(builder);
   }
 
   #plan(growth: Growth): PartitionRun | Failure {
     const { name, count } = growth;
-    if ((this.#named.get(name) ?? 0) > 1) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
+    if (this.#repeated.has(name)) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
     const topic = this.#decision.state.topics.byName(name);
     if (topic === undefined) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
     if (!Number.isInteger(count) || count <= topic.partitionCount) {

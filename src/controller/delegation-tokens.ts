@@ -4,6 +4,7 @@
  * Invariants: 1. No token expires later than its maximum. 2. An expired token cannot be renewed.
  */
 import { type Failure, failure } from '../base/error.ts';
+import { timeText } from '../base/time-text.ts';
 import { randomUuid } from '../base/uuid.ts';
 import { hasExpired } from '../metadata/entity-tables.ts';
 import type { DelegationToken } from '../metadata/security-records.ts';
@@ -17,14 +18,10 @@ import {
   type Requester,
   type TokenSelector,
 } from '../schema/commands/tokens.ts';
-import { AnswerRoom } from './answer-room.ts';
-import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from './answer-steps.ts';
-import { BatchBuilder } from './batch-builder.ts';
+import { type AnswerSteps, type Asked, inParts } from './answer-steps.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, type Steps, type TickOutcome, unit } from './outcome.ts';
-import { lastBatch } from './row-scan.ts';
-import { timestampText } from './timestamp.ts';
-import { valuesInOrder } from './values-in-order.ts';
+import { failed, inBatches, type Outcome, type Records, type Steps, type TickOutcome, unit } from './outcome.ts';
+import { listed } from './values-in-order.ts';
 
 /** For one principal. Texts in Kafka's records have at most 32,767 bytes, and a character takes up to three. */
 const MAX_LETTERS = 10_000;
@@ -42,7 +39,7 @@ export function createDelegationToken(
   const { signToken, tokenMaxLifetimeMs, tokenExpiryTimeMs } = options;
   const owner = named ?? requester.principal;
   const problem = ownerProblem(owner) ?? renewersProblem(renewers);
-  if (signToken === null || problem !== null) return { kind: 'failed', failure: problem ?? DISABLED };
+  if (signToken === null || problem !== null) return failed(problem ?? DISABLED);
   const nowMs = now.wallMs;
   const maxTimestampMs = nowMs + shorter(maxLifetimeMs, tokenMaxLifetimeMs);
   const token: DelegationToken = {
@@ -134,7 +131,7 @@ const DISABLED: Failure = failure(
 );
 
 function expired({ tokenId, expiryTimestampMs }: DelegationToken): Failure {
-  const when = timestampText(expiryTimestampMs);
+  const when = timeText(expiryTimestampMs);
   return failure('DELEGATION_TOKEN_EXPIRED', `the delegation token ${tokenId} expired at ${when}`);
 }
 
@@ -168,28 +165,17 @@ function principalProblem(principal: string, form: RegExp, what: string): Failur
   return failure('INVALID_REQUEST', `a principal has ${principal.length} letters; ${MAX_LETTERS} are the most`);
 }
 
-export function describeDelegationTokens(asked: Asked, command: DescribeDelegationTokenCommand): AnswerSteps {
-  return inParts(wantedTokens(asked, command), (tokens) => ({ kind: 'DescribeDelegationToken', tokens }));
-}
-
-function* wantedTokens({ state, options }: Asked, { owners }: DescribeDelegationTokenCommand): Items<DelegationToken> {
+export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): AnswerSteps {
   const wanted = owners === null ? null : new Set(owners);
-  const room = new AnswerRoom(options.maxAnswerBytes);
-  const work = new StepWork(options);
-  const tokens = yield* valuesInOrder(
-    state.delegationTokens.values(),
-    ownerAndAge,
-    (token) =>
-      (wanted === null || [token.owner, ...token.renewers].some((each) => wanted.has(each))) &&
-      (room.refusesTexts([token.tokenId, token.owner, token.requester, ...token.renewers]) ?? true),
-    work,
-  );
-  if ('code' in tokens) return tokens;
-  for (const token of tokens) {
-    yield token;
-    if (work.spend(DESCRIBE)) yield null;
-  }
-  return null;
+  const items = listed(asked, {
+    values: asked.state.delegationTokens.values(),
+    isWanted: ({ owner, renewers }) => wanted === null || [owner, ...renewers].some((each) => wanted.has(each)),
+    keyOf: ownerAndAge,
+    textsOf: ({ tokenId, owner, requester, renewers }) => [tokenId, owner, requester, ...renewers],
+    itemOf: (token) => token,
+    cost: DESCRIBE,
+  });
+  return inParts(items, (tokens) => ({ kind: 'DescribeDelegationToken', tokens }));
 }
 
 /** The sort key for lists of tokens. */
@@ -199,17 +185,13 @@ function ownerAndAge({ owner, issueTimestampMs, tokenId }: DelegationToken): str
 
 /** Removes expired tokens. */
 export function sweepDelegationTokens({ state, options, now }: Decision): TickOutcome | null {
-  function* steps(): Steps {
-    const builder = new BatchBuilder(options);
+  function* records(): Records {
     let seen = 0;
     for (const token of state.delegationTokens.values()) {
-      if (++seen % TOKENS_PER_STEP === 0) yield [];
-      if (!hasExpired(token, now.wallMs)) continue;
-      if (builder.isFull) yield builder.take();
-      builder.add({ kind: 'RemoveDelegationToken', tokenId: token.tokenId });
+      if (++seen % TOKENS_PER_STEP === 0) yield null;
+      if (hasExpired(token, now.wallMs)) yield { kind: 'RemoveDelegationToken', tokenId: token.tokenId };
     }
-    yield* lastBatch(builder);
   }
-  const outcome = unit('expired delegation tokens', steps(), () => null);
+  const outcome = unit('expired delegation tokens', inBatches(options, records()), () => null);
   return outcome.kind === 'records' && outcome.records.length === 0 ? null : outcome;
 }

@@ -4,20 +4,17 @@ import type { Topic } from '../metadata/topics.ts';
 import type { DeleteTopicsCommand, DeleteTopicsReply, TopicSelector } from '../schema/commands/commands.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
+import { findTopic } from './lookups.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
+import { failed, type Outcome, type Steps, unit } from './outcome.ts';
 import { lastBatch } from './row-scan.ts';
-import { findTopic } from './topic-selector.ts';
 
 type Deletion = DeleteTopicsReply['topics'][number];
 
 /** Decides the deletion of topics. */
 export function deleteTopics(decision: Decision, command: DeleteTopicsCommand): Outcome {
   if (!decision.options.deleteTopicEnable) {
-    return {
-      kind: 'failed',
-      failure: failure('TOPIC_DELETION_DISABLED', 'topics cannot be deleted while delete.topic.enable is false'),
-    };
+    return failed(failure('TOPIC_DELETION_DISABLED', 'topics cannot be deleted while delete.topic.enable is false'));
   }
   const results: Deletion[] = [];
   const allowance = allowanceOf(decision, command);

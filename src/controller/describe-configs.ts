@@ -1,5 +1,4 @@
-/** DescribeConfigs: settings with their effective value and its source. */
-
+/** DescribeConfigs: settings with their effective value and its source. ListConfigResources: the resources that have settings. */
 import { assertNever } from '../base/assert.ts';
 import { isSecretSetting } from '../base/secret-settings.ts';
 import { sortedByKey } from '../base/text-order.ts';
@@ -11,6 +10,7 @@ import type {
   ConfigSynonym,
   DescribeConfigsCommand,
   DescribeConfigsReply,
+  ListConfigResourcesCommand,
 } from '../schema/commands/commands.ts';
 import { AnswerRoom } from './answer-room.ts';
 import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from './answer-steps.ts';
@@ -22,6 +22,7 @@ import { brokerSettingFor, CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, HIDDEN_GROUP
 import { type Setting, TEXT, wantedOf } from './setting-types.ts';
 import { TOPIC_SETTINGS } from './topic-configs.ts';
 import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
+import { listed } from './values-in-order.ts';
 
 type Context = Pick<Asked, 'state' | 'options'>;
 
@@ -29,6 +30,18 @@ const UNKNOWN: Omit<Setting, 'what'> = { values: TEXT, defaultValue: null, broke
 
 /** The work to describe and send one setting of a resource. */
 const DESCRIBE = 1_000;
+
+export function listConfigResources(asked: Asked, { types }: ListConfigResourcesCommand): AnswerSteps {
+  const items = listed(asked, {
+    values: asked.state.configs.all(),
+    isWanted: ({ resourceType }) => types.length === 0 || types.includes(resourceType),
+    keyOf: ({ resourceName }) => resourceName,
+    textsOf: ({ resourceName }) => [resourceName],
+    itemOf: ({ resourceType, resourceName }) => ({ resourceType, resourceName }),
+    cost: 0,
+  });
+  return inParts(items, (resources) => ({ kind: 'ListConfigResources', resources }));
+}
 
 /** Describes the settings of each resource. */
 export function describeConfigs(asked: Asked, command: DescribeConfigsCommand): AnswerSteps {

@@ -1,5 +1,6 @@
 /** ListTopics and DescribeTopics, in steps. The size of an answer is counted before anything is collected for it. */
 import type { Failure } from '../base/error.ts';
+import { sortedByKey } from '../base/text-order.ts';
 import { partitionView } from '../metadata/image-readers.ts';
 import { Topic } from '../metadata/topics.ts';
 import type {
@@ -11,7 +12,7 @@ import type {
 } from '../schema/commands/commands.ts';
 import { AnswerRoom } from './answer-room.ts';
 import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from './answer-steps.ts';
-import { findTopic } from './topic-selector.ts';
+import { findTopic } from './lookups.ts';
 import { valuesInOrder } from './values-in-order.ts';
 
 /** The work to look up a topic, and to describe and send a topic or a partition. */
@@ -101,9 +102,7 @@ function* refusesTopic(
 /** Pieces of a large topic are separate parts of the answer; see {@link isContinued}. */
 function* describeTopic({ state }: Asked, topic: Topic): Items<Described> {
   const { name, id: topicId } = topic;
-  let configs = [...state.configs.configsOf('TOPIC', name)]
-    .map(([key, value]) => ({ name: key, value }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  let configs = sortedByKey(state.configs.configsOf('TOPIC', name)).map(([key, value]) => ({ name: key, value }));
   const isLarge = topic.partitionCount > PIECE;
   let partitions: PartitionDescription[] = [];
   if (isLarge) yield null;

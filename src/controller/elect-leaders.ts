@@ -1,22 +1,19 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 import { type Failure, failure } from '../base/error.ts';
+import { compareText } from '../base/text-order.ts';
 import { partitionOf, rowOf, type Topic } from '../metadata/topics.ts';
-import type { ElectionType, ElectLeadersCommand } from '../schema/commands/commands.ts';
+import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../schema/commands/commands.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, type Steps, unit } from './outcome.ts';
-import { partitionAt } from './partition-at.ts';
+import { partitionAt } from './lookups.ts';
+import { failed, type Outcome, type Steps, unit } from './outcome.ts';
 import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { RowElections } from './row-elections.ts';
-import { LED_BY_OTHERS_COST, lastBatch, type RowSearch, scanLedByOthers, visitRows } from './row-scan.ts';
-import { elrEnabled, minInsyncReplicas } from './topic-settings.ts';
+import { lastBatch, leaderless, ledByOthers, visitRows } from './row-scan.ts';
+import { rulesFor } from './topic-settings.ts';
 
-interface Election {
-  readonly topic: string;
-  readonly partition: number;
-  readonly failure: Failure | null;
-}
+type Election = ElectLeadersReply['partitions'][number];
 
 /** How many partitions one step processes. */
 const PARTITIONS_PER_STEP = 2500;
@@ -27,7 +24,7 @@ const VISIT_COST = 400;
 export function electLeaders(decision: Decision, command: ElectLeadersCommand): Outcome {
   if (command.electionType === 'DESIGNATED' && command.partitions === null) {
     const problem = failure('INVALID_REQUEST', 'a designated election names its partitions, and who is to lead each');
-    return { kind: 'failed', failure: problem };
+    return failed(problem);
   }
   const run = new LeaderElections(decision, command.electionType);
   const steps = command.partitions === null ? run.all() : run.named(command.partitions);
@@ -45,12 +42,8 @@ class LeaderElections {
     this.#decision = decision;
     this.#type = type;
     this.#builder = new BatchBuilder(decision.options);
-    const plan = {
-      changed: null,
-      leaving: -1,
-      unclean: false,
-      election: type === 'PREFERRED' ? type : 'UNCLEAN',
-    } as const;
+    const election = type === 'PREFERRED' ? type : 'UNCLEAN';
+    const plan = { changed: null, leaving: -1, unclean: false, election } as const;
     this.#elections = new RowElections(decision, plan, this.#builder);
   }
 
@@ -58,8 +51,7 @@ class LeaderElections {
     const seen = new Set<string>();
     let worked = 0;
     const inOrder = [...partitions.entries()].sort(
-      ([a, left], [b, right]) =>
-        (left.topic < right.topic ? -1 : left.topic > right.topic ? 1 : left.partition - right.partition) || a - b,
+      ([, a], [, b]) => compareText(a.topic, b.topic) || a.partition - b.partition,
     );
     const outcomes = new Array<Election | undefined>(partitions.length);
     for (const [index, { topic, partition, leader }] of inOrder) {
@@ -89,20 +81,7 @@ class LeaderElections {
         this.results.push({ topic: topic.name, partition, failure: this.#elect(row, `${topic.name}-${partition}`) });
       }
     };
-    const search: RowSearch =
-      this.#type === 'UNCLEAN'
-        ? {
-            scan: (from, max, out) => partitions.scanLeaderless(from, max, out),
-            rowCost: 1,
-            visitCost: VISIT_COST,
-            expected: partitions.leaderless,
-          }
-        : {
-            scan: (from, max, out) => scanLedByOthers(partitions, from, max, out),
-            rowCost: LED_BY_OTHERS_COST,
-            visitCost: VISIT_COST,
-            expected: partitions.liveRows,
-          };
+    const search = this.#type === 'UNCLEAN' ? leaderless(partitions, VISIT_COST) : ledByOthers(partitions, VISIT_COST);
     yield* visitRows(this.#decision, this.#builder, search, visit);
     yield* lastBatch(this.#builder);
   }
@@ -136,11 +115,8 @@ class LeaderElections {
       const message = `partition ${name}: broker ${leader} is not active, or its directory is not online`;
       return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', message);
     }
-    const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), {
-      elrEnabled: elrEnabled(this.#decision),
-      minIsr: minInsyncReplicas(this.#decision, topic.name),
-      isAcceptable: (brokerId) => brokerId === leader,
-    });
+    const rules = rulesFor(this.#decision, topic.name, (brokerId) => brokerId === leader);
+    const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
     if (change !== null) this.#builder.addChange(change);
     return null;
   }

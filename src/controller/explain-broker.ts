@@ -1,8 +1,7 @@
 /** Explains why a broker does not serve, and what to do about it. */
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { BrokerExplanation } from '../schema/commands/explanations.ts';
-import type { ControllerContext } from './context.ts';
-import type { Now } from './outcome.ts';
+import type { Inquiry } from './context.ts';
 
 /** What ends a state, in complete sentences. */
 export const REMEDIES = {
@@ -22,21 +21,16 @@ export interface Fencing {
   readonly remedy: string;
 }
 
-/** null: the broker is not fenced. Only the active controller (`isActive`) gets heartbeats, so only it knows why. */
-export function fencingOf(
-  context: ControllerContext,
-  broker: BrokerRegistration,
-  now: Now,
-  isActive: boolean,
-): Fencing | null {
+/** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
+export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing | null {
   if (!broker.fenced) return null;
-  if (!isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
+  if (!context.isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
   if (session === undefined || !session.heard) {
     const why = 'nothing has been heard of it since this controller became the active one';
     return { why, remedy: REMEDIES.heartbeat };
   }
-  const silentMs = now.monotonicMs - session.lastContactMs;
+  const silentMs = context.now.monotonicMs - session.lastContactMs;
   const past = session.fencedBecause === null ? '' : `${session.fencedBecause}; since then `;
   if (session.ended) return { why: WAS_SHUT_DOWN, remedy: REMEDIES.start };
   if (silentMs >= context.options.brokerSessionTimeoutMs) {
@@ -56,16 +50,11 @@ export function fencingOf(
   return { why: `${past}it has caught up and waits for its next heartbeat`, remedy: REMEDIES.heartbeat };
 }
 
-export function explainBroker(
-  context: ControllerContext,
-  broker: BrokerRegistration,
-  now: Now,
-  isActive: boolean,
-): BrokerExplanation {
+export function explainBroker(context: Inquiry, broker: BrokerRegistration): BrokerExplanation {
   const { brokerId } = broker;
   const { partitions } = context.state;
   const [leads, inSync] = [partitions.leadsOf(brokerId), partitions.inIsrOf(brokerId)];
-  const fencing = fencingOf(context, broker, now, isActive);
+  const fencing = fencingOf(context, broker);
   if (fencing !== null) {
     const last =
       inSync === 0

@@ -12,34 +12,23 @@ import type {
   ReplicaStanding,
 } from '../schema/commands/explanations.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import type { ControllerContext } from './context.ts';
+import type { Inquiry } from './context.ts';
 import { counted, fencingOf } from './explain-broker.ts';
-import type { Now } from './outcome.ts';
-import { partitionAt } from './partition-at.ts';
+import { partitionAt } from './lookups.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
-import { elrEnabled, minInsyncReplicas, neededInSync } from './topic-settings.ts';
+import { neededInSync, rulesFor } from './topic-settings.ts';
 
 /** Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`: include the cause. */
 type WhyAway = (brokerId: number, inFull?: true) => string | null;
 
-export function explainPartition(
-  context: ControllerContext,
-  topic: Topic,
-  row: number,
-  now: Now,
-  isActive: boolean,
-): PartitionExplanation {
+export function explainPartition(context: Inquiry, topic: Topic, row: number): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
-  const rules: ElectionRules = {
-    elrEnabled: elrEnabled(context),
-    minIsr: minInsyncReplicas(context, topic.name),
-    isAcceptable: new AcceptableReplicas(context.state, null).accepts,
-  };
+  const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
   const needed = neededInSync(context.state.brokers, rules.minIsr, partition.replicas.length);
   const whyAway: WhyAway = (brokerId, inFull) => {
     const broker = context.state.brokers.get(brokerId);
     if (broker === undefined) return 'is not registered';
-    const fencing = fencingOf(context, broker, now, isActive);
+    const fencing = fencingOf(context, broker);
     if (fencing !== null) return inFull === true ? `is fenced (${fencing.why})` : 'is fenced';
     if (broker.inControlledShutdown) return 'is shutting down';
     const directory = partition.directories[partition.replicas.indexOf(brokerId)];
@@ -104,7 +93,10 @@ function explainState(
   whyAway: WhyAway,
 ): Explanation<PartitionExplanation['state']> {
   const { leader, isr } = partition;
-  if (leader < 0) return { ...explainOffline(partition, whyAway), state: 'offline', summary: offlineSummary(name) };
+  if (leader < 0) {
+    const summary = `Partition ${name} is offline: it has no leader, so nobody can write to it or read from it.`;
+    return { ...explainOffline(partition, whyAway), state: 'offline', summary };
+  }
   const missing = replicas.filter(({ brokerId }) => !isr.includes(brokerId));
   if (missing.length === 0 && isr.length >= minIsr) {
     const summary = `Partition ${name} is led by broker ${leader}, and ${isr.length === 1 ? 'its only replica is' : `all of its ${isr.length} replicas are`} in sync.`;
@@ -133,10 +125,6 @@ function explainState(
   };
 }
 
-function offlineSummary(name: string): string {
-  return `Partition ${name} is offline: it has no leader, so nobody can write to it or read from it.`;
-}
-
 function explainOffline(
   { isr, elr, lastKnownElr }: PartitionRecord,
   whyAway: WhyAway,
@@ -158,11 +146,7 @@ function explainOffline(
 
 function preferredElection(partition: PartitionRecord, rules: ElectionRules, whyAway: WhyAway): ElectionForecast {
   const preferred = partition.replicas[0] ?? -1;
-  const nothing = (why: string): ElectionForecast => ({
-    leader: null,
-    mayLoseRecords: false,
-    words: `It would change nothing: broker ${preferred}, the preferred leader, ${why}.`,
-  });
+  const nothing = (why: string): ElectionForecast => noChange(`broker ${preferred}, the preferred leader, ${why}`);
   if (partition.leader === preferred) return nothing('leads');
   const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
   if (change?.leader !== preferred) return nothing(whyAway(preferred) ?? 'is not in sync');
@@ -176,15 +160,10 @@ function uncleanElection(
   rules: ElectionRules,
   replicas: readonly ReplicaExplanation[],
 ): ElectionForecast {
-  const nothing = (why: string): ElectionForecast => ({
-    leader: null,
-    mayLoseRecords: false,
-    words: `It would change nothing: ${why}.`,
-  });
-  if (partition.leader >= 0) return nothing(`broker ${partition.leader} leads`);
+  if (partition.leader >= 0) return noChange(`broker ${partition.leader} leads`);
   const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
   const leader = change?.leader ?? -1;
-  if (leader < 0) return nothing('no replica is on a broker that serves');
+  if (leader < 0) return noChange('no replica is on a broker that serves');
   if (change?.leaderRecoveryState !== 'RECOVERING' && partition.leaderRecoveryState !== 'RECOVERING') {
     return { leader, mayLoseRecords: false, words: `Broker ${leader} would lead. It has every committed record.` };
   }
@@ -197,6 +176,10 @@ function uncleanElection(
       : ` ${brokers(others, 'or')} could be designated instead: take the one whose log goes furthest.`;
   const cost = `Committed records that it lacks would be lost for good, on all replicas; controllers do not know how many.`;
   return { leader, mayLoseRecords: true, words: `Broker ${leader} would lead. ${cost}${choice}` };
+}
+
+function noChange(why: string): ElectionForecast {
+  return { leader: null, mayLoseRecords: false, words: `It would change nothing: ${why}.` };
 }
 
 /** For example "Broker 1", "Brokers 1 and 2" or "Broker 1, 2 or 3". */

@@ -3,20 +3,14 @@ import { type Failure, failure } from '../base/error.ts';
 import { rowOf } from '../metadata/topics.ts';
 import type { ExplainCommand, ExplainReply } from '../schema/commands/explanations.ts';
 import { AnswerRoom } from './answer-room.ts';
-import type { ControllerContext } from './context.ts';
+import type { Inquiry } from './context.ts';
 import { explainBroker } from './explain-broker.ts';
 import { explainPartition } from './explain-partition.ts';
-import type { Now } from './outcome.ts';
 
 /** This many take a few milliseconds. */
 const MAX_EXPLAINED = 500;
 
-export function explain(
-  context: ControllerContext,
-  { brokerIds, partitions }: ExplainCommand,
-  now: Now,
-  isActive: boolean,
-): ExplainReply | Failure {
+export function explain(context: Inquiry, { brokerIds, partitions }: ExplainCommand): ExplainReply | Failure {
   if (brokerIds.length + partitions.length > MAX_EXPLAINED) {
     return failure(
       'INVALID_REQUEST',
@@ -29,13 +23,13 @@ export function explain(
     kind: 'Explain',
     brokers: brokerIds.map((brokerId) => {
       const broker = state.brokers.get(brokerId);
-      if (broker !== undefined) return explainBroker(context, broker, now, isActive);
+      if (broker !== undefined) return explainBroker(context, broker);
       return { ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId };
     }),
     partitions: partitions.map(({ topic: name, partition }) => {
       const topic = state.topics.byName(name);
       const row = topic === undefined ? -1 : rowOf(topic, partition);
-      if (topic !== undefined && row >= 0) return explainPartition(context, topic, row, now, isActive);
+      if (topic !== undefined && row >= 0) return explainPartition(context, topic, row);
       const message =
         topic === undefined ? `there is no topic '${name}'` : `topic '${name}' has no partition ${partition}`;
       return { ...failure('UNKNOWN_TOPIC_OR_PARTITION', message), topic: name, partition };

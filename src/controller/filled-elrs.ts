@@ -5,45 +5,29 @@
 import type { ConfigsView } from '../metadata/configs.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { PartitionRows, ScanStep } from '../metadata/partition-rows.ts';
+import type { PartitionChangeRecord, PartitionRecord } from '../metadata/records.ts';
 import { partitionOf } from '../metadata/topics.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import type { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
+import { partitionAt } from './lookups.ts';
 import type { Steps } from './outcome.ts';
-import { partitionAt } from './partition-at.ts';
 import { buildPartitionChange, goalOf } from './partition-change.ts';
-import { lastBatch, visitRows } from './row-scan.ts';
-import { electsUncleanly, minInsyncReplicas } from './topic-settings.ts';
+import { lastBatch, type Scan, visitRows } from './row-scan.ts';
+import { electionFor, minInsyncReplicas } from './topic-settings.ts';
 
 /** The costs of reading and of deciding a row, compared to the table's own scans. */
 const ROW_COST = 4;
 const VISIT_COST = 400;
 
 /** Decides all partitions with an ELR again, with the settings `after` the unit. */
-export function* clearFilledElrs(
-  decision: Decision,
-  after: Pick<ConfigsView, 'valueOf'>,
-  builder: BatchBuilder,
-): Steps {
-  const { state, options } = decision;
-  const settings = { options, state: { configs: after } };
-  const acceptable = new AcceptableReplicas(state, null);
-  const visit = (rows: Int32Array, count: number): void => {
-    for (const row of rows.subarray(0, count)) {
-      const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
-      if (topic === undefined) continue;
-      const partition = partitionAt(state, topic, row);
-      const change = buildPartitionChange(
-        partition,
-        goalOf(partition, electsUncleanly(settings, topic.name) ? 'UNCLEAN' : 'ONLINE'),
-        { elrEnabled: true, minIsr: minInsyncReplicas(settings, topic.name), isAcceptable: acceptable.accepts },
-      );
-      if (change !== null) builder.addChange(change);
-    }
-  };
-  const scan = (from: number, max: number, out: Int32Array): ScanStep => scanElrs(state.partitions, from, max, out);
-  const search = { scan, rowCost: ROW_COST, visitCost: VISIT_COST, expected: state.partitions.liveRows };
-  yield* visitRows(decision, builder, search, visit);
+export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'valueOf'>, builder: BatchBuilder): Steps {
+  const settings = { options: decision.options, state: { configs: after } };
+  const { accepts: isAcceptable } = new AcceptableReplicas(decision.state, null);
+  return changeElrs(decision, builder, (partition, topicName) => {
+    const rules = { elrEnabled: true, minIsr: minInsyncReplicas(settings, topicName), isAcceptable };
+    return buildPartitionChange(partition, goalOf(partition, electionFor(settings, topicName)), rules);
+  });
 }
 
 /**
@@ -51,35 +35,44 @@ export function* clearFilledElrs(
  * or another replica that is known to have every committed record.
  */
 export function* dropElrs(decision: Decision, builder: BatchBuilder): Steps {
+  yield* changeElrs(decision, builder, ({ topicId, partition, isr, elr, lastKnownElr }) => {
+    if (elr.length === 0 && lastKnownElr.length === 0) return null;
+    const [last] = lastKnownElr;
+    const member = last !== undefined && (elr.length === 0 || elr.includes(last)) ? last : elr[0];
+    return {
+      kind: 'PartitionChange',
+      topicId,
+      partition,
+      isr: isr.length > 0 || member === undefined ? null : [member],
+      leader: null,
+      replicas: null,
+      removingReplicas: null,
+      addingReplicas: null,
+      leaderRecoveryState: null,
+      directories: null,
+      elr: elr.length === 0 ? null : [],
+      lastKnownElr: lastKnownElr.length === 0 ? null : [],
+    };
+  });
+  yield* lastBatch(builder);
+}
+
+/** Adds the change, if any, for each partition that may have an ELR. */
+function changeElrs(
+  decision: Decision,
+  builder: BatchBuilder,
+  changeOf: (partition: PartitionRecord, topicName: string) => PartitionChangeRecord | null,
+): Steps {
   const { state } = decision;
-  const visit = (rows: Int32Array, count: number): void => {
+  const scan: Scan = (from, max, out) => scanElrs(state.partitions, from, max, out);
+  const search = { scan, rowCost: ROW_COST, visitCost: VISIT_COST, expected: state.partitions.liveRows };
+  return visitRows(decision, builder, search, (rows, count) => {
     for (const row of rows.subarray(0, count)) {
       const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
-      if (topic === undefined) continue;
-      const { isr, elr, lastKnownElr, partition } = partitionAt(state, topic, row);
-      if (elr.length === 0 && lastKnownElr.length === 0) continue;
-      const [last] = lastKnownElr;
-      const member = last !== undefined && (elr.length === 0 || elr.includes(last)) ? last : elr[0];
-      builder.addChange({
-        kind: 'PartitionChange',
-        topicId: topic.id,
-        partition,
-        isr: isr.length > 0 || member === undefined ? null : [member],
-        leader: null,
-        replicas: null,
-        removingReplicas: null,
-        addingReplicas: null,
-        leaderRecoveryState: null,
-        directories: null,
-        elr: elr.length === 0 ? null : [],
-        lastKnownElr: lastKnownElr.length === 0 ? null : [],
-      });
+      const change = topic === undefined ? null : changeOf(partitionAt(state, topic, row), topic.name);
+      if (change !== null) builder.addChange(change);
     }
-  };
-  const scan = (from: number, max: number, out: Int32Array): ScanStep => scanElrs(state.partitions, from, max, out);
-  const search = { scan, rowCost: ROW_COST, visitCost: VISIT_COST, expected: state.partitions.liveRows };
-  yield* visitRows(decision, builder, search, visit);
-  yield* lastBatch(builder);
+  });
 }
 
 /** A partition without any replica that is known to have every committed record, which an ISR alone cannot express. null: none. */

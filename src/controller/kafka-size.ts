@@ -4,8 +4,7 @@
  */
 import { type Failure, failure } from '../base/error.ts';
 import { utf8Length } from '../base/utf8.ts';
-import type { MetadataRecord } from '../metadata/records.ts';
-import { lengthOf } from '../metadata/snapshot-content.ts';
+import { lengthOf, type MetadataRecord } from '../metadata/records.ts';
 
 /** The framing of a record within a batch, and of the message within the record. */
 const FRAME = 20;

@@ -2,7 +2,6 @@
  * Settings of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4. The
  * ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
  */
-
 import { didYouMean } from '../base/closest-name.ts';
 import { type Failure, failure } from '../base/error.ts';
 import type { ConfigRecord } from '../metadata/records.ts';

@@ -5,6 +5,7 @@
 import type { Failure } from '../base/error.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { Reply } from '../schema/commands/commands.ts';
+import { BatchBuilder, type BatchLimits } from './batch-builder.ts';
 
 /** The present time on both clocks. */
 export interface Now {
@@ -49,6 +50,11 @@ export function answer<R>(reply: R): RecordsOutcome<R> {
   return { kind: 'records', records: [], reply };
 }
 
+/** The result of a command that fails as a whole. */
+export function failed(failure: Failure): FailedOutcome {
+  return { kind: 'failed', failure };
+}
+
 /** How many steps a unit may take before it becomes a transaction: a pause, a batch, and the check whether there is more. */
 const FIRST_STEPS = 3;
 
@@ -69,4 +75,20 @@ export function unit<R>(name: string, steps: Steps, reply: () => R): RecordsOutc
 function* goOn(begun: readonly (readonly MetadataRecord[])[], rest: Steps): Steps {
   yield* begun;
   yield* rest;
+}
+
+/** The records of a unit, one at a time; null: a pause. */
+export type Records = Iterable<MetadataRecord | null>;
+
+/** Collects the records into batches. */
+export function* inBatches(limits: BatchLimits, records: Records): Steps {
+  const builder = new BatchBuilder(limits);
+  for (const record of records) {
+    if (record === null) yield [];
+    else {
+      if (builder.isFull) yield builder.take();
+      builder.add(record);
+    }
+  }
+  if (!builder.isEmpty) yield builder.take();
 }

@@ -4,6 +4,7 @@
  * so that commands can run in between. Invariant: when `tick` returns null, the next deadline is in the future.
  */
 import { sometimes } from '../base/coverage.ts';
+import { timeText } from '../base/time-text.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { registrationChange } from './broker-heartbeat.ts';
 import { departureSteps } from './broker-moves.ts';
@@ -13,7 +14,6 @@ import { type TickOutcome, unit } from './outcome.ts';
 import type { Election } from './partition-change.ts';
 import { RowElections } from './row-elections.ts';
 import { LED_BY_OTHERS_COST } from './row-scan.ts';
-import { timestampText } from './timestamp.ts';
 import { electsUncleanly } from './topic-settings.ts';
 
 /** The pause between two units of a sweep over the partitions. */
@@ -118,7 +118,7 @@ export class PeriodicWork {
     sometimes('controller: silent broker fenced');
     const nowMs = decision.now.monotonicMs;
     const silentMs = Math.round(nowMs - (sessions.get(broker.brokerId)?.lastContactMs ?? nowMs));
-    const because = `its session expired at ${timestampText(decision.now.wallMs)} after ${silentMs} ms without a heartbeat`;
+    const because = `its session expired at ${timeText(decision.now.wallMs)} after ${silentMs} ms without a heartbeat`;
     sessions.noteFencing(broker.brokerId, because, nowMs);
     const last = registrationChange(broker, { fenced: true });
     const steps = departureSteps(decision, { broker, unclean: false, last });

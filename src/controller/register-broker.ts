@@ -8,7 +8,7 @@ import type { RegisterBrokerCommand, RegisterBrokerReply } from '../schema/comma
 import { featureProblem, featureRangeProblem, registeredFeatures } from './broker-features.ts';
 import { departureSteps, directoryLossSteps } from './broker-moves.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, unit } from './outcome.ts';
+import { failed, type Outcome, unit } from './outcome.ts';
 
 const MAX_BROKER_ID = 2 ** 31 - 1;
 
@@ -20,7 +20,7 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   const existing = decision.state.brokers.get(command.brokerId);
   decision.sessions.decideOver(command.brokerId, existing?.brokerEpoch ?? null);
   const problem = registrationProblem(decision, command, existing);
-  if (problem !== null) return { kind: 'failed', failure: problem };
+  if (problem !== null) return failed(problem);
   const name = `registration of broker ${command.brokerId}`;
   if (existing !== undefined && existing.incarnationId === command.incarnationId) {
     sometimes('controller: same incarnation registers again');

@@ -3,7 +3,6 @@
  * balanced, without an object per row. Rows with a reassignment, and all rows while ELR is on, are decided by value.
  * Invariant: both ways give the same change (a property test compares them).
  */
-
 import { must } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
 import { MAX_REPLICAS } from '../metadata/isr-mask.ts';
@@ -12,7 +11,7 @@ import { partitionOf, type Topic } from '../metadata/topics.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from './batch-builder.ts';
 import type { ControllerContext } from './context.ts';
-import { partitionAt } from './partition-at.ts';
+import { partitionAt } from './lookups.ts';
 import { buildPartitionChange, type Election, goalOf } from './partition-change.ts';
 import { electsUncleanly, elrEnabled, minInsyncReplicas } from './topic-settings.ts';
 

@@ -1,6 +1,7 @@
 /** Visits rows of the partition table in steps, so that batches and steps stay within their limits (decision D8). */
 import { MAX_REPLICAS } from '../metadata/isr-mask.ts';
-import type { PartitionRows, ScanStep } from '../metadata/partition-rows.ts';
+import type { ScanStep } from '../metadata/partition-rows.ts';
+import type { PartitionTable } from '../metadata/partition-table.ts';
 import type { BatchBuilder } from './batch-builder.ts';
 import type { ControllerContext } from './context.ts';
 import { leaderAndIsrBytes } from './kafka-size.ts';
@@ -20,23 +21,27 @@ export interface RowSearch {
   readonly expected: number;
 }
 
-/** The {@link RowSearch.rowCost} of {@link scanLedByOthers}. */
+/** The partitions without a leader. */
+export function leaderless(partitions: PartitionTable, visitCost: number): RowSearch {
+  const scan: Scan = (from, max, out) => partitions.scanLeaderless(from, max, out);
+  return { scan, rowCost: 1, visitCost, expected: partitions.leaderless };
+}
+
+/** The {@link RowSearch.rowCost} of {@link ledByOthers}. */
 export const LED_BY_OTHERS_COST = 4;
 
-/** Finds rows whose leader is not their first replica, or that have no leader. */
-export function scanLedByOthers(
-  partitions: PartitionRows,
-  fromRow: number,
-  maxRows: number,
-  out: Int32Array,
-): ScanStep {
-  const end = Math.min(partitions.rowEnd, fromRow + maxRows);
-  let found = 0;
-  let row = fromRow;
-  for (; row < end && found < out.length; row++) {
-    if (partitions.leaderOf(row) !== partitions.replicaAt(row, 0) && partitions.isLive(row)) out[found++] = row;
-  }
-  return { found, nextRow: row };
+/** The partitions whose leader is not their first replica, or that have no leader. */
+export function ledByOthers(partitions: PartitionTable, visitCost: number): RowSearch {
+  const scan: Scan = (fromRow, maxRows, out) => {
+    const end = Math.min(partitions.rowEnd, fromRow + maxRows);
+    let found = 0;
+    let row = fromRow;
+    for (; row < end && found < out.length; row++) {
+      if (partitions.leaderOf(row) !== partitions.replicaAt(row, 0) && partitions.isLive(row)) out[found++] = row;
+    }
+    return { found, nextRow: row };
+  };
+  return { scan, rowCost: LED_BY_OTHERS_COST, visitCost, expected: partitions.liveRows };
 }
 
 /**

@@ -4,6 +4,7 @@ import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../metadata/configs.t
 import { ELR_FEATURE } from '../metadata/features.ts';
 import type { ControllerContext } from './context.ts';
 import type { ControllerOptions } from './options.ts';
+import type { Election, ElectionRules } from './partition-change.ts';
 
 /** The settings that the controller itself uses. */
 export const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
@@ -38,6 +39,20 @@ export function neededInSync(brokers: Pick<BrokersView, 'clusterKind'>, minIsr: 
 export function electsUncleanly(context: SettingsContext, topicName: string): boolean {
   const value = dynamicValue(context, topicName, UNCLEAN_LEADER_ELECTION);
   return value === null ? context.options.uncleanLeaderElection : value.trim().toLowerCase() === 'true';
+}
+
+/** The election that follows when a partition of this topic changes. */
+export function electionFor(context: SettingsContext, topicName: string): Election {
+  return electsUncleanly(context, topicName) ? 'UNCLEAN' : 'ONLINE';
+}
+
+/** The rules for elections in this topic. */
+export function rulesFor(
+  context: ControllerContext,
+  topicName: string,
+  isAcceptable: ElectionRules['isAcceptable'],
+): ElectionRules {
+  return { elrEnabled: elrEnabled(context), minIsr: minInsyncReplicas(context, topicName), isAcceptable };
 }
 
 function dynamicValue(context: Pick<SettingsContext, 'state'>, topicName: string, name: string): string | null {

@@ -4,24 +4,19 @@ import { failure } from '../base/error.ts';
 import type { UnregisterBrokerCommand } from '../schema/commands/commands.ts';
 import { departureSteps } from './broker-moves.ts';
 import type { Decision } from './context.ts';
-import { type Outcome, unit } from './outcome.ts';
+import { failed, type Outcome, unit } from './outcome.ts';
 
 /** Decides an unregistration. */
 export function unregisterBroker(decision: Decision, command: UnregisterBrokerCommand): Outcome {
   const broker = decision.state.brokers.get(command.brokerId);
   if (broker === undefined) {
-    return {
-      kind: 'failed',
-      failure: failure(
-        'BROKER_ID_NOT_REGISTERED',
-        `broker ${command.brokerId} is not registered; see the list of brokers`,
-      ),
-    };
+    return failed(
+      failure('BROKER_ID_NOT_REGISTERED', `broker ${command.brokerId} is not registered; see the list of brokers`),
+    );
   }
   sometimes('controller: broker unregistered');
   const { brokerId, brokerEpoch } = broker;
   const last = { kind: 'UnregisterBroker', brokerId, brokerEpoch } as const;
-  return unit(`unregistration of broker ${brokerId}`, departureSteps(decision, { broker, unclean: true, last }), () => {
-    return { kind: 'UnregisterBroker' };
-  });
+  const steps = departureSteps(decision, { broker, unclean: true, last });
+  return unit(`unregistration of broker ${brokerId}`, steps, () => ({ kind: 'UnregisterBroker' }));
 }

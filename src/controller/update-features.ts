@@ -23,8 +23,7 @@ import { BatchBuilder } from './batch-builder.ts';
 import type { ControllerContext, Decision } from './context.ts';
 import { blockersOf } from './feature-blockers.ts';
 import { dropElrs, partitionWithoutAnyone } from './filled-elrs.ts';
-import { answer, type Outcome, type Steps, unit } from './outcome.ts';
-import { lastBatch } from './row-scan.ts';
+import { answer, failed, inBatches, type Outcome, type Steps, unit } from './outcome.ts';
 import { MIN_INSYNC_REPLICAS } from './topic-settings.ts';
 
 /** Levels that features require of other features. */
@@ -52,21 +51,18 @@ export function updateFeatures(decision: Decision, command: UpdateFeaturesComman
     const problem = seen.has(update.feature)
       ? failure('INVALID_REQUEST', `the request names the feature ${update.feature} twice`)
       : updateProblem(decision, update);
-    if (problem !== null) return { kind: 'failed', failure: problem };
+    if (problem !== null) return failed(problem);
     seen.add(update.feature);
     if (update.feature !== KRAFT_VERSION) after.set(update.feature, update.maxVersionLevel);
   }
   const unmet = dependencyProblem(after) ?? supportProblem(decision, after);
-  if (unmet !== null) return { kind: 'failed', failure: unmet };
+  if (unmet !== null) return failed(unmet);
   const [elrBefore, elrAfter] = [decision.state.features.levelOf(ELR_FEATURE), after.get(ELR_FEATURE) ?? 0];
-  const stranded = elrBefore > 0 && elrAfter === 0 ? partitionWithoutAnyone(decision.state) : null;
-  if (stranded !== null) {
-    const why = `no replica of ${stranded} is known to have every committed record`;
+  const leaderless = elrBefore > 0 && elrAfter === 0 ? partitionWithoutAnyone(decision.state) : null;
+  if (leaderless !== null) {
+    const why = `no replica of ${leaderless} is known to have every committed record`;
     const how = 'have a leader elected first: quorate partitions elect --type unclean';
-    return {
-      kind: 'failed',
-      failure: failure('INVALID_UPDATE_VERSION', `${ELR_FEATURE} cannot be set to level 0: ${why}; ${how}`),
-    };
+    return failed(failure('INVALID_UPDATE_VERSION', `${ELR_FEATURE} cannot be set to level 0: ${why}; ${how}`));
   }
   const reply = { kind: 'UpdateFeatures' } as const;
   if (command.validateOnly) return answer(reply);
@@ -78,7 +74,6 @@ function* levelSteps(decision: Decision, after: ReadonlyMap<string, number>): St
   const changed = [...after].filter(([name, level]) => features.levelOf(name) !== level);
   const [elrBefore, elrAfter] = [features.levelOf(ELR_FEATURE), after.get(ELR_FEATURE) ?? 0];
   if (elrBefore > 0 && elrAfter === 0) yield* dropElrs(decision, new BatchBuilder(decision.options));
-  const builder = new BatchBuilder(decision.options);
   const records: MetadataRecord[] = elrBefore === 0 && elrAfter > 0 ? commonMinimum(decision) : [];
   for (const [name, level] of changed) records.push({ kind: 'FeatureLevel', name, level });
   const isUncordoned =
@@ -88,11 +83,7 @@ function* levelSteps(decision: Decision, after: ReadonlyMap<string, number>): St
     for (const { registrationOffset: _, ...broker } of brokers.all())
       records.push({ kind: 'RegisterBroker', ...broker, cordonedLogDirs: [] });
   }
-  for (const record of records) {
-    if (builder.isFull) yield builder.take();
-    builder.add(record);
-  }
-  yield* lastBatch(builder);
+  yield* inBatches(decision.options, records);
 }
 
 /** The ELR depends on one minimum, which brokers and controllers must agree on. */

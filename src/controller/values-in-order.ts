@@ -1,7 +1,8 @@
-/** Sorts values of the state in steps. */
+/** Sorts and lists values of the state in steps. */
 import type { Failure } from '../base/error.ts';
 import { RunMerge } from '../metadata/run-merge.ts';
-import type { StepWork } from './answer-steps.ts';
+import { AnswerRoom } from './answer-room.ts';
+import { type Asked, type Items, StepWork } from './answer-steps.ts';
 
 /** The number of values that are sorted at once. */
 const RUN = 512;
@@ -41,4 +42,31 @@ export function* valuesInOrder<V>(
     if (work.spend(PLACE)) yield null;
   }
   return inOrder;
+}
+
+/** An answer that consists of the wanted values of a table. */
+export interface Listing<V, Item> {
+  readonly values: Iterable<V>;
+  readonly isWanted: (value: V) => boolean;
+  /** The sort key. */
+  readonly keyOf: (value: V) => string;
+  /** The texts of a value that count towards the size of the answer. */
+  readonly textsOf: (value: V) => readonly string[];
+  readonly itemOf: (value: V) => Item;
+  /** The work to describe and send an item. */
+  readonly cost: number;
+}
+
+export function* listed<V, Item>({ options }: Asked, listing: Listing<V, Item>): Items<Item> {
+  const { values, isWanted, keyOf, textsOf, itemOf, cost } = listing;
+  const room = new AnswerRoom(options.maxAnswerBytes);
+  const work = new StepWork(options);
+  const admits = (value: V): boolean | Failure => isWanted(value) && (room.refusesTexts(textsOf(value)) ?? true);
+  const wanted = yield* valuesInOrder(values, keyOf, admits, work);
+  if ('code' in wanted) return wanted;
+  for (const value of wanted) {
+    yield itemOf(value);
+    if (work.spend(cost)) yield null;
+  }
+  return null;
 }

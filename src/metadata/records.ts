@@ -296,3 +296,22 @@ export function totalOffsetSpan(records: readonly MetadataRecord[]): number {
   for (const record of records) span += offsetSpan(record);
   return span;
 }
+
+/** The length of the variable data in the record of an ACL, a quota, a credential or a token. */
+export function lengthOf(record: MetadataRecord): number {
+  switch (record.kind) {
+    case 'AccessControlEntry':
+      return record.resourceName.length + record.principal.length + record.host.length;
+    case 'ClientQuota':
+      return record.entity.reduce((sum, { name }) => sum + (name?.length ?? 0), record.key.length);
+    case 'UserScramCredential':
+      return record.name.length + record.salt.length + record.storedKey.length + record.serverKey.length;
+    case 'DelegationToken':
+      return record.renewers.reduce(
+        (sum, each) => sum + each.length + 1,
+        record.owner.length + record.requester.length,
+      );
+    default:
+      return 0;
+  }
+}

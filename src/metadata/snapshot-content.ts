@@ -4,7 +4,7 @@ import type { ResourceConfigs } from './configs.ts';
 import type { MapView } from './cow-map.ts';
 import { METADATA_VERSION } from './features.ts';
 import { partitionView } from './image-readers.ts';
-import { CONFIG_RESOURCE_TYPES, type MetadataRecord, offsetSpan } from './records.ts';
+import { CONFIG_RESOURCE_TYPES, lengthOf, type MetadataRecord, offsetSpan } from './records.ts';
 import { RunMerge } from './run-merge.ts';
 import { partitionRun } from './snapshot-partitions.ts';
 import type { StateView } from './state-view.ts';
@@ -55,25 +55,6 @@ function costOf(record: MetadataRecord): number {
   for (const { name, host } of record.listeners) bytes += BYTES_PER_ITEM + name.length + host.length;
   for (const { name } of record.features) bytes += BYTES_PER_ITEM + name.length;
   return common + Math.floor(bytes / BYTES_PER_OFFSET);
-}
-
-/** The length of the variable data in a record. */
-export function lengthOf(record: MetadataRecord): number {
-  switch (record.kind) {
-    case 'AccessControlEntry':
-      return record.resourceName.length + record.principal.length + record.host.length;
-    case 'ClientQuota':
-      return record.entity.reduce((sum, { name }) => sum + (name?.length ?? 0), record.key.length);
-    case 'UserScramCredential':
-      return record.name.length + record.salt.length + record.storedKey.length + record.serverKey.length;
-    case 'DelegationToken':
-      return record.renewers.reduce(
-        (sum, each) => sum + each.length + 1,
-        record.owner.length + record.requester.length,
-      );
-    default:
-      return 0;
-  }
 }
 
 /** One record at a time; null after a step of work without a record. */

@@ -5,8 +5,8 @@ import { AcceptableReplicas } from '../../src/controller/acceptable-replicas.ts'
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { departureSteps } from '../../src/controller/broker-moves.ts';
 import { BrokerSessions } from '../../src/controller/broker-sessions.ts';
+import { partitionAt } from '../../src/controller/lookups.ts';
 import { MutationQuotas } from '../../src/controller/mutation-quotas.ts';
-import { partitionAt } from '../../src/controller/partition-at.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../src/controller/partition-change.ts';
 import { RowElections } from '../../src/controller/row-elections.ts';
 import { TokenHmacs } from '../../src/controller/token-hmacs.ts';

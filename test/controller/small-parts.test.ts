@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { timeText } from '../../src/base/time-text.ts';
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { BrokerSessions } from '../../src/controller/broker-sessions.ts';
 import { nextBrokerState } from '../../src/controller/broker-state.ts';
 import { resolveControllerOptions } from '../../src/controller/options.ts';
-import { timestampText } from '../../src/controller/timestamp.ts';
 import { brokersProblem, topicConfigProblem } from '../../src/controller/topic-configs.ts';
 import { topicNameProblem } from '../../src/controller/topic-name.ts';
 import { neededInSync } from '../../src/controller/topic-settings.ts';
@@ -105,7 +105,7 @@ describe('validation', () => {
   test('timestamp: moments up to 2100: as the platform prints it', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
-        expect(timestampText(ms)).toBe(new Date(ms).toISOString());
+        expect(timeText(ms)).toBe(new Date(ms).toISOString());
       }),
     );
   });

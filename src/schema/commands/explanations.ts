@@ -1,5 +1,4 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
-
 import { flag, int32, list, listOf, optional, outcome, text, word } from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
