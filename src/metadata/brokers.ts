@@ -5,27 +5,14 @@
  * are cached between changes, because placement needs them for every new topic).
  */
 import type { Uuid } from '../base/uuid.ts';
-import type { BrokerListener, FeatureRange } from './records.ts';
+import type { RegisterBrokerRecord } from './records.ts';
 
 /** The feature that native brokers register with. Kafka brokers do not have it (decision D14). */
 export const NATIVE_BROKER_FEATURE = 'quorate.native';
 
-export interface BrokerRegistration {
-  readonly brokerId: number;
-  readonly incarnationId: Uuid;
-  /** The first offset of the records of the registration command. */
-  readonly brokerEpoch: number;
+export interface BrokerRegistration extends Omit<RegisterBrokerRecord, 'kind'> {
   /** The offset of the RegisterBroker record itself. A broker is unfenced only once it has applied this record. */
   readonly registrationOffset: number;
-  readonly listeners: readonly BrokerListener[];
-  readonly features: readonly FeatureRange[];
-  readonly rack: string | null;
-  readonly fenced: boolean;
-  readonly inControlledShutdown: boolean;
-  /** Online directories; empty if the broker does not report them. */
-  readonly logDirs: readonly Uuid[];
-  /** The directories in `logDirs` that take no new replicas. */
-  readonly cordonedLogDirs: readonly Uuid[];
 }
 
 /** Whether the broker's directories allow new replicas. */

@@ -1,28 +1,14 @@
 /** Queries over the whole state, for the controller and for clients. */
 import { must } from '../base/assert.ts';
-import type { Uuid } from '../base/uuid.ts';
 import { DEFAULT_BROKER_RESOURCE } from './configs.ts';
 import type { PartitionRows } from './partition-rows.ts';
-import type { LeaderRecoveryState } from './records.ts';
+import type { PartitionRecord } from './records.ts';
 import type { StateParts } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
 import { partitionOf, type Topic } from './topics.ts';
 
 /** One partition as a value, with sets in replica order. */
-export interface PartitionView {
-  readonly partition: number;
-  readonly replicas: readonly number[];
-  readonly isr: readonly number[];
-  readonly leader: number;
-  readonly leaderEpoch: number;
-  readonly partitionEpoch: number;
-  readonly leaderRecoveryState: LeaderRecoveryState;
-  readonly directories: readonly Uuid[];
-  readonly addingReplicas: readonly number[];
-  readonly removingReplicas: readonly number[];
-  readonly elr: readonly number[];
-  readonly lastKnownElr: readonly number[];
-}
+export type PartitionView = Omit<PartitionRecord, 'kind' | 'topicId'>;
 
 /** Reads one row. */
 export function partitionView(rows: PartitionRows, row: number, partition: number): PartitionView {

@@ -37,6 +37,7 @@ export const RECORDS = {
       rack: [6, 'text?'],
       fenced: [7, 'flag'],
       inControlledShutdown: [8, 'flag'],
+      /** Online directories; empty if the broker does not report them. */
       logDirs: [9, '[]uuid'],
       /** The directories in `logDirs` that take no new replicas. */
       cordonedLogDirs: [10, '[]uuid'],
@@ -57,6 +58,7 @@ export const RECORDS = {
       addingReplicas: [6, '[]int31'],
       /** −1: there is none. */
       leader: [7, 'signed'],
+      /** RECOVERING: the leader was elected uncleanly, and has not reported its recovery yet. */
       leaderRecoveryState: [8, 'recoveryState'],
       leaderEpoch: [9, 'int31'],
       partitionEpoch: [10, 'int31'],

@@ -11,6 +11,7 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
 import type { LinkEffect, LinkNumber, LostLink } from './controller-link.ts';
+import type { PartitionState } from './partition-state.ts';
 
 /** The commands a broker sends on its session. */
 export type BrokerCommand = RegisterBrokerCommand | BrokerHeartbeatCommand | AlterPartitionCommand;
@@ -67,17 +68,10 @@ export type BrokerEvent =
   | { readonly kind: 'followFailed'; readonly stream: StreamNumber; readonly failure: Failure };
 
 /** The present state of a partition with a replica on this broker. */
-export interface LocalPartition {
+export interface LocalPartition extends Omit<PartitionState, 'leader'> {
   readonly topic: string;
   readonly topicId: Uuid;
   readonly partition: number;
-  readonly leaderEpoch: number;
-  readonly partitionEpoch: number;
-  readonly isr: readonly number[];
-  /** In order of preference. */
-  readonly replicas: readonly number[];
-  /** RECOVERING: the leader was elected uncleanly, and has not reported its recovery yet. */
-  readonly leaderRecoveryState: LeaderRecoveryState;
 }
 
 /** Changes of this broker's replicas. The leader epochs of a partition only increase, and each is reported once. */

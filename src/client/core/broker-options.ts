@@ -2,7 +2,7 @@
 import { QuorateError } from '../../base/error.ts';
 import { isReservedDirectoryId, type Uuid } from '../../base/uuid.ts';
 import { NATIVE_BROKER_FEATURE } from '../../metadata/brokers.ts';
-import { NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
+import { KRAFT_VERSION, METADATA_VERSION, NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
 import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
 import { parseBootstrap } from './address.ts';
 
@@ -54,25 +54,16 @@ export interface BrokerCoreOptions extends BrokerIdentity {
 export type ResolvedBrokerCoreOptions = Readonly<Required<BrokerCoreOptions>>;
 
 /** The oldest and newest metadata.version that this client supports. */
-const METADATA_VERSIONS: FeatureRange = {
-  name: 'metadata.version',
-  minVersion: 1,
-  maxVersion: NEWEST_METADATA_VERSION,
-};
+const METADATA_VERSIONS: FeatureRange = { name: METADATA_VERSION, minVersion: 1, maxVersion: NEWEST_METADATA_VERSION };
 
 /** Brokers are not part of the raft quorum, but a broker that does not support the finalized kraft.version cannot register. */
-const KRAFT_VERSIONS: FeatureRange = { name: 'kraft.version', minVersion: 0, maxVersion: 1 };
+const KRAFT_VERSIONS: FeatureRange = { name: KRAFT_VERSION, minVersion: 0, maxVersion: 1 };
 
 const MAX_BACKOFF_MS = 86_400_000;
 
 /** Fills in defaults, checks every value and freezes. Throws INVALID_ARGUMENT. */
 export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrokerCoreOptions {
-  const options: ResolvedBrokerCoreOptions = Object.freeze({
-    ...given,
-    bootstrap: parseBootstrap(given.bootstrap),
-    logDirs: Object.freeze([...given.logDirs].sort()),
-    features: Object.freeze(withOwnFeatures(given.features ?? [])),
-    previousBrokerEpoch: given.previousBrokerEpoch ?? null,
+  const numbers = {
     heartbeatIntervalMs: given.heartbeatIntervalMs ?? null,
     catchUpHeartbeatIntervalMs: given.catchUpHeartbeatIntervalMs ?? 50,
     requestTimeoutMs: given.requestTimeoutMs ?? 4_500,
@@ -82,6 +73,14 @@ export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrok
     retryBackoffMaxMs: given.retryBackoffMaxMs ?? 1_000,
     maxPendingIsrChanges: given.maxPendingIsrChanges ?? 100_000,
     maxIsrChangesPerRequest: given.maxIsrChangesPerRequest ?? 2_000,
+  };
+  const options: ResolvedBrokerCoreOptions = Object.freeze({
+    ...given,
+    bootstrap: parseBootstrap(given.bootstrap),
+    logDirs: Object.freeze([...given.logDirs].sort()),
+    features: Object.freeze(withOwnFeatures(given.features ?? [])),
+    previousBrokerEpoch: given.previousBrokerEpoch ?? null,
+    ...numbers,
   });
   check(
     Number.isInteger(options.brokerId) && options.brokerId >= 0 && options.brokerId < 2 ** 31,
@@ -92,19 +91,7 @@ export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrok
   check(options.listeners.length > 0, 'listeners', 'at least one listener');
   check(new Set(options.logDirs).size === options.logDirs.length, 'logDirs', 'directory ids without repetition');
   check(!options.logDirs.some(isReservedDirectoryId), 'logDirs', 'directory ids that are not reserved');
-  for (const name of [
-    'heartbeatIntervalMs',
-    'catchUpHeartbeatIntervalMs',
-    'requestTimeoutMs',
-    'registrationTimeoutMs',
-    'shutdownTimeoutMs',
-    'retryBackoffMs',
-    'retryBackoffMaxMs',
-    'maxPendingIsrChanges',
-    'maxIsrChangesPerRequest',
-  ] as const) {
-    check((options[name] ?? 1) >= 1, name, 'a number of at least 1');
-  }
+  for (const [name, value] of Object.entries(numbers)) check((value ?? 1) >= 1, name, 'a number of at least 1');
   check(options.retryBackoffMaxMs <= MAX_BACKOFF_MS, 'retryBackoffMaxMs', `at most ${MAX_BACKOFF_MS}, a day`);
   return options;
 }

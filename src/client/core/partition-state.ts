@@ -1,18 +1,12 @@
 /** The state of one partition in the metadata, as plain values. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { PartitionRows } from '../../metadata/partition-rows.ts';
-import type { LeaderRecoveryState } from '../../metadata/records.ts';
+import type { PartitionRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
 
-export interface PartitionState {
-  readonly leader: number;
-  readonly leaderEpoch: number;
-  readonly partitionEpoch: number;
-  readonly leaderRecoveryState: LeaderRecoveryState;
-  readonly isr: readonly number[];
-  readonly replicas: readonly number[];
-}
+type StateField = 'leader' | 'leaderEpoch' | 'partitionEpoch' | 'leaderRecoveryState' | 'isr' | 'replicas';
+export interface PartitionState extends Pick<PartitionRecord, StateField> {}
 
 /** The partition of a topic, or null if it does not exist. */
 export function partitionStateOf(state: StateView, topicId: Uuid, partition: number): PartitionState | null {
