@@ -8,8 +8,8 @@ import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { ConfigRecord } from '../metadata/records.ts';
 import { BROKER_SETTINGS } from './broker-configs.ts';
 import { THREADS } from './broker-settings.ts';
-import { copyLagConflict, type InForce, localRetentionConflict, wholeNumber } from './retention-conflicts.ts';
 import { TOPIC_SETTINGS } from './topic-configs.ts';
+import { copyLagConflict, type InForce, localRetentionConflict, wholeNumber } from './topic-conflicts.ts';
 
 const CLEANER_THREADS = 'log.cleaner.threads';
 const CLEANER_BUFFER = 'log.cleaner.dedupe.buffer.size';
