@@ -19,10 +19,10 @@ import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts'
 import type { BrokerCommand, BrokerEffect, BrokerEvent, StreamNumber } from './broker-events.ts';
 import { BrokerLifecycle } from './broker-lifecycle.ts';
 import { type BrokerCoreOptions, type ResolvedBrokerCoreOptions, resolveBrokerCoreOptions } from './broker-options.ts';
-import { ControllerLink, type LinkNumber } from './controller-link.ts';
+import { ControllerLink, type LinkNumber, longestBackoffMs } from './controller-link.ts';
 import { IsrChanges } from './isr-changes.ts';
 import { MetadataFollower } from './metadata-follower.ts';
-import { partitionKey, partitionStateOf } from './partition-state.ts';
+import { partitionStateOf } from './partition-state.ts';
 
 interface PendingRequest {
   readonly kind: BrokerCommand['kind'];
@@ -55,10 +55,7 @@ export class BrokerCore {
     });
     this.#follower = new MetadataFollower(this.#options.brokerId, {
       watches: () => this.#isrChanges.watches,
-      touched: (topicId, partition) => {
-        const state = this.metadata === null ? null : partitionStateOf(this.metadata, topicId, partition);
-        this.#isrChanges.touched(partitionKey(topicId, partition), state, this.#out);
-      },
+      touched: (topicId, partition) => this.#isrChanges.touched(topicId, partition, this.#out),
     });
   }
 
@@ -97,8 +94,9 @@ export class BrokerCore {
     const out: BrokerEffect[] = [];
     this.#out = out;
     if (this.#ended) {
-      if (event.kind === 'alterIsr') this.#refuseIsrChange(event.requestNumber, 'the broker has stopped');
-      return out;
+      if (event.kind !== 'alterIsr') return out;
+      const result = failure('SHUTTING_DOWN', 'the broker has stopped');
+      return [{ kind: 'isrAltered', requestNumber: event.requestNumber, result }];
     }
     this.#take(event, nowMs);
     if (this.#started) this.#drive(nowMs);
@@ -282,10 +280,8 @@ export class BrokerCore {
   }
 
   #followAgain(stream: StreamNumber, why: Failure, nowMs: number): void {
-    const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    const waitMs = this.#followFailures === 0 ? 0 : retryBackoffMs * 2 ** Math.min(this.#followFailures, 20);
-    this.#followFailures++;
-    this.#followNotBeforeMs = nowMs + Math.min(waitMs, retryBackoffMaxMs);
+    const failures = this.#followFailures++;
+    this.#followNotBeforeMs = nowMs + (failures === 0 ? 0 : longestBackoffMs(this.#options, failures));
     this.#out.push({ kind: 'stopFollow', stream }, { kind: 'trouble', failure: why });
   }
 
@@ -294,9 +290,5 @@ export class BrokerCore {
     this.#pending.clear();
     this.#isrChanges.failAll(failure('SHUTTING_DOWN', 'the broker is stopping'), this.#out);
     this.#link.close(this.#out);
-  }
-
-  #refuseIsrChange(requestNumber: number, why: string): void {
-    this.#out.push({ kind: 'isrAltered', requestNumber, result: failure('SHUTTING_DOWN', why) });
   }
 }

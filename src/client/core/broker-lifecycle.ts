@@ -8,7 +8,6 @@
  *  B1 One request at a time; a heartbeat carries the epoch that this incarnation was given.
  *  B2 wantFence is cleared only when the user is ready and the broker has seen its own registration.
  */
-
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
@@ -21,6 +20,7 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { BrokerEffect } from './broker-events.ts';
 import type { ResolvedBrokerCoreOptions } from './broker-options.ts';
+import { randomBackoffMs } from './controller-link.ts';
 
 type Phase = 'idle' | 'registering' | 'registered' | 'shuttingDown' | 'over';
 
@@ -217,11 +217,7 @@ export class BrokerLifecycle {
       const text = `broker ${this.#options.brokerId} was refused: ${why.message}`;
       this.#end(out, { kind: 'fatal', failure: failure(why.code, text) });
     } else {
-      const backoffMs = Math.min(
-        this.#options.retryBackoffMs * 2 ** Math.min(++this.#failures, 20),
-        this.#options.retryBackoffMaxMs,
-      );
-      this.#dueMs = nowMs + backoffMs / 2 + this.#random.nextInt(Math.floor(backoffMs / 2) + 1);
+      this.#dueMs = nowMs + randomBackoffMs(this.#options, ++this.#failures, this.#random);
       out.push({ kind: 'trouble', failure: why });
     }
   }

@@ -11,7 +11,6 @@
  *  K4 A node that knows no active controller is asked a few more times before the link is closed: it will probably know
  *     one soon, and new connections of all clients would only slow the election down.
  */
-
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import type { Failure } from '../../base/error.ts';
@@ -54,6 +53,17 @@ export interface LinkTimes {
   readonly retryBackoffMs: number;
   /** The longest backoff. Milliseconds. */
   readonly retryBackoffMaxMs: number;
+}
+
+/** The longest pause after the backoff has doubled so often. */
+export function longestBackoffMs({ retryBackoffMs, retryBackoffMaxMs }: LinkTimes, doublings: number): number {
+  return Math.min(retryBackoffMs * 2 ** Math.min(doublings, 20), retryBackoffMaxMs);
+}
+
+/** Half of the longest pause, plus a random time up to the other half. */
+export function randomBackoffMs(times: LinkTimes, doublings: number, random: Random): number {
+  const halfMs = longestBackoffMs(times, doublings) / 2;
+  return halfMs + random.nextInt(Math.floor(halfMs) + 1);
 }
 
 type LinkState =
@@ -220,11 +230,10 @@ export class ControllerLink {
     this.#state = { kind: 'waiting', address, atMs: nowMs + waitMs };
   }
 
-  /** Half of a period that doubles with every round, plus a random time up to the other half. */
+  /** Doubles with every round over the addresses. */
   #backoffMs(): number {
     const rounds = Math.floor(Math.max(0, this.#attempts - 1) / this.addresses.length);
-    const longestMs = Math.min(this.#times.retryBackoffMs * 2 ** Math.min(rounds, 20), this.#times.retryBackoffMaxMs);
-    return longestMs / 2 + this.#random.nextInt(Math.floor(longestMs / 2) + 1);
+    return randomBackoffMs(this.#times, rounds, this.#random);
   }
 
   /** A random address that was not tried in this round. The one that failed last is chosen only if there is no other. */

@@ -9,7 +9,6 @@
  *  I2 A change is sent with the epochs under which it was made. If they are outdated it is settled, never adapted and sent.
  *  I3 Each change is answered exactly once.
  */
-
 import { assert, must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
@@ -128,11 +127,8 @@ export class IsrChanges {
     const entry = this.#entries.get(key);
     if (entry === undefined) {
       if (this.#entries.size >= this.#limits.maxPendingIsrChanges) {
-        answer(
-          out,
-          event.requestNumber,
-          failure('OVERLOADED', `${this.#entries.size} ISR changes are waiting; try again later`),
-        );
+        const why = failure('OVERLOADED', `${this.#entries.size} ISR changes are waiting; try again later`);
+        answer(out, event.requestNumber, why);
       } else {
         this.#begin(key, event, out);
       }
@@ -209,7 +205,9 @@ export class IsrChanges {
   }
 
   /** The metadata of a partition has changed. */
-  touched(key: PartitionKey, state: PartitionState | null, out: BrokerEffect[]): void {
+  touched(topicId: Uuid, partition: number, out: BrokerEffect[]): void {
+    const key = partitionKey(topicId, partition);
+    const state = this.#lookup(topicId, partition);
     const ahead = this.#ahead.get(key);
     if (
       ahead !== undefined &&
@@ -223,9 +221,7 @@ export class IsrChanges {
 
   /** All metadata may have changed. */
   allTouched(out: BrokerEffect[]): void {
-    for (const [key, { topicId, partition }] of [...this.#ahead, ...this.#entries]) {
-      this.touched(key, this.#lookup(topicId, partition), out);
-    }
+    for (const [, { topicId, partition }] of [...this.#ahead, ...this.#entries]) this.touched(topicId, partition, out);
   }
 
   /** Answers every change with this failure. */
@@ -282,12 +278,8 @@ export class IsrChanges {
     const { leaderEpoch } = entry.wish;
     const current = state !== null && state.leaderEpoch === leaderEpoch && state.leader === this.#limits.brokerId;
     if (!current || result.leaderEpoch !== leaderEpoch) {
-      this.#settle(
-        key,
-        entry,
-        failure('FENCED_LEADER_EPOCH', 'leadership changed while the ISR change was under way'),
-        out,
-      );
+      const why = failure('FENCED_LEADER_EPOCH', 'leadership changed while the ISR change was under way');
+      this.#settle(key, entry, why, out);
       return;
     }
     if (result.partitionEpoch > state.partitionEpoch) {
@@ -316,12 +308,8 @@ export class IsrChanges {
     if (state === null) {
       this.#settle(key, entry, failure('UNKNOWN_TOPIC_OR_PARTITION', 'the partition was deleted'), out);
     } else if (state.leaderEpoch !== wish.leaderEpoch || state.leader !== this.#limits.brokerId) {
-      this.#settle(
-        key,
-        entry,
-        failure('FENCED_LEADER_EPOCH', 'leadership changed before the ISR change was accepted'),
-        out,
-      );
+      const why = failure('FENCED_LEADER_EPOCH', 'leadership changed before the ISR change was accepted');
+      this.#settle(key, entry, why, out);
     } else if (state.partitionEpoch > wish.partitionEpoch) {
       const ours =
         entry.maybeApplied && state.partitionEpoch === wish.partitionEpoch + 1 && hasMembers(state.isr, wish.isr);

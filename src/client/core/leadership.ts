@@ -11,7 +11,7 @@ import type { Uuid } from '../../base/uuid.ts';
 import type { MetadataRecord, PartitionChangesRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
-import type { LeadershipEffect } from './broker-events.ts';
+import type { LeadershipEffect, LocalPartition } from './broker-events.ts';
 import type { EffectSink } from './controller-link.ts';
 import { forEachReplicaOf, partitionStateAt } from './partition-state.ts';
 
@@ -159,16 +159,8 @@ function become(
   out.push(leader === brokerId ? { kind: 'becomeLeader', ...local } : { kind: 'becomeFollower', leader, ...local });
 }
 
-function localPartition(state: StateView, topic: Topic, partition: number, row: number) {
+function localPartition(state: StateView, topic: Topic, partition: number, row: number): LocalPartition {
   const { leaderEpoch, partitionEpoch, isr, replicas, leaderRecoveryState } = partitionStateAt(state.partitions, row);
-  return {
-    topic: topic.name,
-    topicId: topic.id,
-    partition,
-    leaderEpoch,
-    partitionEpoch,
-    isr,
-    replicas,
-    leaderRecoveryState,
-  };
+  const { name, id: topicId } = topic;
+  return { topic: name, topicId, partition, leaderEpoch, partitionEpoch, isr, replicas, leaderRecoveryState };
 }

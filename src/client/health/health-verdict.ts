@@ -6,7 +6,6 @@
  * 1. Times of the quorum are compared only with the leader's clock, ages in a history only with the clock of its node.
  * 2. Counts are complete: nothing is left out.
  */
-
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
@@ -79,12 +78,11 @@ export function judgeHealth(findings: HealthFindings): HealthReport {
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const canLose = typeof quorum === 'string' ? null : spare(states);
   const problems = [
-    ...(typeof quorum === 'string' ? [noLeader(findings.controllers, quorum)] : []),
+    ...(typeof quorum === 'string'
+      ? [noLeader(findings.controllers, quorum)]
+      : [...voterProblems(findings, quorum, states), ...addressProblems(quorum), ...stateProblems(quorum)]),
     ...leaderProblems(findings.controllers),
     ...proposalProblems(findings.proposal),
-    ...(typeof quorum === 'string' ? [] : voterProblems(findings, quorum, states)),
-    ...(typeof quorum === 'string' ? [] : addressProblems(quorum)),
-    ...(typeof quorum === 'string' ? [] : stateProblems(quorum)),
     ...brokerProblems(findings.brokers ?? []),
     ...partitionProblems(findings.proposal),
   ];
