@@ -3,8 +3,10 @@ import { oneOf, text } from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 
-/** The service "" means the whole server. */
-export const healthCheckRequest = message({ service: [1, text] });
+export const healthCheckRequest = message({
+  /** "" means the whole server. */
+  service: [1, text],
+});
 export type HealthCheckRequest = ValueOf<typeof healthCheckRequest>;
 
 export const healthCheckResponse = message({

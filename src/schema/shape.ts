@@ -20,7 +20,8 @@ type ValueIn<Field> = Field extends readonly [number, Kind<infer T>] | Place<inf
 
 /**
  * An object with these fields. The published `.d.ts` files show it as `Shape<{ … }>` around the declaration. Do not expand
- * it earlier than in {@link Plain}: the compiler would drop the doc comments from those files.
+ * it earlier than in {@link Plain}: the compiler would drop the doc comments from those files. It also drops those of
+ * fields that are spread into a declaration (`...COMMON`).
  */
 export type Shape<F> = {
   readonly [K in keyof F as undefined extends ValueIn<F[K]> ? never : K]: ValueIn<F[K]>;
