@@ -5,6 +5,6 @@ export function compareText(a: string, b: string): number {
 }
 
 /** The entries in ascending order of key. */
-export function sortedByKey<Entry extends readonly [string, ...unknown[]]>(entries: Iterable<Entry>): Entry[] {
+export function sortedByKey<Entry extends readonly [string, unknown]>(entries: Iterable<Entry>): Entry[] {
   return [...entries].sort(([a], [b]) => compareText(a, b));
 }
