@@ -5,27 +5,14 @@
  * are cached between changes, because placement needs them for every new topic).
  */
 import type { Uuid } from '../base/uuid.ts';
-import type { BrokerListener, FeatureRange } from './records.ts';
+import type { RegisterBrokerRecord } from './records.ts';
 
 /** The feature that native brokers register with. Kafka brokers do not have it (decision D14). */
 export const NATIVE_BROKER_FEATURE = 'quorate.native';
 
-export interface BrokerRegistration {
-  readonly brokerId: number;
-  readonly incarnationId: Uuid;
-  /** The first offset of the records of the registration command. */
-  readonly brokerEpoch: number;
+export interface BrokerRegistration extends Omit<RegisterBrokerRecord, 'kind'> {
   /** The offset of the RegisterBroker record itself. A broker is unfenced only once it has applied this record. */
   readonly registrationOffset: number;
-  readonly listeners: readonly BrokerListener[];
-  readonly features: readonly FeatureRange[];
-  readonly rack: string | null;
-  readonly fenced: boolean;
-  readonly inControlledShutdown: boolean;
-  /** Online directories; empty if the broker does not report them. */
-  readonly logDirs: readonly Uuid[];
-  /** The directories in `logDirs` that take no new replicas. */
-  readonly cordonedLogDirs: readonly Uuid[];
 }
 
 /** Whether the broker's directories allow new replicas. */
@@ -39,16 +26,9 @@ export function brokerKindOf(registration: BrokerRegistration): 'native' | 'kafk
 }
 
 /** Read access to the brokers, live or frozen. */
-export interface BrokersView {
-  readonly size: number;
-  get(brokerId: number): BrokerRegistration | undefined;
-  /** In ascending order of id. */
-  all(): readonly BrokerRegistration[];
-  /** The kind of the cluster's brokers; null while none is registered. */
-  clusterKind(): 'native' | 'kafka' | null;
-}
+export type BrokersView = Pick<BrokerTable, 'size' | 'get' | 'all' | 'clusterKind'>;
 
-export class BrokerTable implements BrokersView {
+export class BrokerTable {
   #registrations = new Map<number, BrokerRegistration>();
   readonly #directoryOwners = new Map<Uuid, number>();
   #sorted: readonly BrokerRegistration[] | null = null;
@@ -63,6 +43,7 @@ export class BrokerTable implements BrokersView {
     return this.#registrations.get(brokerId);
   }
 
+  /** In ascending order of id. */
   all(): readonly BrokerRegistration[] {
     this.#sorted ??= [...this.#registrations.values()].sort((a, b) => a.brokerId - b.brokerId);
     return this.#sorted;
@@ -91,6 +72,7 @@ export class BrokerTable implements BrokersView {
     return this.#directoryOwners.get(directory);
   }
 
+  /** The kind of the cluster's brokers; null while none is registered. */
   clusterKind(): 'native' | 'kafka' | null {
     for (const registration of this.#registrations.values()) return brokerKindOf(registration);
     return null;

@@ -37,6 +37,7 @@ export const RECORDS = {
       rack: [6, 'text?'],
       fenced: [7, 'flag'],
       inControlledShutdown: [8, 'flag'],
+      /** Online directories; empty if the broker does not report them. */
       logDirs: [9, '[]uuid'],
       /** The directories in `logDirs` that take no new replicas. */
       cordonedLogDirs: [10, '[]uuid'],
@@ -57,6 +58,7 @@ export const RECORDS = {
       addingReplicas: [6, '[]int31'],
       /** −1: there is none. */
       leader: [7, 'signed'],
+      /** RECOVERING: the leader was elected uncleanly, and has not reported its recovery yet. */
       leaderRecoveryState: [8, 'recoveryState'],
       leaderEpoch: [9, 'int31'],
       partitionEpoch: [10, 'int31'],
@@ -295,4 +297,23 @@ export function totalOffsetSpan(records: readonly MetadataRecord[]): number {
   let span = 0;
   for (const record of records) span += offsetSpan(record);
   return span;
+}
+
+/** The length of the variable data in the record of an ACL, a quota, a credential or a token. */
+export function lengthOf(record: MetadataRecord): number {
+  switch (record.kind) {
+    case 'AccessControlEntry':
+      return record.resourceName.length + record.principal.length + record.host.length;
+    case 'ClientQuota':
+      return record.entity.reduce((sum, { name }) => sum + (name?.length ?? 0), record.key.length);
+    case 'UserScramCredential':
+      return record.name.length + record.salt.length + record.storedKey.length + record.serverKey.length;
+    case 'DelegationToken':
+      return record.renewers.reduce(
+        (sum, each) => sum + each.length + 1,
+        record.owner.length + record.requester.length,
+      );
+    default:
+      return 0;
+  }
 }
