@@ -37,7 +37,7 @@ export function applyRegisterBroker(state: StateParts, record: RegisterBrokerRec
 
 export function applyUnregisterBroker(state: StateParts, record: RecordOf<'UnregisterBroker'>, offset: number): void {
   const previous = current(state, record, offset);
-  if (state.recordsUndo) state.undo.push({ kind: 'broker', offset, brokerId: record.brokerId, previous });
+  state.onUndo(offset, () => state.brokers.put(previous));
   state.brokers.remove(record.brokerId);
 }
 
@@ -60,9 +60,8 @@ export function applyBrokerRegistrationChange(
 
 function put(state: StateParts, offset: number, registration: BrokerRegistration): void {
   const { brokerId } = registration;
-  if (state.recordsUndo) {
-    state.undo.push({ kind: 'broker', offset, brokerId, previous: state.brokers.get(brokerId) ?? null });
-  }
+  const previous = state.brokers.get(brokerId);
+  state.onUndo(offset, () => (previous === undefined ? state.brokers.remove(brokerId) : state.brokers.put(previous)));
   state.brokers.put(registration);
 }
 

@@ -10,10 +10,8 @@ export function applyConfig(state: StateParts, record: ConfigRecord, offset: num
   if (resourceType === 'TOPIC' && value !== null && state.topics.byName(resourceName) === undefined) {
     throw new ReplayError(record.kind, offset, `there is no topic named ${resourceName}`);
   }
-  if (state.recordsUndo) {
-    const previous = state.configs.configsOf(resourceType, resourceName);
-    state.undo.push({ kind: 'config', offset, resourceType, resourceName, previous });
-  }
+  const previous = state.configs.configsOf(resourceType, resourceName);
+  state.onUndo(offset, () => state.configs.replace(resourceType, resourceName, previous));
   state.configs.set(resourceType, resourceName, name, value);
 }
 
@@ -26,7 +24,8 @@ export function applyFeatureLevel(state: StateParts, record: RecordOf<'FeatureLe
     const what = `metadata.version ${level} is later than ${NEWEST_METADATA_VERSION}, the newest that this release reads`;
     throw new ReplayError(record.kind, offset, `${what}: run the release that wrote it, or a later one`);
   }
-  if (state.recordsUndo) state.undo.push({ kind: 'feature', offset, name, previous: state.features.levelOf(name) });
+  const previous = state.features.levelOf(name);
+  state.onUndo(offset, () => state.features.set(name, previous));
   state.features.set(name, level);
 }
 
@@ -38,7 +37,9 @@ export function applyProducerIds(state: StateParts, record: RecordOf<'ProducerId
   if (previous !== null && next <= previous) {
     throw new ReplayError(record.kind, offset, `the next producer id would go from ${previous} to ${next}`);
   }
-  if (state.recordsUndo) state.undo.push({ kind: 'producerIds', offset, previous });
+  state.onUndo(offset, () => {
+    state.producerIds.nextProducerId = previous;
+  });
   state.producerIds.nextProducerId = next;
 }
 

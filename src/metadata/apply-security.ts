@@ -9,9 +9,8 @@ export function applyClientQuota(state: StateParts, record: RecordOf<'ClientQuot
     throw new ReplayError(kind, offset, 'it names no entity, or a type twice');
   }
   if (value !== null && !Number.isFinite(value)) throw new ReplayError(kind, offset, `${value} is no limit`);
-  if (state.recordsUndo) {
-    state.undo.push({ kind: 'quotas', offset, entity, previous: state.clientQuotas.valuesOf(entity) });
-  }
+  const previous = state.clientQuotas.valuesOf(entity);
+  state.onUndo(offset, () => state.clientQuotas.replace(entity, previous));
   state.clientQuotas.change(entity, key, value);
 }
 
@@ -21,11 +20,7 @@ export function applyUserScramCredential(
   offset: number,
 ): void {
   const { kind: _, ...credential } = record;
-  const { name, mechanism } = credential;
-  if (state.recordsUndo) {
-    const previous = state.scramCredentials.of(name, mechanism);
-    state.undo.push({ kind: 'scram', offset, name, mechanism, previous });
-  }
+  state.onUndo(offset, state.scramCredentials.restorer(credential));
   state.scramCredentials.put(credential);
 }
 
@@ -36,7 +31,7 @@ export function applyRemoveUserScramCredential(
 ): void {
   const previous = state.scramCredentials.of(name, mechanism);
   if (previous === null) throw new ReplayError(kind, offset, `${name} has no ${mechanism} credential`);
-  if (state.recordsUndo) state.undo.push({ kind: 'scram', offset, name, mechanism, previous });
+  state.onUndo(offset, () => state.scramCredentials.put(previous));
   state.scramCredentials.remove(previous);
 }
 
@@ -45,10 +40,7 @@ export function applyDelegationToken(state: StateParts, record: RecordOf<'Delega
   if (token.expiryTimestampMs > token.maxTimestampMs) {
     throw new ReplayError(kind, offset, `the token ${token.tokenId} would outlive its maximum`);
   }
-  if (state.recordsUndo) {
-    const previous = state.delegationTokens.get(token.tokenId) ?? null;
-    state.undo.push({ kind: 'token', offset, tokenId: token.tokenId, previous });
-  }
+  state.onUndo(offset, state.delegationTokens.restorer(token));
   state.delegationTokens.put(token);
 }
 
@@ -59,8 +51,8 @@ export function applyRemoveDelegationToken(
 ): void {
   const previous = state.delegationTokens.get(tokenId);
   if (previous === undefined) throw new ReplayError(kind, offset, `there is no token ${tokenId}`);
-  if (state.recordsUndo) state.undo.push({ kind: 'token', offset, tokenId, previous });
-  state.delegationTokens.remove(tokenId);
+  state.onUndo(offset, () => state.delegationTokens.put(previous));
+  state.delegationTokens.remove(previous);
 }
 
 export function applyAccessControlEntry(
@@ -72,7 +64,7 @@ export function applyAccessControlEntry(
   if (state.acls.has(acl.id)) throw new ReplayError(kind, offset, `there is an ACL ${acl.id} already`);
   const same = state.acls.index.find(acl);
   if (same !== null) throw new ReplayError(kind, offset, `the ACL ${same.id} says the same as ${acl.id}`);
-  if (state.recordsUndo) state.undo.push({ kind: 'aclAdded', offset, acl });
+  state.onUndo(offset, () => state.acls.remove(acl));
   state.acls.add(acl);
 }
 
@@ -83,6 +75,6 @@ export function applyRemoveAccessControlEntry(
 ): void {
   const acl = state.acls.get(id);
   if (acl === undefined) throw new ReplayError(kind, offset, `there is no ACL ${id}`);
-  if (state.recordsUndo) state.undo.push({ kind: 'aclRemoved', offset, acl });
+  state.onUndo(offset, () => state.acls.add(acl));
   state.acls.remove(acl);
 }

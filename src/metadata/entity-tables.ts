@@ -14,9 +14,14 @@ export abstract class EntityTable<Entity extends Id, Id> extends CowMap<Entity> 
     this.set(this.keyOf(entity), entity);
   }
 
-  /** Removes the entity with this id or key. */
-  remove(which: Id | string): void {
-    this.delete(typeof which === 'string' ? which : this.keyOf(which));
+  remove(id: Id): void {
+    this.delete(this.keyOf(id));
+  }
+
+  /** Returns a function that restores what the table has for this id now. */
+  restorer(id: Id): () => void {
+    const previous = this.get(this.keyOf(id));
+    return () => (previous === undefined ? this.remove(id) : this.put(previous));
   }
 }
 
@@ -71,8 +76,8 @@ export class ScramCredentialTable extends EntityTable<ScramCredential, Credentia
   }
 }
 
-export class DelegationTokenTable extends EntityTable<DelegationToken, DelegationToken> {
-  protected readonly keyOf = ({ tokenId }: DelegationToken): string => tokenId;
+export class DelegationTokenTable extends EntityTable<DelegationToken, { readonly tokenId: string }> {
+  protected readonly keyOf = ({ tokenId }: { readonly tokenId: string }): string => tokenId;
 }
 
 /** An expired token can no longer be used to log in, nor be renewed. */

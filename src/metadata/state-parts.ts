@@ -44,6 +44,11 @@ export class StateParts {
     this.undo = new UndoLog(options.undo ?? false);
   }
 
+  /** Notes how to undo the change of a small entity that the record at `offset` makes. */
+  onUndo(offset: number, restore: () => void): void {
+    if (this.recordsUndo) this.undo.push({ kind: 'entity', offset, restore });
+  }
+
   /** Whether a record that is applied now must leave an undo entry. */
   get recordsUndo(): boolean {
     return this.undo.enabled || this.openTransactionOffset !== null;

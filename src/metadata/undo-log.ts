@@ -4,34 +4,12 @@
  * Invariants: 1. The offsets of entries never decrease. 2. Entries are kept while recording is on, and during a transaction,
  * because every node must be able to undo an aborted one.
  */
-import type { StoredAcl } from './acls.ts';
-import type { BrokerRegistration } from './brokers.ts';
 import type { PartitionValue, SavedColumns } from './partition-table.ts';
-import type { ConfigResourceType } from './records.ts';
-import type { DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from './security-records.ts';
 import type { Topic } from './topics.ts';
 
-/** The inverse of one change, with the offset of the record that made it. */
+/** The inverse of one change, with the offset of the record that made it. For a small entity it is a function. */
 export type UndoEntry = { readonly offset: number } & (
-  | { readonly kind: 'broker'; readonly brokerId: number; readonly previous: BrokerRegistration | null }
-  | { readonly kind: 'feature'; readonly name: string; readonly previous: number }
-  | {
-      readonly kind: 'config';
-      readonly resourceType: ConfigResourceType;
-      readonly resourceName: string;
-      readonly previous: ReadonlyMap<string, string>;
-    }
-  | { readonly kind: 'producerIds'; readonly previous: number | null }
-  | { readonly kind: 'aclAdded'; readonly acl: StoredAcl }
-  | { readonly kind: 'aclRemoved'; readonly acl: StoredAcl }
-  | { readonly kind: 'quotas'; readonly entity: QuotaEntity; readonly previous: ReadonlyMap<string, number> }
-  | {
-      readonly kind: 'scram';
-      readonly name: string;
-      readonly mechanism: ScramMechanism;
-      readonly previous: ScramCredential | null;
-    }
-  | { readonly kind: 'token'; readonly tokenId: string; readonly previous: DelegationToken | null }
+  | { readonly kind: 'entity'; readonly restore: () => void }
   | { readonly kind: 'transaction'; readonly previous: number | null }
   /** An aborted transaction leaves no undo entries, so a rollback must not stop inside one. */
   | { readonly kind: 'aborted'; readonly beginOffset: number }

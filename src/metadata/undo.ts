@@ -13,35 +13,8 @@ export function undoFrom(state: StateParts, endOffset: number): void {
 
 function reverse(state: StateParts, entry: UndoEntry, endOffset: number): void {
   switch (entry.kind) {
-    case 'broker':
-      if (entry.previous === null) state.brokers.remove(entry.brokerId);
-      else state.brokers.put(entry.previous);
-      return;
-    case 'feature':
-      state.features.set(entry.name, entry.previous);
-      return;
-    case 'config':
-      state.configs.replace(entry.resourceType, entry.resourceName, entry.previous);
-      return;
-    case 'producerIds':
-      state.producerIds.nextProducerId = entry.previous;
-      return;
-    case 'aclAdded':
-      state.acls.remove(entry.acl);
-      return;
-    case 'aclRemoved':
-      state.acls.add(entry.acl);
-      return;
-    case 'quotas':
-      state.clientQuotas.replace(entry.entity, entry.previous);
-      return;
-    case 'scram':
-      if (entry.previous === null) state.scramCredentials.remove(entry);
-      else state.scramCredentials.put(entry.previous);
-      return;
-    case 'token':
-      if (entry.previous === null) state.delegationTokens.remove(entry.tokenId);
-      else state.delegationTokens.put(entry.previous);
+    case 'entity':
+      entry.restore();
       return;
     case 'transaction':
       state.openTransactionOffset = entry.previous;

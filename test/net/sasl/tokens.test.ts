@@ -77,7 +77,7 @@ test('another secret, an unknown token, one that has expired or gone, one as a u
   if (token === undefined) throw new Error('the token is gone');
   delegationTokens.put({ ...token, owner: 'Group:alice' });
   expect(await logIn(ID, HMAC)).toMatchObject(refused);
-  delegationTokens.remove(ID);
+  delegationTokens.remove({ tokenId: ID });
   expect(await logIn(ID, HMAC)).toMatchObject(refused);
 });
 test('a client that takes its time: has what is left of the token then, and nothing after its end', async () => {
