@@ -1,9 +1,9 @@
 /** Counts the bytes of records that this leader appended and that are not committed yet. */
 import type { Offset } from '../base/ids.ts';
+import { Queue } from '../base/queue.ts';
 
 export class UncommittedTail {
-  #batches: { readonly endOffset: Offset; readonly bytes: number }[] = [];
-  #first = 0;
+  readonly #batches = new Queue<{ readonly endOffset: Offset; readonly bytes: number }>();
   #bytes = 0;
 
   get bytes(): number {
@@ -17,15 +17,10 @@ export class UncommittedTail {
 
   /** Releases everything before `highWatermark`, which is committed. */
   release(highWatermark: Offset): void {
-    for (;;) {
-      const batch = this.#batches[this.#first];
-      if (batch === undefined || batch.endOffset > highWatermark) break;
+    for (let batch = this.#batches.first; batch !== undefined; batch = this.#batches.first) {
+      if (batch.endOffset > highWatermark) return;
       this.#bytes -= batch.bytes;
-      this.#first++;
-    }
-    if (this.#first > 1024 || this.#first === this.#batches.length) {
-      this.#batches = this.#batches.slice(this.#first);
-      this.#first = 0;
+      this.#batches.shift();
     }
   }
 }

@@ -1,6 +1,7 @@
 /** Commands that wait to be executed, limited in number (decision D17), each with a deadline. */
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
+import { Queue } from '../../base/queue.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { Done } from './pending-replies.ts';
@@ -17,19 +18,18 @@ export interface WaitingCommand<C extends Command = Command> {
 
 export class CommandQueue<C extends Command = Command> {
   readonly #max: number;
-  #waiting: WaitingCommand<C>[] = [];
-  #head = 0;
+  readonly #waiting = new Queue<WaitingCommand<C>>();
 
   constructor(maxWaitingCommands: number) {
     this.#max = maxWaitingCommands;
   }
 
   get size(): number {
-    return this.#waiting.length - this.#head;
+    return this.#waiting.size;
   }
 
   get nextDeadlineMs(): number {
-    return this.#waiting[this.#head]?.deadlineMs ?? Number.POSITIVE_INFINITY;
+    return this.#waiting.first?.deadlineMs ?? Number.POSITIVE_INFINITY;
   }
 
   /** Adds a command; false: the queue is full. */
@@ -40,21 +40,11 @@ export class CommandQueue<C extends Command = Command> {
   }
 
   peek(): WaitingCommand<C> | undefined {
-    return this.#waiting[this.#head];
+    return this.#waiting.first;
   }
 
   take(): WaitingCommand<C> | undefined {
-    const next = this.#waiting[this.#head];
-    if (next === undefined) return undefined;
-    this.#head++;
-    if (this.#head === this.#waiting.length) {
-      this.#waiting.length = 0;
-      this.#head = 0;
-    } else if (this.#head > 1024 && this.#head * 2 > this.#waiting.length) {
-      this.#waiting = this.#waiting.slice(this.#head);
-      this.#head = 0;
-    }
-    return next;
+    return this.#waiting.shift();
   }
 
   /** Answers the commands that have timed out: they were never begun. */
@@ -80,12 +70,11 @@ export class CommandQueue<C extends Command = Command> {
 
 /** The answer of a node that is not the active controller. */
 export function notController(leader: LeaderAddress | null): { code: 'NOT_CONTROLLER'; message: string } {
+  const endpoint = leader?.endpoints[0];
+  const at = endpoint === undefined ? '' : ` at ${endpoint.host}:${endpoint.port}`;
   const where =
     leader === null
       ? 'no active controller is known; try again in a moment'
-      : `the active controller is node ${leader.id}${leader.endpoints
-          .map((e) => ` at ${e.host}:${e.port}`)
-          .slice(0, 1)
-          .join('')}`;
+      : `the active controller is node ${leader.id}${at}`;
   return { code: 'NOT_CONTROLLER', message: `this node is not the active controller: ${where}` };
 }

@@ -11,6 +11,7 @@ import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
+import { Queue } from '../../base/queue.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 
 /** A way to answer a command. */
@@ -29,8 +30,7 @@ interface PendingReply {
 }
 
 export class PendingReplies {
-  #waiting: PendingReply[] = [];
-  #head = 0;
+  readonly #waiting = new Queue<PendingReply>();
   #confirmedRound = 0;
   readonly #committed: (deadlineMs: number, nowMs: number) => void;
 
@@ -40,12 +40,12 @@ export class PendingReplies {
   }
 
   get size(): number {
-    return this.#waiting.length - this.#head;
+    return this.#waiting.size;
   }
 
   /** When the oldest reply times out. */
   get nextDeadlineMs(): number {
-    return this.#waiting[this.#head]?.deadlineMs ?? Number.POSITIVE_INFINITY;
+    return this.#waiting.first?.deadlineMs ?? Number.POSITIVE_INFINITY;
   }
 
   add(
@@ -53,7 +53,7 @@ export class PendingReplies {
     result: CommandResult,
     done: Done,
   ): void {
-    const last = this.size > 0 ? this.#waiting.at(-1) : undefined;
+    const { last } = this.#waiting;
     assert(
       last === undefined || last.endOffset <= endOffset,
       'P1: a reply was decided at an earlier log end than the one before',
@@ -68,50 +68,27 @@ export class PendingReplies {
 
   /** Sends every reply whose log end is stable and whose round of reads is confirmed. */
   release(stableOffset: Offset, nowMs: number): void {
-    for (
-      let next = this.#waiting[this.#head];
-      next !== undefined && next.endOffset <= stableOffset && next.readRound <= this.#confirmedRound;
-      next = this.#waiting[this.#head]
-    ) {
-      this.#head++;
+    for (let next = this.#waiting.first; next !== undefined; next = this.#waiting.first) {
+      if (next.endOffset > stableOffset || next.readRound > this.#confirmedRound) return;
+      this.#waiting.shift();
       if (next.wrote) this.#committed(next.deadlineMs, nowMs);
       next.done(next.result);
     }
-    this.#compact();
   }
 
   /** Fails the replies that have timed out: their records may be committed or not. */
   expire(nowMs: number): void {
-    for (
-      let next = this.#waiting[this.#head];
-      next !== undefined && next.deadlineMs <= nowMs;
-      next = this.#waiting[this.#head]
-    ) {
-      this.#head++;
+    for (let next = this.#waiting.first; next !== undefined && next.deadlineMs <= nowMs; next = this.#waiting.first) {
+      this.#waiting.shift();
       next.done(lost(next.wrote, 'the quorum did not commit it in time', null));
     }
-    this.#compact();
   }
 
   /** Fails all replies, because leadership is lost. */
   failAll(leader: LeaderAddress | null): void {
-    const waiting = this.#waiting.slice(this.#head);
-    this.#waiting = [];
-    this.#head = 0;
     this.#confirmedRound = 0;
-    for (const next of waiting)
+    for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift())
       next.done(lost(next.wrote, 'this controller lost its leadership before it was committed', leader));
-  }
-
-  /** Drops the answered part of the array once it is the larger one. */
-  #compact(): void {
-    if (this.#head > 1024 && this.#head * 2 > this.#waiting.length) {
-      this.#waiting = this.#waiting.slice(this.#head);
-      this.#head = 0;
-    } else if (this.#head > 0 && this.#head === this.#waiting.length) {
-      this.#waiting = [];
-      this.#head = 0;
-    }
   }
 }
 

@@ -11,6 +11,7 @@ import { assert, broken } from '../../base/assert.ts';
 import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Offset, offset } from '../../base/ids.ts';
+import { Queue } from '../../base/queue.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { TransactionFilter } from '../../metadata/transaction-filter.ts';
@@ -37,8 +38,7 @@ export interface StandbyParts {
 export class Standby {
   readonly #parts: StandbyParts;
   #filter: TransactionFilter<Uint8Array>;
-  #ready: Uint8Array[] = [];
-  #next = 0;
+  #ready = new Queue<Uint8Array>();
   #highWatermark: Offset;
   #scanned: Offset;
   /** Increases with each restart, so that earlier reads are ignored. */
@@ -61,12 +61,12 @@ export class Standby {
 
   /** Every committed record below this has been applied, except for those of an open transaction. */
   get appliedThrough(): Offset {
-    return this.#next === this.#ready.length ? this.#scanned : offset(this.#parts.state.appliedEndOffset);
+    return this.#ready.size === 0 ? this.#scanned : offset(this.#parts.state.appliedEndOffset);
   }
 
   /** Whether every committed record has been applied, except for those of an open transaction. */
   get caughtUp(): boolean {
-    return this.#scanned >= this.#highWatermark && this.#next === this.#ready.length;
+    return this.#scanned >= this.#highWatermark && this.#ready.size === 0;
   }
 
   /** The committed log ends inside a transaction. Its writer has lost leadership, and the next active controller aborts it. */
@@ -92,8 +92,7 @@ export class Standby {
     this.#paused = false;
     this.#reading = false;
     this.#filter = new TransactionFilter(at);
-    this.#ready = [];
-    this.#next = 0;
+    this.#ready = new Queue();
     this.#scanned = at;
     this.#read();
   }
@@ -107,21 +106,19 @@ export class Standby {
   /** Applies decoded batches until `untilMs`, at least one. Returns whether there are more. */
   applySome(untilMs: number): boolean {
     const { state, clock } = this.#parts;
-    while (this.#next < this.#ready.length) {
-      const bytes = this.#ready[this.#next++];
+    while (this.#ready.size > 0) {
+      const bytes = this.#ready.shift();
       assert(bytes !== undefined, 'S1: a hole in the queue');
       const batch = decodeBatch(bytes);
       if (batch.kind === 'records') this.#apply(batch.batch);
       if (clock.monotonicMs() >= untilMs) break;
     }
-    if (this.#next === this.#ready.length) {
-      this.#ready = [];
-      this.#next = 0;
+    if (this.#ready.size === 0) {
       if (!this.#filter.inTransaction) state.advanceTo(this.#filter.stableEndOffset);
       state.releaseStable(state.appliedEndOffset);
       this.#read();
     }
-    return this.#next < this.#ready.length;
+    return this.#ready.size > 0;
   }
 
   #apply(batch: RecordBatch): void {
@@ -136,13 +133,7 @@ export class Standby {
   }
 
   #read(): void {
-    if (
-      this.#paused ||
-      this.#reading ||
-      this.#scanned >= this.#highWatermark ||
-      this.#ready.length - this.#next >= MAX_READY
-    )
-      return;
+    if (this.#paused || this.#reading || this.#scanned >= this.#highWatermark || this.#ready.size >= MAX_READY) return;
     this.#reading = true;
     const generation = this.#generation;
     this.#parts.log.read(this.#scanned, this.#highWatermark, READ_BYTES, (batches) => {
@@ -167,6 +158,7 @@ export class Standby {
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);
-    else this.#ready.push(...this.#filter.push(bytes, endOffset, transactionMark(bytes, header)));
+    else
+      for (const ready of this.#filter.push(bytes, endOffset, transactionMark(bytes, header))) this.#ready.push(ready);
   }
 }

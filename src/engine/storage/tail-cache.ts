@@ -7,6 +7,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Offset } from '../../base/ids.ts';
+import { Queue } from '../../base/queue.ts';
 
 /** A batch in memory. */
 export interface CachedBatch {
@@ -17,41 +18,24 @@ export interface CachedBatch {
   readonly bytes: Uint8Array;
 }
 
-/** Replaces a dropped batch in the array, so that its bytes are freed at once. */
-const DROPPED: CachedBatch = {
-  baseOffset: 0 as Offset,
-  endOffset: 0 as Offset,
-  bodyCrc: 0,
-  bytes: new Uint8Array(0),
-};
-
 /** The newest batches. */
 export class TailCache {
   readonly #maxBytes: number;
-  #batches: CachedBatch[] = [];
-  /** Batches before this index are dropped; the array is shortened now and then. */
-  #first = 0;
+  #batches = new Queue<CachedBatch>();
   #bytes = 0;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  get bytes(): number {
-    return this.#bytes;
-  }
-
   /** The first offset in memory; null: empty. */
   get startOffset(): Offset | null {
-    return this.#batches[this.#first]?.baseOffset ?? null;
-  }
-
-  get last(): CachedBatch | null {
-    return this.#batches.length > this.#first ? (this.#batches.at(-1) ?? null) : null;
+    return this.#batches.first?.baseOffset ?? null;
   }
 
   add(batch: CachedBatch): void {
-    assert(this.last === null || this.last.endOffset === batch.baseOffset, 'tail-cache 1: batches are contiguous');
+    const { last } = this.#batches;
+    assert(last === undefined || last.endOffset === batch.baseOffset, 'tail-cache 1: batches are contiguous');
     this.#batches.push(batch);
     this.#bytes += batch.bytes.length;
   }
@@ -59,37 +43,31 @@ export class TailCache {
   /** Drops the oldest batches while there are too many bytes, but only those below `durableEndOffset`. */
   trim(durableEndOffset: Offset): void {
     while (this.#bytes > this.#maxBytes) {
-      const oldest = this.#batches[this.#first];
+      const oldest = this.#batches.first;
       if (oldest === undefined || oldest.endOffset > durableEndOffset) break;
       this.#bytes -= oldest.bytes.length;
-      this.#batches[this.#first] = DROPPED;
-      this.#first++;
-    }
-    if (this.#first > 1024 && this.#first * 2 > this.#batches.length) {
-      this.#batches = this.#batches.slice(this.#first);
-      this.#first = 0;
+      this.#batches.shift();
     }
   }
 
   /** Drops everything at or after `endOffset`, which is the end of a batch. */
   cut(endOffset: Offset): void {
-    for (let last = this.last; last !== null && last.baseOffset >= endOffset; last = this.last) {
+    for (let last = this.#batches.last; last !== undefined && last.baseOffset >= endOffset; last = this.#batches.last) {
       this.#bytes -= last.bytes.length;
       this.#batches.pop();
     }
-    assert(this.last === null || this.last.endOffset <= endOffset, `${endOffset} is not the end of a batch`);
+    assert((this.#batches.last?.endOffset ?? 0) <= endOffset, `${endOffset} is not the end of a batch`);
   }
 
   clear(): void {
-    this.#batches = [];
-    this.#first = 0;
+    this.#batches = new Queue();
     this.#bytes = 0;
   }
 
   /** The batch that contains `offset`; null: not in memory. */
   find(offset: number): CachedBatch | null {
     const index = this.#indexOf(offset);
-    return index === null ? null : (this.#batches[index] ?? null);
+    return index === null ? null : (this.#batches.at(index) ?? null);
   }
 
   /**
@@ -101,8 +79,8 @@ export class TailCache {
     if (start === null) return null;
     const found: Uint8Array[] = [];
     let bytes = 0;
-    for (let i = start; i < this.#batches.length; i++) {
-      const batch = this.#batches[i] as CachedBatch;
+    for (let i = start; i < this.#batches.size; i++) {
+      const batch = this.#batches.at(i) as CachedBatch;
       if (batch.endOffset > endOffset || (found.length > 0 && bytes + batch.bytes.length > maxBytes)) break;
       found.push(batch.bytes);
       bytes += batch.bytes.length;
@@ -111,14 +89,14 @@ export class TailCache {
   }
 
   #indexOf(offset: number): number | null {
-    let low = this.#first;
-    let high = this.#batches.length;
+    let low = 0;
+    let high = this.#batches.size;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.#batches[middle] as CachedBatch).endOffset <= offset) low = middle + 1;
+      if ((this.#batches.at(middle) as CachedBatch).endOffset <= offset) low = middle + 1;
       else high = middle;
     }
-    const batch = this.#batches[low];
+    const batch = this.#batches.at(low);
     return batch !== undefined && batch.baseOffset <= offset ? low : null;
   }
 }
