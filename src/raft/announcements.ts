@@ -3,8 +3,8 @@ import { sometimes } from '../base/coverage.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import type { ReplyTo } from './events.ts';
-import { acceptsHead, refusesVoterRequest } from './gates.ts';
-import type { BeginQuorumEpochRequest, BeginQuorumEpochResponse, EndQuorumEpochRequest } from './messages.ts';
+import { refusesVoterRequest } from './gates.ts';
+import type { BeginQuorumEpochRequest, EndQuorumEpochRequest } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import { learnLeader } from './transitions.ts';
 
@@ -17,10 +17,6 @@ export function handleBeginQuorumEpoch(core: Core, replyTo: ReplyTo, request: Be
   if (role.kind === 'follower' && role.leaderId === replica.id && leaderEndpoints.length > 0)
     role.leaderEndpoints = leaderEndpoints;
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'BeginQuorumEpoch' });
-}
-
-export function onBeginQuorumEpochResponse(core: Core, response: BeginQuorumEpochResponse): void {
-  acceptsHead(core, response);
 }
 
 export function handleEndQuorumEpoch(core: Core, replyTo: ReplyTo, request: EndQuorumEpochRequest): void {

@@ -16,7 +16,7 @@ import type { ReplyTo } from './events.ts';
 import { acceptsHead } from './gates.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { ControlRecord } from './records.ts';
-import { isVoterIn } from './voter-history.ts';
+import { isVoterIn } from './voters.ts';
 import { hasLivingLeader } from './voting.ts';
 
 /** Epochs that are reserved for elections: enough for two years with one per minute. */
@@ -31,8 +31,8 @@ export function isCredibleEpoch(own: Epoch, epoch: Epoch): boolean {
 
 /** Rejects a request with an impossible claim, or with a new epoch that its sender may not begin. Returns true if it was rejected and answered. */
 export function refusesClaim(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
-  const { epoch, replica, clusterId } = request;
-  const tell = (why: string): void => core.outbox.emit({ kind: 'refusedReplica', replica, clusterId, why });
+  const { epoch, replica } = request;
+  const tell = (why: string): void => core.reportRefused(request, why);
   if (!isCredibleEpoch(core.epoch, epoch)) {
     sometimes('raft: request of an impossible epoch refused');
     core.refuse(replyTo, request, 'INVALID_REQUEST');

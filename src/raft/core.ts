@@ -8,8 +8,9 @@
  * 3. A change of role or epoch cancels all our unanswered requests.
  */
 import { assert, broken } from '../base/assert.ts';
+import { Bound } from '../base/bound.ts';
 import type { ErrorCode } from '../base/error.ts';
-import type { Epoch, NodeId, Offset } from '../base/ids.ts';
+import { type Epoch, type NodeId, type Offset, ZERO_OFFSET } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { ElectionPatience } from './election-patience.ts';
@@ -17,17 +18,15 @@ import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
 import { IsolatedReplicas } from './isolated-replicas.ts';
 import { Locations } from './locations.ts';
 import { LogView, type RestoredLog } from './log-view.ts';
-import type { FetchResponse, RaftRequest, RaftResponse, RequestHead, ResponseHead } from './messages.ts';
+import { NOTHING, type RaftRequest, type RaftResponse, type RequestHead, type ResponseHead } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import { OtherLogs } from './other-logs.ts';
 import { Outbox } from './outbox.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
-import { type RaftBounds, raftBounds } from './raft-bounds.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
 import { LEGAL_TRANSITIONS, type Role, VOTERS_ONLY } from './roles.ts';
 import { Streak } from './streak.ts';
-import { isVoterIn, voterWithId } from './voter-history.ts';
-import type { Endpoint, Voter, VoterSet } from './voters.ts';
+import { type Endpoint, isVoterIn, type Voter, type VoterSet, voterWithId } from './voters.ts';
 
 /** Errors that only another node returns: another replica, this node itself, or a node of another cluster. */
 const IS_ANOTHER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -40,11 +39,12 @@ export class Core {
   readonly options: RaftOptions;
   readonly random: Random;
   readonly log: LogView;
-  readonly outbox: Outbox = new Outbox();
+  readonly outbox = new Outbox();
   readonly pending: PendingRequests;
-  readonly bounds: RaftBounds;
+  /** The limits of a leader. They are not part of its role, so that rejections are counted across all its epochs. */
+  readonly bounds: Readonly<Record<'parkedFetches' | 'observers' | 'readOffsets', Bound>>;
   readonly locations: Locations;
-  readonly patience: ElectionPatience = new ElectionPatience();
+  readonly patience = new ElectionPatience();
   nowMs: number;
   /** Refusals by leaders that serve another process with this node's identity. */
   readonly refusals: Streak;
@@ -57,7 +57,7 @@ export class Core {
   /** The leader of another log under the same cluster id, or null if none is known. */
   foreignLeader: { readonly id: NodeId; readonly epoch: Epoch } | null = null;
   /** Replicas that cannot follow this node. Used only while it leads. */
-  readonly isolated: IsolatedReplicas = new IsolatedReplicas();
+  readonly isolated = new IsolatedReplicas();
   /** Whether an orderly stop was requested, and whether it is complete. */
   stop: 'no' | 'asked' | 'done' = 'no';
   #ballot: QuorumState;
@@ -72,7 +72,11 @@ export class Core {
     this.log = new LogView(restored);
     this.otherLogs = new OtherLogs(nowMs);
     this.pending = new PendingRequests(random.nextUint32());
-    this.bounds = raftBounds(options);
+    this.bounds = {
+      parkedFetches: new Bound('parked_fetches', options.maxParkedFetches),
+      observers: new Bound('observers', options.maxObservers),
+      readOffsets: new Bound('read_offset_questions', options.maxParkedFetches),
+    };
     this.locations = new Locations(options);
     this.#ballot = restored.quorumState;
     this.#highWatermark = restored.committedOffset;
@@ -229,6 +233,11 @@ export class Core {
     this.respond(replyTo, refusalOf(request, this.responseHead(error)));
   }
 
+  /** Reports why the sender of a request was rejected, for the log. */
+  reportRefused({ replica, clusterId }: RaftRequest, why: string): void {
+    this.outbox.emit({ kind: 'refusedReplica', replica, clusterId, why });
+  }
+
   /** A random number of milliseconds between `min` and `max`, in steps of 0.1. */
   randomMs(min: number, max: number): number {
     return min + this.random.nextInt(Math.floor((max - min) * 10) + 1) / 10;
@@ -251,25 +260,20 @@ export function refusalOf(request: RaftRequest, head: ResponseHead): RaftRespons
     case 'Vote':
       return { ...head, kind: 'Vote', preVote: request.preVote, voteGranted: false };
     case 'Fetch':
-      return emptyFetchResponse(head);
+      return {
+        ...head,
+        kind: 'Fetch',
+        highWatermark: null,
+        logStartOffset: ZERO_OFFSET,
+        readRound: 0,
+        content: NOTHING,
+      };
     case 'ReadOffset':
       return { ...head, kind: 'ReadOffset', readOffset: null };
     case 'FetchSnapshot':
-      return { ...head, kind: 'FetchSnapshot', content: { kind: 'none' } };
+      return { ...head, kind: 'FetchSnapshot', content: NOTHING };
     case 'BeginQuorumEpoch':
-      return { ...head, kind: 'BeginQuorumEpoch' };
     case 'EndQuorumEpoch':
-      return { ...head, kind: 'EndQuorumEpoch' };
+      return { ...head, kind: request.kind };
   }
-}
-
-function emptyFetchResponse(head: ResponseHead): FetchResponse {
-  return {
-    ...head,
-    kind: 'Fetch',
-    highWatermark: null,
-    logStartOffset: 0 as Offset,
-    readRound: 0,
-    content: { kind: 'none' },
-  };
 }

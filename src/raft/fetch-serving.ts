@@ -14,13 +14,18 @@ import type { ReplyTo } from './events.ts';
 import { isUnheardOf, refuseAnotherLog } from './formed-apart.ts';
 import { isSecondProcess } from './incarnations.ts';
 import { advanceHighWatermark, confirmReads, maybeRecordVoter, noteVoterHeard } from './leadership.ts';
-import type { FetchContent, FetchRequest, FetchResponse, FetchSnapshotRequest, ReadOffsetRequest } from './messages.ts';
-import type { ParkedFetch } from './parked-fetches.ts';
+import {
+  type FetchContent,
+  type FetchRequest,
+  type FetchResponse,
+  type FetchSnapshotRequest,
+  NOTHING,
+  type ReadOffsetRequest,
+} from './messages.ts';
+import type { ParkedFetch } from './parked-requests.ts';
 import { noteProgress, type ReplicaProgress, replicaName } from './replica-progress.ts';
 import type { Leader } from './roles.ts';
 import { maybeAdmit } from './voter-changes.ts';
-
-const NOTHING: FetchContent = { kind: 'none' };
 
 export function handleFetch(core: Core, replyTo: ReplyTo, request: FetchRequest): void {
   const { epoch, lastFetchedEpoch, maxWaitMs, maxBytes } = request;

@@ -16,8 +16,7 @@ import type { RaftRequest } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import type { Follower } from './roles.ts';
 import { enterUnattached } from './transitions.ts';
-import { keyOf, voterWithId } from './voter-history.ts';
-import { MOST_REMOVED, type ReplicaKey } from './voters.ts';
+import { keyOf, MOST_REMOVED, matches, type ReplicaKey, voterWithId } from './voters.ts';
 
 /** The page that tells operators what to do. */
 export const WHAT_TO_DO = 'docs/disaster.md, "A majority was emptied"';
@@ -38,7 +37,7 @@ export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolea
   // The oldest removed voters are forgotten.
   if (core.log.end === 0 || directoryId === null || removed.length >= MOST_REMOVED) return false;
   const isVoter = voters.some((voter) => voter.id === id && voter.directoryId === directoryId);
-  return !isVoter && !removed.some((key) => key.id === id && (key.directoryId ?? directoryId) === directoryId);
+  return !isVoter && !removed.some((key) => matches(key, { id, directoryId }));
 }
 
 /**
@@ -58,12 +57,11 @@ export function comesFromAnotherLog(core: Core, request: RaftRequest, meant: Rep
 }
 
 export function refuseAnotherLog(core: Core, replyTo: ReplyTo, request: RaftRequest): void {
-  const { replica, clusterId } = request;
   core.refuse(replyTo, request, 'INVALID_VOTER_KEY');
   const what =
     'it has another log under this cluster id: one of the two clusters was formed anew, on empty directories';
   const why = `${what}. Nothing of either is changed by the other. Topics that are missing in one may be in the other: ${WHAT_TO_DO}`;
-  core.outbox.emit({ kind: 'refusedReplica', replica, clusterId, why });
+  core.reportRefused(request, why);
 }
 
 /** Whether this node is known to lead another log. */

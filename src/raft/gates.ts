@@ -8,8 +8,7 @@ import { comesFromAnotherLog, isUnheardOf, refuseAnotherLog, WHAT_TO_DO } from '
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import { blankBallot, enterUnattached, learnLeader } from './transitions.ts';
-import { isVoterIn } from './voter-history.ts';
-import type { ReplicaKey } from './voters.ts';
+import { isVoterIn, matches, type ReplicaKey } from './voters.ts';
 
 /** Rejects nodes of another cluster, and a node that uses our id. Returns true if the request was rejected and answered. */
 export function refusesUnknownReplica(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
@@ -19,13 +18,13 @@ export function refusesUnknownReplica(core: Core, replyTo: ReplyTo, request: Raf
     // A node of another cluster learns nothing about this quorum, and this node adopts nothing from its answers.
     const head = { error: 'INCONSISTENT_CLUSTER_ID', epoch: ZERO_EPOCH, leader: null } as const;
     core.respond(replyTo, refusalOf(request, head));
-    reportRefused(core, request, `it belongs to cluster ${request.clusterId}, this node to ${clusterId}`);
+    core.reportRefused(request, `it belongs to cluster ${request.clusterId}, this node to ${clusterId}`);
     return true;
   }
   if (request.replica.id === self.id) {
     sometimes('raft: request under the own id refused');
     core.refuse(replyTo, request, 'INVALID_REQUEST');
-    reportRefused(core, request, `it uses this node's own id ${self.id}`);
+    core.reportRefused(request, `it uses this node's own id ${self.id}`);
     return true;
   }
   return false;
@@ -48,17 +47,13 @@ export function refusesVoterRequest(
     return true;
   }
   const { self } = core.options;
-  if (meant === null || (meant.id === self.id && (meant.directoryId ?? self.directoryId) === self.directoryId))
-    return false;
+  if (meant === null || matches(meant, self)) return false;
   sometimes('raft: request meant for another disk refused');
   core.refuse(replyTo, request, 'INVALID_VOTER_KEY');
   const named = `${meant.id} with directory ${meant.directoryId ?? 'unknown'}`;
   const isLost = isUnheardOf(core, meant) ? `; nobody here has ever heard of that one: see ${WHAT_TO_DO}` : '';
-  reportRefused(
-    core,
-    request,
-    `it takes this node for voter ${named}, but this is ${self.id} with ${self.directoryId}${isLost}`,
-  );
+  const actual = `${self.id} with ${self.directoryId}`;
+  core.reportRefused(request, `it takes this node for voter ${named}, but this is ${actual}${isLost}`);
   return true;
 }
 
@@ -68,10 +63,6 @@ export function noteLocations(core: Core, request: RaftRequest): void {
   if (kind !== 'Fetch' && kind !== 'Vote' && kind !== 'BeginQuorumEpoch') return;
   const endpoints = kind === 'BeginQuorumEpoch' ? request.leaderEndpoints : request.endpoints;
   if (isVoterIn(core.voters, replica)) core.locations.says(replica.id, endpoints);
-}
-
-function reportRefused(core: Core, request: RaftRequest, why: string): void {
-  core.outbox.emit({ kind: 'refusedReplica', replica: request.replica, clusterId: request.clusterId, why });
 }
 
 const TEACHES_NOTHING: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INCONSISTENT_CLUSTER_ID', 'INVALID_VOTER_KEY']);

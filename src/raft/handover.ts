@@ -13,8 +13,7 @@ import type { EndQuorumEpochResponse } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Leader, Resigned } from './roles.ts';
 import { enter, enterProspective, enterUnattached } from './transitions.ts';
-import { keyOf } from './voter-history.ts';
-import type { ReplicaKey } from './voters.ts';
+import { keyOf, type ReplicaKey } from './voters.ts';
 
 /** Makes the leader give up its epoch. The best of the other voters is asked to stand first. */
 export function resign(core: Core, leader: Leader, reason: RoleChangeReason, stopping: boolean): void {

@@ -48,7 +48,7 @@ export function isSecondProcess(
     const forMs = replica.rivals.note(nowMs);
     if (forMs > TELL_AFTER * fetchTimeoutMs) {
       const why = `two processes run as node ${replica.id} with directory ${replica.directoryId}, one of them on a copy: stop it`;
-      core.outbox.emit({ kind: 'refusedReplica', replica: request.replica, clusterId: request.clusterId, why });
+      core.reportRefused(request, why);
     }
     return true;
   }

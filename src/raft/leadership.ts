@@ -18,8 +18,7 @@ import { resign } from './handover.ts';
 import { nextHighWatermark } from './high-watermark.ts';
 import { majorityOf } from './majority.ts';
 import type { FetchRequest } from './messages.ts';
-import { ParkedFetches } from './parked-fetches.ts';
-import { ReadOffsetQuestions } from './read-offset-questions.ts';
+import { ParkedRequests } from './parked-requests.ts';
 import { ReadRounds } from './read-rounds.ts';
 import type { ControlRecord } from './records.ts';
 import { ReplicaTable } from './replica-progress.ts';
@@ -27,13 +26,22 @@ import { because } from './role-change-reason.ts';
 import type { Candidate, Leader } from './roles.ts';
 import { enterLeader } from './transitions.ts';
 import { UncommittedTail } from './uncommitted-tail.ts';
-import { keyOf, sameEndpoints, voterWithId } from './voter-history.ts';
-import { isReachable, type ReplicaKey, type Voter, type VoterSet } from './voters.ts';
+import {
+  isReachable,
+  keyOf,
+  type ReplicaKey,
+  sameEndpoints,
+  type Voter,
+  type VoterSet,
+  voterWithId,
+} from './voters.ts';
 
 /** The result of appending a draft. */
 export type AppendResult =
   | { readonly kind: 'appended'; readonly baseOffset: Offset; readonly endOffset: Offset; readonly epoch: Epoch }
-  | { readonly kind: 'refused'; readonly failure: Failure };
+  | Refused;
+
+export type Refused = { readonly kind: 'refused'; readonly failure: Failure };
 
 /** Begins leadership after a won election. */
 export function beginLeadership(core: Core, candidate: Candidate): void {
@@ -44,10 +52,10 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
     epochStartOffset: core.log.end,
     highWatermark: null,
     replicas: new ReplicaTable(options),
-    parked: new ParkedFetches(),
+    parked: new ParkedRequests(),
     tail: new UncommittedTail(),
     reads: new ReadRounds(),
-    readOffsets: new ReadOffsetQuestions(),
+    readOffsets: new ParkedRequests(),
     heardOf: new Set(),
     checkQuorumDeadlineMs: nowMs + options.checkQuorumTimeoutMs,
     announceAtMs: nowMs,
@@ -107,9 +115,7 @@ function appendBatch(core: Core, batch: BatchToAppend): void {
 /** Appends a draft to the log, or returns why it cannot. */
 export function append(core: Core, draft: BatchDraft): AppendResult {
   const leader = core.role;
-  if (leader.kind !== 'leader') {
-    return refused(failure('NOT_CONTROLLER', `node ${core.options.self.id} does not lead epoch ${core.epoch}`));
-  }
+  if (leader.kind !== 'leader') return notLeading(core);
   const problem = problemWith(core, leader, draft);
   if (problem !== null) return refused(problem);
   const baseOffset = core.log.end;
@@ -131,11 +137,8 @@ function problemWith(core: Core, leader: Leader, draft: BatchDraft): Failure | n
   if (bytes > maxBatchBytes) {
     return failure('RECORD_TOO_LARGE', `a batch of ${bytes} bytes is above the limit of ${maxBatchBytes}`);
   }
-  if (draft.offsetSpan > maxBatchOffsets) {
-    return failure(
-      'RECORD_TOO_LARGE',
-      `a batch of ${draft.offsetSpan} offsets is above the limit of ${maxBatchOffsets}`,
-    );
+  if (span > maxBatchOffsets) {
+    return failure('RECORD_TOO_LARGE', `a batch of ${span} offsets is above the limit of ${maxBatchOffsets}`);
   }
   if (leader.tail.bytes + bytes > maxUncommittedBytes) {
     sometimes('raft: append refused, uncommitted tail full');
@@ -145,7 +148,11 @@ function problemWith(core: Core, leader: Leader, draft: BatchDraft): Failure | n
   return null;
 }
 
-function refused(why: Failure): AppendResult {
+export function notLeading({ options, epoch }: Core): Refused {
+  return refused(failure('NOT_CONTROLLER', `node ${options.self.id} does not lead epoch ${epoch}`));
+}
+
+export function refused(why: Failure): Refused {
   return { kind: 'refused', failure: why };
 }
 
@@ -187,11 +194,8 @@ export function beginRead(core: Core): number {
 /** Recalculates which rounds a majority has confirmed. */
 export function confirmReads(core: Core, leader: Leader): void {
   const before = leader.reads.confirmed;
-  const self = core.options.self.id;
-  const confirmed = leader.reads.count(
-    core.voters.map((voter) => voter.id),
-    self,
-  );
+  const voters = core.voters.map((voter) => voter.id);
+  const confirmed = leader.reads.count(voters, core.options.self.id);
   if (confirmed > before) core.outbox.emit({ kind: 'readsConfirmed', round: confirmed });
 }
 

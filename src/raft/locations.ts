@@ -9,8 +9,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { BootstrapPeer, RaftOptions } from './options.ts';
 import { Streak } from './streak.ts';
-import { sameEndpoints } from './voter-history.ts';
-import { type Endpoint, isReachable } from './voters.ts';
+import { type Endpoint, isReachable, sameEndpoints } from './voters.ts';
 
 /** The endpoints of a node from one source. */
 type Place = readonly Endpoint[];

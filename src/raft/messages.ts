@@ -150,6 +150,9 @@ export interface FetchResponse extends ResponseHead {
   readonly content: FetchContent;
 }
 
+/** The content of an answer without records or bytes. */
+export const NOTHING = { kind: 'none' } as const;
+
 /** The three answers to a fetch. With an error it is `none`. */
 export type FetchContent =
   | { readonly kind: 'none' }

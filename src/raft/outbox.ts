@@ -57,9 +57,7 @@ export class Outbox {
   notePersisted(version: number): void {
     if (version <= this.#durableVersion || version > this.#writtenVersion) return;
     this.#durableVersion = version;
-    while (this.#held.length > 0) {
-      const first = this.#held[0];
-      if (first === undefined || !this.isDurable(first.version)) return;
+    for (let first = this.#held[0]; first !== undefined && this.isDurable(first.version); first = this.#held[0]) {
       this.#effects.push(first.message);
       this.#held.shift();
     }

@@ -9,7 +9,7 @@ import { assertNever } from '../base/assert.ts';
 import type { BoundUse } from '../base/bound.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
-import { handleBeginQuorumEpoch, handleEndQuorumEpoch, onBeginQuorumEpochResponse } from './announcements.ts';
+import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './announcements.ts';
 import { heedLateAnswer, isCredibleAnswer, refusesClaim } from './claims.ts';
 import { Core } from './core.ts';
 import { onDiscoveryFailed, onDiscoveryResponse } from './discovery.ts';
@@ -18,15 +18,14 @@ import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { answerParked, handleFetch } from './fetch-serving.ts';
 import { noteLogOf } from './first-leader.ts';
 import { onConnectionLost, onFetchFailed, onFetchResponse } from './follower.ts';
-import { noteLocations, refusesUnknownReplica } from './gates.ts';
+import { acceptsHead, noteLocations, refusesUnknownReplica } from './gates.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
-import type { FetchResponse, RaftRequest, RaftResponse } from './messages.ts';
+import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { PendingRequest } from './pending-requests.ts';
 import { nextDeadlineMs, poll } from './polling.ts';
-import { useOfBounds } from './raft-bounds.ts';
 import { askReadOffset, handleReadOffset, onReadOffsetFailed, onReadOffsetResponse } from './read-offsets.ts';
 import { restoreRole } from './restoring.ts';
 import {
@@ -36,7 +35,15 @@ import {
   receiveFrom,
   takeSnapshot,
 } from './snapshot-transfer.ts';
-import { describeQuorum, loadOf, type QuorumDescription, type RaftLoad, type RaftStatus, statusOf } from './status.ts';
+import {
+  describeQuorum,
+  loadOf,
+  type QuorumDescription,
+  type RaftLoad,
+  type RaftStatus,
+  statusOf,
+  useOfBounds,
+} from './status.ts';
 import {
   changeVoters,
   type TransferResult,
@@ -188,8 +195,7 @@ export class Raft {
   }
 
   #advance(nowMs: number): void {
-    const core = this.#core;
-    core.nowMs = Math.max(core.nowMs, nowMs);
+    this.#core.nowMs = Math.max(this.#core.nowMs, nowMs);
   }
 
   #poll(): void {
@@ -263,28 +269,29 @@ export class Raft {
   }
 
   #onRequest(replyTo: ReplyTo, request: RaftRequest): void {
-    if (refusesUnknownReplica(this.#core, replyTo, request)) return;
-    if (refusesClaim(this.#core, replyTo, request)) return;
-    noteLocations(this.#core, request);
-    noteLogOf(this.#core, request);
+    const core = this.#core;
+    if (refusesUnknownReplica(core, replyTo, request)) return;
+    if (refusesClaim(core, replyTo, request)) return;
+    noteLocations(core, request);
+    noteLogOf(core, request);
     switch (request.kind) {
       case 'Vote':
-        handleVote(this.#core, replyTo, request);
+        handleVote(core, replyTo, request);
         return;
       case 'BeginQuorumEpoch':
-        handleBeginQuorumEpoch(this.#core, replyTo, request);
+        handleBeginQuorumEpoch(core, replyTo, request);
         return;
       case 'EndQuorumEpoch':
-        handleEndQuorumEpoch(this.#core, replyTo, request);
+        handleEndQuorumEpoch(core, replyTo, request);
         return;
       case 'Fetch':
-        handleFetch(this.#core, replyTo, request);
+        handleFetch(core, replyTo, request);
         return;
       case 'FetchSnapshot':
-        handleFetchSnapshot(this.#core, replyTo, request);
+        handleFetchSnapshot(core, replyTo, request);
         return;
       case 'ReadOffset':
-        handleReadOffset(this.#core, replyTo, request);
+        handleReadOffset(core, replyTo, request);
         return;
       default:
         assertNever(request);
@@ -292,58 +299,54 @@ export class Raft {
   }
 
   #onResponse(from: NodeId, response: RaftResponse): void {
+    const core = this.#core;
+    const { role } = core;
     switch (response.kind) {
       case 'Vote':
-        onVoteResponse(this.#core, from, response);
+        onVoteResponse(core, from, response);
         return;
       case 'BeginQuorumEpoch':
-        onBeginQuorumEpochResponse(this.#core, response);
+        acceptsHead(core, response);
         return;
       case 'EndQuorumEpoch':
-        onEndQuorumEpochResponse(this.#core, from, response);
+        onEndQuorumEpochResponse(core, from, response);
         return;
       case 'Fetch':
-        this.#onFetchResponse(response);
+        if (role.kind === 'follower') onFetchResponse(core, role, response);
+        else if (role.kind === 'unattached') onDiscoveryResponse(core, role, response);
         return;
-      case 'FetchSnapshot': {
-        const { role } = this.#core;
-        if (role.kind === 'follower') onFetchSnapshotResponse(this.#core, role, response);
+      case 'FetchSnapshot':
+        if (role.kind === 'follower') onFetchSnapshotResponse(core, role, response);
         return;
-      }
       case 'ReadOffset':
-        onReadOffsetResponse(this.#core, response);
+        onReadOffsetResponse(core, response);
         return;
       default:
         assertNever(response);
     }
   }
 
-  #onFetchResponse(response: FetchResponse): void {
-    const { role } = this.#core;
-    if (role.kind === 'follower') onFetchResponse(this.#core, role, response);
-    else if (role.kind === 'unattached') onDiscoveryResponse(this.#core, role, response);
-  }
-
   #onFailed(pending: PendingRequest): void {
-    const { role } = this.#core;
+    const core = this.#core;
+    const { role } = core;
     switch (pending.request.kind) {
       case 'Vote':
-        onVoteFailed(this.#core, pending.to);
+        onVoteFailed(core, pending.to);
         return;
       case 'BeginQuorumEpoch':
         return; // The leader announces itself again soon anyway.
       case 'EndQuorumEpoch':
-        onEndQuorumEpochFailed(this.#core, pending.to);
+        onEndQuorumEpochFailed(core, pending.to);
         return;
       case 'Fetch':
-        if (role.kind === 'follower') onFetchFailed(this.#core, role);
-        if (role.kind === 'unattached') onDiscoveryFailed(this.#core, role);
+        if (role.kind === 'follower') onFetchFailed(core, role);
+        if (role.kind === 'unattached') onDiscoveryFailed(core, role);
         return;
       case 'FetchSnapshot':
-        if (role.kind === 'follower') onFetchFailed(this.#core, role);
+        if (role.kind === 'follower') onFetchFailed(core, role);
         return;
       case 'ReadOffset':
-        onReadOffsetFailed(this.#core);
+        onReadOffsetFailed(core);
         return;
       default:
         assertNever(pending.request);

@@ -14,7 +14,7 @@ import { leads } from './fetch-serving.ts';
 import { acceptsHead } from './gates.ts';
 import { beginRead } from './leadership.ts';
 import type { ReadOffsetRequest, ReadOffsetResponse } from './messages.ts';
-import type { ReadOffsetQuestion } from './read-offset-questions.ts';
+import type { ReadOffsetQuestion } from './parked-requests.ts';
 import { replicaName } from './replica-progress.ts';
 import type { Leader } from './roles.ts';
 
@@ -28,7 +28,7 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
     return;
   }
   const deadlineMs = core.nowMs + core.options.requestTimeoutMs;
-  const older = readOffsets.put(name, { replyTo, request, deadlineMs, proof: null });
+  const older = readOffsets.park({ replica: name, replyTo, request, deadlineMs, proof: null });
   if (older !== undefined) core.refuse(older.replyTo, older.request, 'REQUEST_TIMED_OUT');
 }
 

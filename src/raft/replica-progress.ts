@@ -9,8 +9,7 @@ import type { NodeId, Offset } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { RaftOptions } from './options.ts';
 import { Streak } from './streak.ts';
-import { voterWithId } from './voter-history.ts';
-import type { Endpoint, Voter, VoterSet } from './voters.ts';
+import { type Endpoint, type Voter, type VoterSet, voterWithId } from './voters.ts';
 
 /** The process that a leader serves as this replica. */
 export interface Incarnation {

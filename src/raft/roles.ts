@@ -7,8 +7,7 @@
  */
 import type { NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { RoleName } from './events.ts';
-import type { ParkedFetches } from './parked-fetches.ts';
-import type { ReadOffsetQuestions } from './read-offset-questions.ts';
+import type { ParkedFetch, ParkedRequests, ReadOffsetQuestion } from './parked-requests.ts';
 import type { ReadRounds } from './read-rounds.ts';
 import type { ReplicaTable } from './replica-progress.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
@@ -90,10 +89,10 @@ export interface Leader {
   /** null until a record of its own epoch is committed. */
   highWatermark: Offset | null;
   readonly replicas: ReplicaTable;
-  readonly parked: ParkedFetches;
+  readonly parked: ParkedRequests<ParkedFetch>;
   readonly tail: UncommittedTail;
   readonly reads: ReadRounds;
-  readonly readOffsets: ReadOffsetQuestions;
+  readonly readOffsets: ParkedRequests<ReadOffsetQuestion>;
   /** Voters that fetched since the check-quorum timer was last set. */
   readonly heardOf: Set<NodeId>;
   checkQuorumDeadlineMs: number;

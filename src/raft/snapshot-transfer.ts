@@ -9,7 +9,7 @@
  */
 import { assert } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
-import type { OffsetAndEpoch } from '../base/ids.ts';
+import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import type { ReplyTo } from './events.ts';
 import { leads } from './fetch-serving.ts';
@@ -60,7 +60,7 @@ function serveSnapshot(core: Core, leader: Leader, replyTo: ReplyTo, request: Fe
 /** The driver is ready for the bytes from `position` on. */
 export function receiveFrom({ role }: Core, snapshotId: OffsetAndEpoch, position: number): void {
   if (role.kind !== 'follower' || role.receiving === null) return;
-  if (isSame(role.receiving.id, snapshotId)) role.receiving.nextPosition = position;
+  if (compareOffsetAndEpoch(role.receiving.id, snapshotId) === 0) role.receiving.nextPosition = position;
 }
 
 /** Requests the next part, if one is wanted. */
@@ -94,7 +94,7 @@ export function onFetchSnapshotResponse(core: Core, role: Follower, response: Fe
   const isAsked =
     receiving !== null &&
     content.kind === 'bytes' &&
-    isSame(content.snapshotId, receiving.id) &&
+    compareOffsetAndEpoch(content.snapshotId, receiving.id) === 0 &&
     content.position === receiving.nextPosition;
   if (!isAsked) {
     onFetchFailed(core, role);
@@ -139,8 +139,4 @@ export function takeSnapshot(
   log.resetTo(snapshotId, controlRecords);
   core.raiseHighWatermark(snapshotId.offset);
   return log.generation;
-}
-
-function isSame(a: OffsetAndEpoch, b: OffsetAndEpoch): boolean {
-  return a.offset === b.offset && a.epoch === b.epoch;
 }

@@ -1,4 +1,6 @@
 /** Read-only views of consensus. */
+
+import type { BoundUse } from '../base/bound.ts';
 import type { Epoch, NodeId, Offset } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { Core } from './core.ts';
@@ -106,6 +108,15 @@ export function loadOf({ role, pending, outbox }: Core): RaftLoad {
   };
 }
 
+export function useOfBounds({ role, bounds, voters }: Core, nowMs: number): readonly BoundUse[] {
+  const leader = role.kind === 'leader' ? role : null;
+  return [
+    bounds.parkedFetches.use(leader?.parked.size ?? 0),
+    bounds.observers.use(leader?.replicas.countObservers(voters, nowMs) ?? 0),
+    bounds.readOffsets.use(leader?.readOffsets.size ?? 0),
+  ];
+}
+
 export function describeQuorum(core: Core, nowMs: number): QuorumDescription {
   const { role } = core;
   const leader = role.kind === 'leader' ? role : null;
@@ -120,11 +131,16 @@ export function describeQuorum(core: Core, nowMs: number): QuorumDescription {
 
 function describeVoter(core: Core, leader: Leader | null, voter: Voter, nowMs: number): ReplicaDescription {
   const { id, directoryId, endpoints } = voter;
-  if (leader !== null && id === core.options.self.id) {
-    return { id, directoryId, logEndOffset: core.log.end, msSinceLastFetch: 0, msSinceCaughtUp: 0, endpoints };
-  }
   if (id === core.options.self.id) {
-    return { id, directoryId, logEndOffset: core.log.end, msSinceLastFetch: null, msSinceCaughtUp: null, endpoints };
+    const msSince = leader === null ? null : 0;
+    return {
+      id,
+      directoryId,
+      logEndOffset: core.log.end,
+      msSinceLastFetch: msSince,
+      msSinceCaughtUp: msSince,
+      endpoints,
+    };
   }
   const progress = leader?.replicas.ofVoter(voter);
   if (progress !== undefined) return { ...describe(progress, nowMs), directoryId, endpoints };

@@ -42,8 +42,7 @@ export function ballotWithLeader(core: Core, epoch: Epoch, leaderId: NodeId): Qu
 }
 
 export function enterProspective(core: Core, reason: RoleChangeReason): void {
-  const ids = core.voters.map((voter) => voter.id);
-  const tally = new VoteTally(ids, core.nowMs);
+  const tally = new VoteTally(core.voters, core.nowMs);
   tally.settle(core.options.self.id, 'granted');
   const deadlineMs = core.nowMs + core.randomElectionTimeoutMs();
   const asksAgainUntilMs = core.nowMs + newsOfLossMs(core, reason);
@@ -59,10 +58,7 @@ function newsOfLossMs({ role, options }: Core, { cause }: RoleChangeReason): num
 /** Begins an epoch of its own and votes for itself. */
 export function enterCandidate(core: Core, reason: RoleChangeReason): void {
   const { self } = core.options;
-  const tally = new VoteTally(
-    core.voters.map((voter) => voter.id),
-    core.nowMs,
-  );
+  const tally = new VoteTally(core.voters, core.nowMs);
   tally.noteAsked(self.id);
   const ballot: QuorumState = {
     leaderEpoch: (core.epoch + 1) as Epoch,

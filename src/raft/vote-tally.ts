@@ -1,6 +1,7 @@
 /** Counts the votes of one election round. */
 import type { NodeId } from '../base/ids.ts';
 import { majorityOf } from './majority.ts';
+import type { VoterSet } from './voters.ts';
 
 /** `failed`: there is no answer so far, but one may still come. */
 type Stand = 'open' | 'failed' | 'granted' | 'rejected';
@@ -11,8 +12,8 @@ export class VoteTally {
   /** When each open voter is to be asked (again). */
   readonly #askAtMs = new Map<NodeId, number>();
 
-  constructor(voters: readonly NodeId[], nowMs: number) {
-    for (const id of voters) {
+  constructor(voters: VoterSet, nowMs: number) {
+    for (const { id } of voters) {
       this.#stands.set(id, 'open');
       this.#askAtMs.set(id, nowMs);
     }

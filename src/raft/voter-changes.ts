@@ -16,18 +16,19 @@ import type { NodeId } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { Core } from './core.ts';
 import { preferredCandidates } from './handover.ts';
-import { type AppendResult, appendVoters } from './leadership.ts';
+import { type AppendResult, appendVoters, notLeading, type Refused, refused } from './leadership.ts';
 import { majorityOf } from './majority.ts';
 import type { ReplicaProgress } from './replica-progress.ts';
 import type { Leader } from './roles.ts';
-import { voterWithId } from './voter-history.ts';
 import {
   isReachable,
   MOST_REMOVED,
+  matches,
   type ReplicaKey,
   SUPPORTED_KRAFT_VERSIONS,
   type Voter,
   type VoterSet,
+  voterWithId,
 } from './voters.ts';
 
 export type VoterChange =
@@ -40,9 +41,7 @@ export type VoterChangeResult = AppendResult | { readonly kind: 'allowed' };
 /** Begins a change. It is in effect at once, and final when the log is committed up to the end in the result. */
 export function changeVoters(core: Core, change: VoterChange, dryRun: boolean): VoterChangeResult {
   const leader = core.role;
-  const { self } = core.options;
-  if (leader.kind !== 'leader')
-    return refused(failure('NOT_CONTROLLER', `node ${self.id} does not lead epoch ${core.epoch}`));
+  if (leader.kind !== 'leader') return notLeading(core);
   const voters = after(core.voters, change);
   const problem = problemNow(core, leader) ?? problemOf(core, leader, change) ?? tooFewLive(core, leader, voters);
   if (problem !== null) return refused(problem);
@@ -57,21 +56,16 @@ export function changeVoters(core: Core, change: VoterChange, dryRun: boolean): 
  */
 function removedAfter({ voters, log }: Core, change: VoterChange): readonly ReplicaKey[] {
   const { removed } = log.history;
-  if (change.kind === 'add') return removed.filter((key) => !isSameReplica(key, change.voter));
+  if (change.kind === 'add') return removed.filter((key) => !matches(key, change.voter));
   const key = { id: change.id, directoryId: voterWithId(voters, change.id)?.directoryId ?? null };
   const others = removed.filter((other) => other.id !== key.id || other.directoryId !== key.directoryId);
   return [...others, key].slice(-MOST_REMOVED);
 }
 
-/** Whether a replica may be the removed one. A removed voter without a directory matches any with its id. */
-function isSameReplica(removed: ReplicaKey, { id, directoryId }: ReplicaKey): boolean {
-  return removed.id === id && (removed.directoryId === null || removed.directoryId === directoryId);
-}
-
 /** Makes a replica that asks for it a voter, if nothing prevents this now. It will ask again. */
 export function maybeAdmit(core: Core, leader: Leader, { id, directoryId, endpoints }: ReplicaProgress): void {
   const { history } = core.log;
-  if (history.removed.some((key) => isSameReplica(key, { id, directoryId }))) {
+  if (history.removed.some((key) => matches(key, { id, directoryId }))) {
     sometimes('raft: removed voter wants its vote back');
     return;
   }
@@ -185,16 +179,13 @@ function isLive(core: Core, atMs: number): boolean {
 }
 
 /** The next leader, or why there is none. With `dryRun`, nothing else happens. */
-export type TransferResult =
-  | { readonly kind: 'transfer'; readonly to: NodeId }
-  | { readonly kind: 'refused'; readonly failure: Failure };
+export type TransferResult = { readonly kind: 'transfer'; readonly to: NodeId } | Refused;
 
 /** Transfers leadership to a voter (null: the one with the longest log), once it has all records and they are committed, or time is up. */
 export function transferLeadership(core: Core, to: NodeId | null, dryRun: boolean): TransferResult {
   const leader = core.role;
   const { self, fetchTimeoutMs } = core.options;
-  if (leader.kind !== 'leader')
-    return refused(failure('NOT_CONTROLLER', `node ${self.id} does not lead epoch ${core.epoch}`));
+  if (leader.kind !== 'leader') return notLeading(core);
   if (core.stop !== 'no') return refused(failure('SHUTTING_DOWN', `node ${self.id} is stopping`));
   if (leader.handOver !== null)
     return refused(failure('NOT_CONTROLLER', 'leadership is being handed over already; ask the next leader'));
@@ -236,8 +227,4 @@ function bestSuccessor(core: Core, leader: Leader): NodeId | null {
 function hasCaughtUp(core: Core, leader: Leader, voter: Voter): boolean {
   const caughtUpMs = leader.replicas.ofVoter(voter)?.lastCaughtUpMs ?? null;
   return caughtUpMs !== null && isLive(core, caughtUpMs);
-}
-
-function refused(why: Failure): { readonly kind: 'refused'; readonly failure: Failure } {
-  return { kind: 'refused', failure: why };
 }

@@ -5,10 +5,8 @@
  * 1. Entries are in log order. Those from the bootstrap snapshot have offset -1.
  */
 import { assert } from '../base/assert.ts';
-import type { NodeId } from '../base/ids.ts';
-import type { Uuid } from '../base/uuid.ts';
 import type { ControlRecord, KRaftVersionRecord, VotersRecord } from './records.ts';
-import type { Endpoint, ReplicaKey, Voter, VoterSet } from './voters.ts';
+import type { ReplicaKey, VoterSet } from './voters.ts';
 
 /** A control record about voters or kraft.version, with its offset; -1: from the bootstrap snapshot. */
 export interface PlacedControlRecord {
@@ -112,27 +110,4 @@ export class VoterHistory {
       }
     }
   }
-}
-
-/** The voter with this id, whatever its directory. */
-export function voterWithId(voters: VoterSet, id: NodeId): Voter | undefined {
-  return voters.find((voter) => voter.id === id);
-}
-
-/** Whether `replica` is a voter. A voter without a directory id matches any directory. */
-export function isVoterIn(voters: VoterSet, replica: { readonly id: NodeId; readonly directoryId: Uuid }): boolean {
-  const voter = voterWithId(voters, replica.id);
-  return voter !== undefined && (voter.directoryId === null || voter.directoryId === replica.directoryId);
-}
-
-/** Whether both have the same endpoints, in any order. */
-export function sameEndpoints(a: readonly Endpoint[], b: readonly Endpoint[]): boolean {
-  const has = (endpoint: Endpoint): boolean =>
-    b.some((other) => other.name === endpoint.name && other.host === endpoint.host && other.port === endpoint.port);
-  return a.length === b.length && a.every(has);
-}
-
-/** The id and directory of a voter. */
-export function keyOf(voter: ReplicaKey): ReplicaKey {
-  return { id: voter.id, directoryId: voter.directoryId };
 }

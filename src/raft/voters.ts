@@ -41,3 +41,31 @@ export interface Voter extends ReplicaKey {
 
 /** The current voters, in ascending order of id. */
 export type VoterSet = readonly Voter[];
+
+/** Whether `key` stands for this replica. A key without a directory id matches any directory. */
+export function matches(key: ReplicaKey, { id, directoryId }: ReplicaKey): boolean {
+  return key.id === id && (key.directoryId === null || key.directoryId === directoryId);
+}
+
+/** The voter with this id, whatever its directory. */
+export function voterWithId(voters: VoterSet, id: NodeId): Voter | undefined {
+  return voters.find((voter) => voter.id === id);
+}
+
+/** Whether `replica` is a voter. */
+export function isVoterIn(voters: VoterSet, replica: { readonly id: NodeId; readonly directoryId: Uuid }): boolean {
+  const voter = voterWithId(voters, replica.id);
+  return voter !== undefined && matches(voter, replica);
+}
+
+/** Whether both have the same endpoints, in any order. */
+export function sameEndpoints(a: readonly Endpoint[], b: readonly Endpoint[]): boolean {
+  const has = (endpoint: Endpoint): boolean =>
+    b.some((other) => other.name === endpoint.name && other.host === endpoint.host && other.port === endpoint.port);
+  return a.length === b.length && a.every(has);
+}
+
+/** The id and directory of a voter. */
+export function keyOf(voter: ReplicaKey): ReplicaKey {
+  return { id: voter.id, directoryId: voter.directoryId };
+}

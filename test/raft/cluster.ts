@@ -12,8 +12,7 @@ import { type BootstrapPeer, type RaftOptionsInput, resolveRaftOptions } from '.
 import { type PlacedControlRecord, Raft } from '../../src/raft/raft.ts';
 import type { ControlRecord } from '../../src/raft/records.ts';
 import type { VoterChange, VoterChangeResult } from '../../src/raft/voter-changes.ts';
-import { sameEndpoints } from '../../src/raft/voter-history.ts';
-import type { Endpoint, VoterSet } from '../../src/raft/voters.ts';
+import { type Endpoint, sameEndpoints, type VoterSet } from '../../src/raft/voters.ts';
 
 export interface LogBatch {
   readonly baseOffset: Offset;
