@@ -12,48 +12,26 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { BoundUse } from '../../base/bound.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
-import type { Offset } from '../../base/ids.ts';
+import { type Offset, offset } from '../../base/ids.ts';
 import type { Controller } from '../../controller/controller.ts';
 import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
 import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
-import type { BatchDraft } from '../../raft/events.ts';
-import type { AppendResult } from '../../raft/raft.ts';
+import { because } from '../../raft/role-change-reason.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
 import { type Command, isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
-import type { CommandBounds } from './command-bounds.ts';
 import { CommandQueue, type WaitingCommand } from './command-queue.ts';
+import type { DriverContext } from './context.ts';
 import { DecisionLog } from './decision-log.ts';
-import { shortAnswer } from './long-answer.ts';
+import { LongAnswer, shortAnswer } from './long-answer.ts';
 import { LongQuestions } from './long-questions.ts';
 import type { Measured } from './options.ts';
-import { type Done, lost, PendingReplies } from './pending-replies.ts';
+import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
 import type { AnswerParts } from './ports.ts';
+import type { StateHashes } from './state-hashes.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
-
-export interface ActiveControllerParts {
-  readonly state: MetadataState;
-  readonly controller: Controller;
-  /** Appends a draft to the log and carries out the effects. */
-  readonly append: (draft: BatchDraft) => AppendResult;
-  readonly logEndOffset: () => Offset;
-  /** Begins the round of fetches that proves that this node still leads, for an answer from its present state (decision D11). */
-  readonly beginRead: () => number;
-  readonly now: () => Now;
-  readonly resign: (reason: string) => void;
-  /** See {@link StateHashes.applied}. */
-  readonly applied: (state: MetadataState, startOffset: number) => void;
-  readonly log: (level: 'info' | 'warn' | 'error', event: string, detail: Readonly<Record<string, unknown>>) => void;
-  readonly measured: (what: Measured, ms: number) => void;
-}
-
-export interface ActiveControllerLimits {
-  readonly maxWaitingCommands: number;
-  readonly commandTimeoutMs: number;
-  readonly bounds: CommandBounds;
-}
 
 interface RunningTransaction {
   readonly name: string;
@@ -83,11 +61,11 @@ interface Asker {
  */
 const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL', 'NOT_CONTROLLER']);
 
-type Written = { readonly kind: 'written' } | { readonly kind: 'refused'; readonly failure: Failure };
-
 export class ActiveController {
-  readonly #parts: ActiveControllerParts;
-  readonly #limits: ActiveControllerLimits;
+  readonly #context: DriverContext;
+  readonly #state: MetadataState;
+  readonly #controller: Controller;
+  readonly #hashes: StateHashes;
   readonly #pending: PendingReplies;
   readonly #commands: CommandQueue;
   /** A queue of their own, so that heartbeats are answered between the steps of a transaction. */
@@ -107,16 +85,22 @@ export class ActiveController {
   #resigned = false;
   #stableOffset: Offset;
 
-  constructor(parts: ActiveControllerParts, limits: ActiveControllerLimits, startOffset: Offset) {
-    this.#parts = parts;
-    this.#limits = limits;
+  constructor(context: DriverContext, state: MetadataState, controller: Controller, hashes: StateHashes) {
+    this.#context = context;
+    this.#state = state;
+    this.#controller = controller;
+    this.#hashes = hashes;
+    const { maxWaitingCommands } = context.options.limits;
     this.#pending = new PendingReplies((deadlineMs, nowMs) => this.#measured('commit', deadlineMs, nowMs));
-    this.#commands = new CommandQueue(limits.maxWaitingCommands);
-    this.#heartbeats = new CommandQueue(limits.maxWaitingCommands);
-    this.#heldHeartbeats = new CommandQueue(limits.maxWaitingCommands);
-    this.#questions = new LongQuestions(parts, limits.maxWaitingCommands);
-    this.#stableOffset = startOffset;
-    this.#decisions = new DecisionLog(parts.log, (brokerId) => parts.controller.whyFenced(brokerId, parts.now()));
+    this.#commands = new CommandQueue(maxWaitingCommands);
+    this.#heartbeats = new CommandQueue(maxWaitingCommands);
+    this.#heldHeartbeats = new CommandQueue(maxWaitingCommands);
+    this.#questions = new LongQuestions(
+      maxWaitingCommands,
+      ({ command, parts }) => new LongAnswer(controller, state, command, context.now(), parts),
+    );
+    this.#stableOffset = offset(state.appliedEndOffset);
+    this.#decisions = new DecisionLog(context.report, (brokerId) => controller.whyFenced(brokerId, context.now()));
   }
 
   get active(): boolean {
@@ -134,7 +118,7 @@ export class ActiveController {
 
   /** How much of each limit is in use, except for bytes. */
   bounds(): readonly BoundUse[] {
-    const { commands, heartbeats } = this.#limits.bounds;
+    const { commands, heartbeats } = this.#context.bounds;
     return [commands.use(this.#unanswered.commands), heartbeats.use(this.#unanswered.heartbeats)];
   }
 
@@ -146,7 +130,7 @@ export class ActiveController {
   /** When to run next if nothing else happens. */
   get nextDeadlineMs(): number {
     const controller =
-      this.#active && this.#transaction === null ? this.#parts.controller.nextDeadlineMs() : Number.POSITIVE_INFINITY;
+      this.#active && this.#transaction === null ? this.#controller.nextDeadlineMs() : Number.POSITIVE_INFINITY;
     return Math.min(
       controller,
       this.#pending.nextDeadlineMs,
@@ -168,17 +152,12 @@ export class ActiveController {
       this.#unanswered[lane]--;
       answer(result);
     };
-    const deadlineMs = this.#parts.now().monotonicMs + this.#limits.commandTimeoutMs;
-    if (waiting < this.#limits.maxWaitingCommands && queue.offer({ command, deadlineMs, done, parts })) return;
-    done({
-      kind: 'failed',
-      failure: failure(
-        'OVERLOADED',
-        `${this.#limits.maxWaitingCommands} commands are waiting already; try again in a moment`,
-      ),
-      leader: null,
-    });
-    this.#limits.bounds[lane].noteRefused();
+    const { now, options, bounds } = this.#context;
+    const { limit } = bounds[lane];
+    const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
+    if (waiting < limit && queue.offer({ command, deadlineMs, done, parts })) return;
+    done(failed(failure('OVERLOADED', `${limit} commands are waiting already; try again in a moment`)));
+    bounds[lane].noteRefused();
   }
 
   /**
@@ -191,16 +170,16 @@ export class ActiveController {
     this.#resigned = false;
     this.#stableOffset = stableOffset;
     if (openTransaction) this.#units.note('begin', stableOffset, stableOffset);
-    this.#parts.state.enableUndo();
+    this.#state.enableUndo();
     if (openTransaction) sometimes('driver: transaction of another leader aborted');
     let inTransaction = openTransaction;
-    for (const records of this.#parts.controller.activate(this.#parts.now(), openTransaction)) {
+    for (const records of this.#controller.activate(this.#context.now(), openTransaction)) {
       const mark = transactionMarkOf(records);
       inTransaction ||= mark === 'begin';
-      const written = this.#write(records, inTransaction);
+      const refusal = this.#write(records, inTransaction);
       if (mark === 'end' || mark === 'abort') inTransaction = false;
-      if (written.kind === 'refused') {
-        this.#resign(`the activation records could not be written: ${written.failure.message}`);
+      if (refusal !== null) {
+        this.#resign(`the activation records could not be written: ${refusal.message}`);
         return;
       }
     }
@@ -210,7 +189,7 @@ export class ActiveController {
   deactivate(leader: LeaderAddress | null): void {
     if (this.#active) {
       // Commands that were committed by the event that ended the leadership are answered as committed.
-      this.#pending.release(this.#stableOffset, this.#parts.now().monotonicMs);
+      this.#pending.release(this.#stableOffset, this.#context.now().monotonicMs);
       this.#active = false;
       const transaction = this.#transaction;
       this.#transaction = null;
@@ -223,11 +202,10 @@ export class ActiveController {
       }
       this.#units.clear();
       this.#decisions.clear();
-      this.#parts.controller.deactivate();
-      if (this.#parts.state.appliedEndOffset > this.#stableOffset)
-        sometimes('driver: state undone with the leadership');
-      this.#parts.state.rollbackTo(this.#stableOffset);
-      this.#parts.state.disableUndo();
+      this.#controller.deactivate();
+      if (this.#state.appliedEndOffset > this.#stableOffset) sometimes('driver: state undone with the leadership');
+      this.#state.rollbackTo(this.#stableOffset);
+      this.#state.disableUndo();
     }
     this.#pending.failAll(leader);
     this.#heldHeartbeats.failAll(leader);
@@ -241,14 +219,14 @@ export class ActiveController {
    * there until the abort is in the log: a reader that started in between would see the abort of a transaction that never began.
    */
   passOver(endOffset: Offset): void {
-    if (this.#active && (this.#transaction?.aborting ?? null) === null) this.#parts.state.advanceTo(endOffset);
+    if (this.#active && (this.#transaction?.aborting ?? null) === null) this.#state.advanceTo(endOffset);
   }
 
   committedTo(highWatermark: Offset): void {
     const stable = this.#units.stableAt(highWatermark);
     if (stable <= this.#stableOffset) return;
     this.#stableOffset = stable;
-    this.#parts.state.releaseStable(stable);
+    this.#state.releaseStable(stable);
     this.#decisions.stableTo(stable);
   }
 
@@ -271,19 +249,13 @@ export class ActiveController {
   run(untilMs: number): boolean {
     while (this.#active && !this.#resigned) {
       if (!this.#step()) return false;
-      if (this.#parts.now().monotonicMs >= untilMs) return this.#active && this.#hasWork();
+      if (this.#context.now().monotonicMs >= untilMs) return this.#active && this.#hasWork();
     }
     return false;
   }
 
   #hasWork(): boolean {
-    return (
-      this.#heartbeats.size > 0 ||
-      this.#commands.size > 0 ||
-      this.#questions.size > 0 ||
-      this.#transaction !== null ||
-      this.#heldHeartbeats.size > 0
-    );
+    return this.waitingCommands > 0 || this.#transaction !== null;
   }
 
   /** Does one piece of work; false: there is none that can be done now. */
@@ -302,9 +274,9 @@ export class ActiveController {
   #commandStep(): boolean {
     const transaction = this.#transaction;
     if (transaction !== null) return this.#transactionStep(transaction);
-    const now = this.#parts.now();
-    if (this.#parts.controller.nextDeadlineMs() <= now.monotonicMs) {
-      const outcome = this.#parts.controller.tick(now, this.#parts.logEndOffset());
+    const now = this.#context.now();
+    if (this.#controller.nextDeadlineMs() <= now.monotonicMs) {
+      const outcome = this.#controller.tick(now, this.#context.raft.logEndOffset);
       if (outcome !== null) this.#performPeriodic(outcome);
       return true;
     }
@@ -312,12 +284,12 @@ export class ActiveController {
     if (next === undefined) return false;
     this.#measured('queue', next.deadlineMs, now.monotonicMs);
     if (isRead(next.command)) this.#read({ ...next, command: next.command }, now);
-    else this.#perform(this.#parts.controller.execute(next.command, now, this.#parts.logEndOffset()), next);
+    else this.#perform(this.#controller.execute(next.command, now, this.#context.raft.logEndOffset), next);
     return true;
   }
 
   #read(question: WaitingCommand<ReadCommand>, now: Now): void {
-    const result = shortAnswer(this.#parts.controller, question.command, now);
+    const result = shortAnswer(this.#controller, question.command, now);
     // There is always room: all waiting commands share one limit.
     if (result === null) this.#questions.offer(question);
     else this.#answer(question, result);
@@ -325,9 +297,10 @@ export class ActiveController {
 
   /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
   #answer({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
+    const { raft, clock } = this.#context;
     // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
-    const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : this.#parts.beginRead();
-    const waits = { endOffset: this.#parts.logEndOffset(), readRound, wrote, deadlineMs };
+    const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
+    const waits = { endOffset: raft.logEndOffset, readRound, wrote, deadlineMs };
     this.#pending.add(waits, 'code' in reply ? failed(reply) : { kind: 'reply', reply }, done);
   }
 
@@ -336,14 +309,14 @@ export class ActiveController {
     const held = this.#transaction === null ? this.#heldHeartbeats.take() : undefined;
     const next = held ?? this.#heartbeats.take();
     if (next === undefined) return false;
-    const outcome = this.#parts.controller.execute(next.command, this.#parts.now(), this.#parts.logEndOffset());
+    const outcome = this.#controller.execute(next.command, this.#context.now(), this.#context.raft.logEndOffset);
     const writes = outcome.kind === 'transaction' || (outcome.kind === 'records' && outcome.records.length > 0);
     if (!writes || this.#transaction === null) this.#perform(outcome, next);
     else {
       sometimes('driver: heartbeat held by a transaction');
       this.#heldHeartbeats.offer(next);
       if (next.command.kind === 'BrokerHeartbeat') {
-        this.#parts.controller.noteContact(next.command.brokerId, this.#parts.now().monotonicMs);
+        this.#controller.noteContact(next.command.brokerId, this.#context.now().monotonicMs);
       }
     }
     return true;
@@ -356,8 +329,8 @@ export class ActiveController {
         this.#answer(waiting, outcome.failure);
         return;
       case 'records': {
-        const written = this.#write(outcome.records, false);
-        if (written.kind === 'refused') this.#answer(waiting, written.failure);
+        const refusal = this.#write(outcome.records, false);
+        if (refusal !== null) this.#answer(waiting, refusal);
         else this.#answer(waiting, outcome.reply, outcome.records.length > 0);
         return;
       }
@@ -371,7 +344,7 @@ export class ActiveController {
 
   /** Reports the time since the command arrived, which follows from its deadline. */
   #measured(what: Measured, deadlineMs: number, nowMs: number): void {
-    this.#parts.measured(what, nowMs - deadlineMs + this.#limits.commandTimeoutMs);
+    this.#context.observer.measured?.(what, nowMs - deadlineMs + this.#context.options.timers.commandTimeoutMs);
   }
 
   #performPeriodic(outcome: TickOutcome): void {
@@ -379,20 +352,20 @@ export class ActiveController {
       this.#begin(outcome.name, outcome.steps, null);
       return;
     }
-    const written = this.#write(outcome.records, false);
-    if (written.kind === 'refused') this.#periodicWorkRefused(outcome.records[0]?.kind ?? 'none', written.failure);
+    const refusal = this.#write(outcome.records, false);
+    if (refusal !== null) this.#periodicWorkRefused(outcome.records[0]?.kind ?? 'none', refusal);
   }
 
   #periodicWorkRefused(work: string, { code, message: reason }: Failure): void {
-    this.#parts.log('warn', 'periodic-work-refused', { work, code, reason });
+    this.#context.report('warn', 'periodic-work-refused', { work, code, reason });
   }
 
   #begin(name: string, steps: Steps, asker: Asker | null): void {
-    const startOffset = this.#parts.logEndOffset();
-    const startedMs = this.#parts.now().monotonicMs;
+    const startOffset = this.#context.raft.logEndOffset;
+    const startedMs = this.#context.now().monotonicMs;
     const transaction = { name, steps, startOffset, startedMs, blocked: null, aborting: null, asker };
-    const written = this.#write([{ kind: 'BeginTransaction', name }], true);
-    if (written.kind === 'refused') this.#finish(transaction, written.failure);
+    const refusal = this.#write([{ kind: 'BeginTransaction', name }], true);
+    if (refusal !== null) this.#finish(transaction, refusal);
     else this.#transaction = transaction;
   }
 
@@ -408,23 +381,20 @@ export class ActiveController {
     }
     if (records.length === 0) return true;
     transaction.blocked = null;
-    const written = this.#write(records, true);
-    if (written.kind === 'written') return true;
-    if (written.failure.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: transaction waits for its tail to commit');
-    if (WAITS.has(written.failure.code)) {
+    const refusal = this.#write(records, true);
+    if (refusal === null) return true;
+    if (refusal.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: transaction waits for its tail to commit');
+    if (WAITS.has(refusal.code)) {
       transaction.blocked = records;
       return false;
     }
-    return this.#abort(transaction, written.failure);
+    return this.#abort(transaction, refusal);
   }
 
   /** Writes the end marker; false: it must wait, like a batch. */
   #end(transaction: RunningTransaction): boolean {
-    const written = this.#write([{ kind: 'EndTransaction' }], true);
-    if (written.kind === 'refused') {
-      if (WAITS.has(written.failure.code)) return false;
-      return this.#abort(transaction, written.failure);
-    }
+    const refusal = this.#write([{ kind: 'EndTransaction' }], true);
+    if (refusal !== null) return WAITS.has(refusal.code) ? false : this.#abort(transaction, refusal);
     this.#transaction = null;
     this.#finish(transaction, null);
     return true;
@@ -434,9 +404,8 @@ export class ActiveController {
   #abort(transaction: RunningTransaction, why: Failure): boolean {
     if (transaction.aborting === null) sometimes('driver: own transaction aborted');
     transaction.aborting = why;
-    this.#parts.state.rollbackTo(transaction.startOffset);
-    const written = this.#write([{ kind: 'AbortTransaction', reason: why.message }], true);
-    const refusal = written.kind === 'refused' ? written.failure : null;
+    this.#state.rollbackTo(transaction.startOffset);
+    const refusal = this.#write([{ kind: 'AbortTransaction', reason: why.message }], true);
     if (refusal?.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: abort waits for the tail to commit');
     // A leader that hands over or stops does so once everything before is committed. The next leader then writes the marker.
     if (refusal !== null && (WAITS.has(refusal.code) || refusal.code === 'SHUTTING_DOWN')) return false;
@@ -454,7 +423,7 @@ export class ActiveController {
       const result: CommandResult = refused === null ? { kind: 'reply', reply: asker.reply() } : failed(refused);
       const { deadlineMs, done } = asker;
       // The commit of the end or abort marker proves the answer.
-      const waits = { endOffset: this.#parts.logEndOffset(), readRound: 0, wrote: refused === null, deadlineMs };
+      const waits = { endOffset: this.#context.raft.logEndOffset, readRound: 0, wrote: refused === null, deadlineMs };
       this.#pending.add(waits, result, done);
     }
   }
@@ -475,14 +444,15 @@ export class ActiveController {
   /** Unfinished work is left to the next leader. */
   #resign(reason: string): void {
     this.#resigned = true;
-    this.#parts.resign(reason);
+    this.#context.resign(because('not-writable', reason));
   }
 
-  /** A1: applies and encodes, then appends; all of the records or none. */
-  #write(records: readonly MetadataRecord[], transactional: boolean): Written {
-    const baseOffset = this.#parts.logEndOffset();
-    if (records.length === 0) return { kind: 'written' };
-    const { state } = this.#parts;
+  /** A1: applies and encodes, then appends; all of the records or none. Returns why they were refused; null: they were written. */
+  #write(records: readonly MetadataRecord[], transactional: boolean): Failure | null {
+    const baseOffset = this.#context.raft.logEndOffset;
+    if (records.length === 0) return null;
+    const { raft, clock, bounds, runEffects } = this.#context;
+    const state = this.#state;
     const startOffset = state.openTransactionOffset ?? baseOffset;
     // An aborted transaction was rolled back, or never applied. The marker is only for readers of the log.
     const applies = records[0]?.kind !== 'AbortTransaction';
@@ -497,35 +467,25 @@ export class ActiveController {
     } catch (error) {
       state.rollbackTo(baseOffset);
       const reason = messageOf(error);
-      this.#parts.log('error', 'record-not-applicable', { baseOffset, reason });
+      this.#context.report('error', 'record-not-applicable', { baseOffset, reason });
       this.#resign(`a record of its own could not be applied or encoded: ${reason}`);
-      return {
-        kind: 'refused',
-        failure: failure('UNKNOWN_SERVER_ERROR', `a bug in the controller, nothing was written: ${reason}`),
-      };
+      return failure('UNKNOWN_SERVER_ERROR', `a bug in the controller, nothing was written: ${reason}`);
     }
-    const result = this.#parts.append({
-      payload,
-      offsetSpan: totalOffsetSpan(records),
-      recordCount: records.length,
-      transactional,
-    });
+    const draft = { payload, offsetSpan: totalOffsetSpan(records), recordCount: records.length, transactional };
+    const result = raft.append(draft, clock.monotonicMs());
+    runEffects();
     if (result.kind === 'refused') {
       state.rollbackTo(baseOffset);
       // Within a transaction this does not count as a refusal: the batch waits for room.
       const isNew = !transactional || records[0]?.kind === 'BeginTransaction';
-      if (isNew && result.failure.code === 'UNCOMMITTED_TAIL_FULL') this.#limits.bounds.uncommittedBytes.noteRefused();
-      return { kind: 'refused', failure: result.failure };
+      if (isNew && result.failure.code === 'UNCOMMITTED_TAIL_FULL') bounds.uncommittedBytes.noteRefused();
+      return result.failure;
     }
     this.#units.note(transactionMarkOf(records), result.baseOffset, result.endOffset);
-    if (applies) this.#parts.applied(state, startOffset);
+    if (applies) this.#hashes.applied(state, startOffset);
     else state.advanceTo(result.endOffset);
-    this.#parts.controller.noteAppend(this.#parts.now());
+    this.#controller.noteAppend(this.#context.now());
     this.#decisions.wrote(records, result.endOffset);
-    return { kind: 'written' };
+    return null;
   }
-}
-
-function failed(why: Failure): CommandResult {
-  return { kind: 'failed', failure: why, leader: null };
 }

@@ -4,7 +4,7 @@ import { failure } from '../../base/error.ts';
 import { Queue } from '../../base/queue.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
-import type { Done } from './pending-replies.ts';
+import { type Done, failed } from './pending-replies.ts';
 import type { AnswerParts } from './ports.ts';
 
 /** A command that has not been executed yet. */
@@ -52,18 +52,16 @@ export class CommandQueue<C extends Command = Command> {
     for (let next = this.peek(); next !== undefined && next.deadlineMs <= nowMs; next = this.peek()) {
       this.take();
       sometimes('driver: command expired before its turn');
-      next.done({
-        kind: 'failed',
-        failure: failure('REQUEST_TIMED_OUT', 'the controller did not get to the command in time; nothing was applied'),
-        leader: null,
-      });
+      next.done(
+        failed(failure('REQUEST_TIMED_OUT', 'the controller did not get to the command in time; nothing was applied')),
+      );
     }
   }
 
   /** Refuses all commands, because this node is not, or no longer, the active controller. */
   failAll(leader: LeaderAddress | null): void {
     for (let next = this.take(); next !== undefined; next = this.take()) {
-      next.done({ kind: 'failed', failure: notController(leader), leader });
+      next.done(failed(notController(leader), leader));
     }
   }
 }

@@ -2,30 +2,24 @@
  * Which metadata.version the other controllers support. Their fetches tell the leader, which raises the level only if
  * all of them can follow. Values from an earlier epoch are dropped, since a controller may run another release by now.
  */
-import type { Clock } from '../../base/clock.ts';
 import type { OtherController } from '../../controller/context.ts';
 import { NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
-import type { RaftRequest } from '../../raft/messages.ts';
-import type { RaftOptions } from '../../raft/options.ts';
-import type { Raft } from '../../raft/raft.ts';
+import type { FetchRequest, RaftRequest } from '../../raft/messages.ts';
+import { matches } from '../../raft/voters.ts';
+import type { DriverContext } from './context.ts';
+import type { ComparedMember } from './state-comparison.ts';
 
 /** The version that a release supports which does not say. */
 const UNSAID = 21;
 
-export interface ControllerLevelsParts {
-  readonly raftOptions: Pick<RaftOptions, 'self' | 'clusterId'>;
-  readonly raft: Pick<Raft, 'ledEpoch' | 'describe'>;
-  readonly clock: Clock;
-}
-
 export class ControllerLevels {
-  readonly #parts: ControllerLevelsParts;
+  readonly #context: DriverContext;
   /** Levels by node id: only members, and only what they said in this epoch. */
   #levels = new Map<number, number>();
   #epoch = 0;
 
-  constructor(parts: ControllerLevelsParts) {
-    this.#parts = parts;
+  constructor(context: DriverContext) {
+    this.#context = context;
   }
 
   /** Adds this release's newest version to a fetch of this node; leaves other requests as they are. */
@@ -35,31 +29,35 @@ export class ControllerLevels {
 
   /** Notes the level in a request that consensus has processed. */
   heard(request: RaftRequest): void {
-    if (request.kind !== 'Fetch') return;
-    const { raftOptions, raft } = this.#parts;
-    const { epoch } = request;
-    if (epoch !== raft.ledEpoch || request.clusterId !== raftOptions.clusterId) return;
+    if (!isFetchOfOwnEpoch(this.#context, request)) return;
+    const { epoch, replica } = request;
     if (this.#epoch !== epoch) this.#levels = new Map();
     this.#epoch = epoch;
-    const { id, directoryId } = request.replica;
     const newest = request.newestMetadataVersion || UNSAID;
-    if (this.#levels.get(id) === newest) return;
-    const isSender = (member: OtherController): boolean =>
-      member.id === id && (member.directoryId === null || member.directoryId === directoryId);
-    if (this.others().some(isSender)) this.#levels.set(id, newest);
+    if (this.#levels.get(replica.id) === newest) return;
+    if (this.others().some((member) => matches(member, replica))) this.#levels.set(replica.id, newest);
   }
 
   /** All members except this node, as the leader knows them. */
   others(): readonly OtherController[] {
-    const { raftOptions, raft, clock } = this.#parts;
-    const { voters, observers } = raft.describe(clock.monotonicMs());
+    const { raftOptions, raft } = this.#context;
     const isCurrent = this.#epoch === raft.ledEpoch;
-    const members = [
-      ...voters.map(({ id, directoryId }) => ({ id, directoryId, isVoter: true })),
-      ...observers.map(({ id, directoryId }) => ({ id, directoryId, isVoter: false })),
-    ];
-    return members
+    return membersOf(this.#context)
       .filter(({ id }) => id !== raftOptions.self.id)
       .map((member) => ({ ...member, newestMetadataVersion: (isCurrent && this.#levels.get(member.id)) || null }));
   }
+}
+
+/** Whether a request is a fetch from this cluster, in the epoch that this node leads. */
+export function isFetchOfOwnEpoch({ raft, raftOptions }: DriverContext, request: RaftRequest): request is FetchRequest {
+  return request.kind === 'Fetch' && request.epoch === raft.ledEpoch && request.clusterId === raftOptions.clusterId;
+}
+
+/** The voters and observers, as the leader knows them. */
+export function membersOf({ raft, clock }: DriverContext): ComparedMember[] {
+  const { voters, observers } = raft.describe(clock.monotonicMs());
+  return [
+    ...voters.map(({ id, directoryId }) => ({ id, directoryId, isVoter: true })),
+    ...observers.map(({ id, directoryId }) => ({ id, directoryId, isVoter: false })),
+  ];
 }

@@ -55,9 +55,13 @@ export class DecisionLog {
   }
 
   stableTo(stableOffset: Offset): void {
-    while (this.#waiting[0] !== undefined && this.#waiting[0].endOffset <= stableOffset) {
-      const [first] = this.#waiting.splice(0, 1);
-      if (first !== undefined) this.#tell(first.decision);
+    for (
+      let first = this.#waiting[0];
+      first !== undefined && first.endOffset <= stableOffset;
+      first = this.#waiting[0]
+    ) {
+      this.#waiting.shift();
+      this.#tell(first.decision);
     }
   }
 

@@ -2,34 +2,21 @@
  * Notices a disk that is full or slow, logs it once, and gives up leadership. Pending writes are done when that is
  * possible again; the node itself goes on.
  */
-import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
-import type { Log } from '../storage/log.ts';
-import type { QuorumStateFile } from '../storage/quorum-state-file.ts';
-import type { DriverObserver } from './options.ts';
+import { because } from '../../raft/role-change-reason.ts';
+import type { DriverContext } from './context.ts';
 
 /** How often to check whether there is space again. */
 const SPACE_RETRY_MS = 1000;
 
-export interface DiskTroubleParts {
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly quorumState: QuorumStateFile;
-  readonly flushBoundMs: number;
-  /** Whether this node leads and there are other voters: one of them may have a better disk. */
-  readonly canHandOver: () => boolean;
-  readonly resign: (reason: string) => void;
-  readonly report: DriverObserver['log'];
-}
-
 export class DiskTrouble {
-  readonly #parts: DiskTroubleParts;
+  readonly #context: DriverContext;
   readonly #flushes: FlushWatch;
   #spaceRetryMs = Number.POSITIVE_INFINITY;
 
-  constructor(parts: DiskTroubleParts) {
-    this.#parts = parts;
-    this.#flushes = new FlushWatch(parts.flushBoundMs);
+  constructor(context: DriverContext) {
+    this.#context = context;
+    this.#flushes = new FlushWatch(context.options.timers.flushBoundMs);
   }
 
   get nextDeadlineMs(): number {
@@ -43,38 +30,38 @@ export class DiskTrouble {
 
   /** A flush was requested. */
   flushAsked(): void {
-    this.#flushes.asked(this.#parts.clock.monotonicMs(), this.#isDurable());
+    this.#flushes.asked(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 
   /** Something has become durable. */
   flushProgressed(): void {
-    this.#flushes.progressed(this.#parts.clock.monotonicMs(), this.#isDurable());
+    this.#flushes.progressed(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 
   noSpace(): void {
     sometimes('driver: no space');
     if (this.#spaceRetryMs === Number.POSITIVE_INFINITY) {
-      this.#parts.report('error', 'no-space', {
+      this.#context.report('error', 'no-space', {
         hint: 'free space on the disk of this directory; this node can neither write nor vote until then',
       });
     }
-    this.#spaceRetryMs = this.#parts.clock.monotonicMs() + SPACE_RETRY_MS;
+    this.#spaceRetryMs = this.#context.clock.monotonicMs() + SPACE_RETRY_MS;
   }
 
   /** Does the checks that are due. */
   run(): void {
-    const now = this.#parts.clock.monotonicMs();
+    const now = this.#context.clock.monotonicMs();
     if (now >= this.#spaceRetryMs) this.#retrySpace(now);
     if (now >= this.#flushes.deadlineMs) this.#flushStalled(now);
   }
 
   #isDurable(): boolean {
-    const { log } = this.#parts;
+    const { log } = this.#context;
     return log.durableEndOffset >= log.endOffset;
   }
 
   #retrySpace(now: number): void {
-    const { log, quorumState } = this.#parts;
+    const { log, quorumState } = this.#context;
     const hasSpace = log.hasSpace && quorumState.hasSpace;
     this.#spaceRetryMs = hasSpace ? Number.POSITIVE_INFINITY : now + SPACE_RETRY_MS;
     if (!log.hasSpace) log.retrySpace();
@@ -83,13 +70,15 @@ export class DiskTrouble {
 
   /** No flush has ended within the limit. */
   #flushStalled(now: number): void {
-    const { log, flushBoundMs, canHandOver, resign, report } = this.#parts;
+    const { log, raft, options, resign, report } = this.#context;
+    const { flushBoundMs } = options.timers;
     this.#flushes.progressed(now, false);
     if (!log.hasSpace) return; // A full disk is handled elsewhere.
     report('warn', 'flush-stalled', { flushBoundMs, durableEndOffset: log.durableEndOffset });
-    if (!canHandOver()) return;
+    // Another voter may have a better disk.
+    if (raft.ledEpoch === null || raft.status().voters.length <= 1) return;
     sometimes('driver: leader with a stalled disk resigns');
-    resign(`the disk has not flushed for ${flushBoundMs} ms`);
+    resign(because('slow-flush', `the disk has not flushed for ${flushBoundMs} ms`));
   }
 }
 

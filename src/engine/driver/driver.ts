@@ -13,12 +13,12 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import type { BoundUse } from '../../base/bound.ts';
+import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
-import type { BatchDraft, RaftEffect, RaftEvent } from '../../raft/events.ts';
-import { type AppendResult, Raft } from '../../raft/raft.ts';
+import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
+import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
@@ -30,30 +30,22 @@ import type {
   NodeStatus,
 } from '../../schema/descriptions.ts';
 import type { Log } from '../storage/log.ts';
-import type { QuorumStateFile } from '../storage/quorum-state-file.ts';
 import { anotherProcess } from './another-process.ts';
-import { commandBounds } from './command-bounds.ts';
 import { notController } from './command-queue.ts';
+import type { DriverContext } from './context.ts';
 import { DiskTrouble } from './disk-trouble.ts';
 import { FollowStreams } from './follow-streams.ts';
 import { HeldCommands } from './held-commands.ts';
-import { boundsOf, type DriverInspection, type DriverLoad, type Loaded, loadOf } from './inspection.ts';
-import { buildMachine, type Machine, type MachineParts } from './machine.ts';
-import { featuresOf, leaderOf, type NodeIdentity, nodeStatus, stableOffsetOf } from './node-status.ts';
-import {
-  type DriverObserver,
-  type DriverOptions,
-  type DriverPorts,
-  FOLLOW_MESSAGE_BYTES,
-  STATE_HASH_INTERVAL,
-} from './options.ts';
-import type { Done } from './pending-replies.ts';
+import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
+import { buildMachine, type Machine } from './machine.ts';
+import type { DriverOptions, DriverPorts } from './options.ts';
+import { type Done, failed } from './pending-replies.ts';
 import type { AnswerParts, ControllerService, FollowHandle, FollowSink, RaftInbox } from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
 import { RaftAnswers } from './raft-answers.ts';
 import { recoverNode } from './recover-node.ts';
-import { RoleChanges } from './role-changes.ts';
+import { RoleChangeWatch } from './role-changes.ts';
 import { Snapshots } from './snapshots.ts';
 import { isForFollowers, StateReads } from './state-reads.ts';
 import { StateWatch } from './state-watch.ts';
@@ -64,11 +56,9 @@ const STOPPING: Failure = failure('SHUTTING_DOWN', 'this controller is stopping'
 
 export class Driver implements ControllerService {
   readonly #ports: DriverPorts;
-  readonly #identity: NodeIdentity;
+  readonly #context: DriverContext;
   readonly #raft: Raft;
   readonly #log: Log;
-  readonly #quorumState: QuorumStateFile;
-  readonly #machineParts: MachineParts;
   #machine: Machine;
   readonly #held: HeldCommands;
   readonly #stateReads: StateReads;
@@ -79,7 +69,7 @@ export class Driver implements ControllerService {
   readonly #trouble: DiskTrouble;
   readonly #stateWatch: StateWatch;
   readonly #warnings: QuorumWarnings;
-  readonly #roleChanges: RoleChanges;
+  readonly #roleChanges = new RoleChangeWatch();
   readonly inbox: RaftInbox;
 
   #highWatermark: Offset | null = null;
@@ -120,115 +110,49 @@ export class Driver implements ControllerService {
           this.#post({ kind: 'resign', reason: because('no-space', 'the disk has no space left') });
         }),
     });
-    this.#held = new HeldCommands(ports.clock, options.limits.maxWaitingCommands);
-    const { clusterId, directoryId, raftOptions } = node;
-    this.#identity = { clusterId, nodeId: options.nodeId, directoryId };
+    const { disk, transport, clock, random, observer } = ports;
+    const { maxWaitingCommands, maxUncommittedBytes } = options.limits;
     this.#log = node.log;
-    this.#quorumState = node.quorumState;
-    const report: DriverObserver['log'] = (level, event, detail) => ports.observer.log(level, event, detail);
-    this.#warnings = new QuorumWarnings(report);
-    this.#roleChanges = new RoleChanges(ports);
-    this.#trouble = new DiskTrouble({
-      clock: ports.clock,
-      log: node.log,
-      quorumState: node.quorumState,
-      flushBoundMs: options.timers.flushBoundMs,
-      canHandOver: () => this.#role === 'leader' && this.#raft.status().voters.length > 1,
-      resign: (reason) => this.#wantResigned(because('slow-flush', reason)),
-      report,
-    });
-    this.#raft = new Raft(raftOptions, node.restored, ports.random, ports.clock.monotonicMs());
-    this.#machineParts = {
-      log: this.#log,
-      clock: ports.clock,
-      random: ports.random,
-      controllerOptions: node.controllerOptions,
-      active: {
-        append: (draft) => this.#append(draft),
-        logEndOffset: () => this.#raft.logEndOffset,
-        beginRead: () => this.#raft.beginRead(ports.clock.monotonicMs()),
-        resign: (reason) => this.#wantResigned(because('not-writable', reason)),
-        log: report,
-        measured: (what, ms) => ports.observer.measured?.(what, ms),
-      },
-      limits: {
-        maxWaitingCommands: options.limits.maxWaitingCommands,
-        commandTimeoutMs: options.timers.commandTimeoutMs,
-        bounds: commandBounds(options.limits),
-      },
-      applied: (applied, startOffset) => this.#stateWatch.applied(applied, startOffset),
-      otherControllers: () => this.#stateWatch.levels.others(),
-      isController: (id) => id === options.nodeId || this.#stateWatch.levels.others().some((other) => other.id === id),
-      wake: this.#wake,
-      fatal: (error) => this.#fatal(error),
-    };
-    const hashInterval = options.log.stateHashIntervalRecords ?? STATE_HASH_INTERVAL;
-    this.#stateWatch = new StateWatch({ raftOptions, raft: this.#raft, clock: ports.clock, hashInterval, report });
-    this.#machine = buildMachine(this.#machineParts, state);
-    this.#stateReads = new StateReads({
-      nodeId: options.nodeId,
-      machine: () => this.#machine,
-      stableOffset: () => this.#stableOffset(),
-      askReadOffset: () => {
-        const isAsked = this.#raft.askReadOffset(ports.clock.monotonicMs());
-        this.#runEffects();
-        return isAsked;
-      },
-      leader: () => this.#leader(),
-      msSinceLeader: () => this.#raft.msSinceLeader(ports.clock.monotonicMs()),
-      now: () => ({ monotonicMs: ports.clock.monotonicMs(), wallMs: ports.clock.wallMs() }),
-      maxWaiting: options.limits.maxWaitingCommands,
-      timeoutMs: options.timers.commandTimeoutMs,
-    });
-    this.#snapshots = new Snapshots(
-      {
-        disk: ports.disk,
-        clock: ports.clock,
-        log: this.#log,
-        raft: this.#raft,
-        state: () => this.#machine.state,
-        adoptedEpoch: node.adoptedEpoch,
-        options,
-        report,
-        wake: this.#wake,
-        guard: (work) => this.#guard(work),
-        stopReading: () => this.#machine.standby.stop(),
-        runEffects: () => this.#runEffects(),
-        replaceState: (loaded) => this.#replaceState(loaded),
-      },
-      node.snapshots,
-    );
-    const { store } = this.#snapshots;
-    this.#raftAnswers = new RaftAnswers({
-      transport: ports.transport,
-      log: this.#log,
-      store,
-      isStopped: () => this.#stopped,
-      fatal: (error) => this.#fatal(error),
-    });
-    this.#quorum = new QuorumService({
-      clusterId,
+    this.#raft = new Raft(node.raftOptions, node.restored, random, clock.monotonicMs());
+    const context: DriverContext = {
+      ...node,
+      disk,
+      transport,
+      clock,
+      random,
+      observer,
+      options,
       raft: this.#raft,
-      stateAlarm: () => this.#stateWatch.alarm,
-      clock: ports.clock,
-      timeoutMs: options.timers.commandTimeoutMs,
+      bounds: {
+        commands: new Bound('waiting_commands', maxWaitingCommands),
+        heartbeats: new Bound('waiting_heartbeats', maxWaitingCommands),
+        uncommittedBytes: new Bound('uncommitted_bytes', maxUncommittedBytes),
+      },
+      report: (level, event, detail) => observer.log(level, event, detail),
+      now: () => ({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() }),
+      machine: () => this.#machine,
+      replaceState: (loaded) => this.#replaceState(loaded),
+      stableOffset: () => this.#stableOffset(),
       leader: () => this.#leader(),
       runEffects: () => this.#runEffects(),
-      withinTurn: (work, stopping) => this.#withinTurn(work, stopping),
+      resign: (reason) => this.#wantResigned(reason),
       wake: this.#wake,
-    });
-    this.#follow = new FollowStreams(
-      {
-        log: this.#log,
-        messageBytes: options.limits.followMessageBytes ?? FOLLOW_MESSAGE_BYTES,
-        leader: () => this.#leader(),
-        fatal: (error) => this.#fatal(error),
-        snapshot: (done) => this.#snapshots.request(this.#stableOffset(), done),
-        readSnapshot: (id, position, length, done) =>
-          store.read(id, position, length, (piece) => done('bytes' in piece ? piece.bytes : piece)),
-      },
-      options.limits.maxFollowStreams,
-    );
+      withinTurn: (work, stopping) => this.#withinTurn(work, stopping),
+      guard: (work) => this.#guard(work),
+      isStopped: () => this.#stopped,
+      fatal: (error) => this.#fatal(error),
+    };
+    this.#context = context;
+    this.#held = new HeldCommands(clock, maxWaitingCommands);
+    this.#warnings = new QuorumWarnings(context.report);
+    this.#trouble = new DiskTrouble(context);
+    this.#stateWatch = new StateWatch(context);
+    this.#machine = buildMachine(context, state, this.#stateWatch);
+    this.#stateReads = new StateReads(context);
+    this.#snapshots = new Snapshots(context);
+    this.#raftAnswers = new RaftAnswers(context, this.#snapshots.store);
+    this.#quorum = new QuorumService(context, this.#stateWatch);
+    this.#follow = new FollowStreams(context, this.#snapshots);
     this.inbox = this.#stateWatch.watched({
       request: (replyTo, request) => this.#post({ kind: 'request', replyTo, request }),
       requestCancelled: (replyTo) => this.#post({ kind: 'requestCancelled', replyTo }),
@@ -243,7 +167,7 @@ export class Driver implements ControllerService {
 
   submit(command: Command, done: Done, _origin?: unknown, parts: AnswerParts | null = null): void {
     if (this.#stopped || this.#stopping) {
-      this.#answerLater(done, { kind: 'failed', failure: STOPPING, leader: this.#leader() });
+      this.#answerLater(done, failed(STOPPING, this.#leader()));
     } else if (
       isRead(command) &&
       (command.consistency === 'local' || (this.#role === 'follower' && isForFollowers(command)))
@@ -253,7 +177,7 @@ export class Driver implements ControllerService {
     } else if (this.#role !== 'leader') {
       const leader = this.#leader();
       if (!this.#raft.hasLeader && this.#held.hold(command, done, parts)) this.#requestTurn();
-      else this.#answerLater(done, { kind: 'failed', failure: notController(leader), leader });
+      else this.#answerLater(done, failed(notController(leader), leader));
     } else {
       this.#machine.active.submit(command, (result) => this.#answerLater(done, result), parts);
       this.#requestTurn();
@@ -284,11 +208,12 @@ export class Driver implements ControllerService {
   }
 
   status(): NodeStatus {
-    return nodeStatus(this.#identity, this.#raft.status(), this.#machine, this.#trouble.isFull);
+    return nodeStatus(this.#context, this.#trouble.isFull);
   }
 
   finalizedFeatures(): FinalizedFeatures {
-    return featuresOf(this.#machine);
+    const { features, appliedEndOffset } = this.#machine.state;
+    return { levels: features.all(), endOffset: offset(appliedEndOffset) };
   }
 
   /** Stops in order: hands leadership over and closes the log, then calls `observer.shutdownComplete`. */
@@ -312,22 +237,27 @@ export class Driver implements ControllerService {
   }
 
   load(): DriverLoad {
-    return loadOf(this.#loaded());
+    const { active, state } = this.#machine;
+    return {
+      ...this.#raft.load(),
+      commands: active.waitingCommands,
+      replies: active.waitingReplies,
+      reads: this.#stateReads.size,
+      streams: this.#follow.size,
+      undoEntries: state.undo.size,
+    };
   }
 
   /** What is limited in this node, how much of it is in use, and how much was refused. Cheap: for metrics. */
   bounds(): readonly BoundUse[] {
-    return boundsOf(this.#loaded(), this.#machineParts.limits.bounds, this.#ports.clock.monotonicMs());
-  }
-
-  #loaded(): Loaded {
-    return {
-      raft: this.#raft,
-      machine: this.#machine,
-      stateReads: this.#stateReads,
-      follow: this.#follow,
-      raftAnswers: this.#raftAnswers,
-    };
+    return [
+      ...this.#machine.active.bounds(),
+      this.#context.bounds.uncommittedBytes.use(this.#raft.load().uncommittedBytes),
+      this.#stateReads.bound(),
+      this.#follow.bound(),
+      this.#raftAnswers.bound(),
+      ...this.#raft.bounds(this.#ports.clock.monotonicMs()),
+    ];
   }
 
   // --- events --------------------------------------------------------------------------------------------------------
@@ -356,12 +286,6 @@ export class Driver implements ControllerService {
     this.#giveAnswers();
   }
 
-  #append(draft: BatchDraft): AppendResult {
-    const result = this.#raft.append(draft, this.#ports.clock.monotonicMs());
-    this.#runEffects();
-    return result;
-  }
-
   #requestTurn(): void {
     if (this.#turnRequested || this.#stopped) return;
     this.#turnRequested = true;
@@ -385,7 +309,7 @@ export class Driver implements ControllerService {
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
     if (this.#stateWatch.run(clock.monotonicMs() + STEP_MS, this.#stableOffset())) more = true;
-    this.#quorum.changes.expire();
+    this.#quorum.expire();
     this.#raft.step({ kind: 'turnEnd' }, clock.monotonicMs());
     this.#runEffects();
     this.#flush();
@@ -402,7 +326,7 @@ export class Driver implements ControllerService {
       this.#held.nextDeadlineMs,
       this.#trouble.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
-      this.#quorum.changes.nextDeadlineMs,
+      this.#quorum.nextDeadlineMs,
       this.#stateReads.nextDeadlineMs,
     );
     this.#ports.scheduler.wakeAt(atMs, this.#wake);
@@ -440,10 +364,10 @@ export class Driver implements ControllerService {
   }
 
   #runEffect(effect: RaftEffect): void {
-    const { transport, observer, clock } = this.#ports;
+    const { observer, clock } = this.#ports;
     switch (effect.kind) {
       case 'persistState':
-        this.#quorumState.save(effect.version, effect.state);
+        this.#context.quorumState.save(effect.version, effect.state);
         return;
       case 'append':
         this.#log.append(effect.batch, clock.wallMs(), this.#machine.state.features.metadataVersion);
@@ -455,7 +379,7 @@ export class Driver implements ControllerService {
         this.#log.truncate(effect.endOffset, effect.generation);
         return;
       case 'request':
-        this.#stateWatch.send(transport, effect);
+        this.#stateWatch.send(effect);
         return;
       case 'respond':
         this.#raftAnswers.respond(effect.replyTo, effect.response);
@@ -473,10 +397,10 @@ export class Driver implements ControllerService {
         this.#stateReads.told(effect.offset);
         return;
       case 'receiveSnapshot':
-        this.#snapshots.receive(effect.snapshotId);
+        this.#snapshots.receiving.begin(effect.snapshotId);
         return;
       case 'snapshotBytes':
-        this.#snapshots.take(effect);
+        this.#snapshots.receiving.take(effect.snapshotId, effect.position, effect.sizeBytes, effect.bytes);
         return;
       case 'refusedReplica':
         this.#warnings.refused(effect);
@@ -496,32 +420,32 @@ export class Driver implements ControllerService {
 
   /** Replaces the state by that of a snapshot; the log goes on from its offset. */
   #replaceState(state: MetadataState): void {
-    this.#stateWatch.replaced();
+    this.#stateWatch.hashes.abandon();
     // Commands that were sent to this node as the new leader are refused for now.
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.rolledBack();
-    this.#machine = buildMachine(this.#machineParts, state);
+    this.#machine = buildMachine(this.#context, state, this.#stateWatch);
     this.#machine.standby.committedTo(this.#highWatermark ?? offset(state.appliedEndOffset));
   }
 
   #roleChanged(change: Extract<RaftEffect, { kind: 'roleChanged' }>): void {
     this.#role = change.to;
-    this.#roleChanges.note(change);
+    this.#roleChanges.report(this.#ports, change);
     if (change.to === 'leader') return;
-    this.#quorum.changes.leadershipEnded();
+    this.#quorum.leadershipEnded();
     const wasActive = this.#machine.active.active;
     this.#machine.active.deactivate(this.#leader());
     if (!wasActive) return;
     this.#stateReads.rolledBack();
-    this.#snapshots.rolledBack(this.#machine.active.stableOffset);
-    this.#stateWatch.rolledBack(this.#machine.active.stableOffset);
+    this.#snapshots.taker.rolledBack(this.#machine.active.stableOffset);
+    this.#stateWatch.hashes.rolledBack(this.#machine.active.stableOffset);
     this.#machine.standby.restart(this.#machine.active.stableOffset);
   }
 
   #advanceHighWatermark(highWatermark: Offset): void {
     this.#highWatermark = highWatermark;
-    this.#snapshots.committedTo(highWatermark);
-    this.#quorum.changes.committedTo(highWatermark);
+    this.#snapshots.receiving.overtaken(highWatermark);
+    this.#quorum.committedTo(highWatermark);
     this.#machine.standby.committedTo(highWatermark);
     if (this.#machine.active.active) this.#machine.active.committedTo(highWatermark);
   }
@@ -552,11 +476,13 @@ export class Driver implements ControllerService {
   }
 
   #stableOffset(): Offset {
-    return stableOffsetOf(this.#machine);
+    const { active, standby } = this.#machine;
+    return active.active ? active.stableOffset : standby.stableOffset;
   }
 
   #leader(): LeaderAddress | null {
-    return leaderOf(this.#raft.status());
+    const { leader, epoch } = this.#raft.status();
+    return leader === null ? null : { id: leader.id, epoch, endpoints: leader.endpoints };
   }
 
   // --- trouble and the end -------------------------------------------------------------------------------------------
@@ -564,7 +490,7 @@ export class Driver implements ControllerService {
   #close(): void {
     this.#held.run(true, this);
     this.#machine.active.deactivate(this.#leader());
-    this.#stateReads.failAll({ kind: 'failed', failure: STOPPING, leader: this.#leader() });
+    this.#stateReads.failAll(failed(STOPPING, this.#leader()));
     // From here on `#answerLater` waits for no turn, so requests that one of the last answers causes are answered too.
     this.#stopped = true;
     this.#giveAnswers();

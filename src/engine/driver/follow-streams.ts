@@ -13,31 +13,16 @@ import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import type { FollowRequest, LeaderAddress } from '../../schema/descriptions.ts';
-import type { Log, ReadResult } from '../storage/log.ts';
+import type { FollowRequest } from '../../schema/descriptions.ts';
+import type { ReadResult } from '../storage/log.ts';
+import type { DriverContext } from './context.ts';
+import { FOLLOW_MESSAGE_BYTES } from './options.ts';
 import type { FollowHandle, FollowSink } from './ports.ts';
 import type { SnapshotFile } from './snapshot-store.ts';
-
-export interface FollowStreamsParts {
-  readonly log: Log;
-  /** Size of one message to a follower: batches, or a piece of a snapshot. */
-  readonly messageBytes: number;
-  readonly leader: () => LeaderAddress | null;
-  /** The log cannot be read. */
-  readonly fatal: (error: Error) => void;
-  /** Gets the snapshot from which a new follower starts, and takes one if need be; null: it starts from the log. May call back at once. */
-  readonly snapshot: (done: (snapshot: SnapshotFile | null) => void) => void;
-  readonly readSnapshot: (
-    id: OffsetAndEpoch,
-    position: number,
-    length: number,
-    done: (result: Uint8Array | Failure) => void,
-  ) => void;
-}
+import type { Snapshots } from './snapshots.ts';
 
 interface Stream {
   readonly sink: FollowSink;
-  readonly name: string;
   /** The next offset to send; null: not begun. */
   position: Offset | null;
   /** The position that the follower asked for, until it has been checked. */
@@ -50,13 +35,18 @@ interface Stream {
 }
 
 export class FollowStreams {
-  readonly #parts: FollowStreamsParts;
+  readonly #context: DriverContext;
+  readonly #snapshots: Snapshots;
+  readonly #messageBytes: number;
   readonly #bound: Bound;
   readonly #streams = new Set<Stream>();
   #stableOffset: Offset | null = null;
 
-  constructor(parts: FollowStreamsParts, maxFollowStreams: number) {
-    this.#parts = parts;
+  constructor(context: DriverContext, snapshots: Snapshots) {
+    const { followMessageBytes = FOLLOW_MESSAGE_BYTES, maxFollowStreams } = context.options.limits;
+    this.#context = context;
+    this.#snapshots = snapshots;
+    this.#messageBytes = followMessageBytes;
     this.#bound = new Bound('follow_streams', maxFollowStreams);
   }
 
@@ -71,7 +61,6 @@ export class FollowStreams {
   add(request: FollowRequest, sink: FollowSink): FollowHandle {
     const stream: Stream = {
       sink,
-      name: request.followerName,
       position: null,
       claimed: request.position,
       ready: true,
@@ -124,9 +113,9 @@ export class FollowStreams {
     }
     const position = stream.position ?? this.#begin(stream, stable);
     if (position === null) return;
-    if (position < this.#parts.log.startOffset) {
+    if (position < this.#context.log.startOffset) {
       sometimes('driver: log trimmed under a follower');
-      const what = `offset ${position} is no longer in the log, which begins at ${this.#parts.log.startOffset}`;
+      const what = `offset ${position} is no longer in the log, which begins at ${this.#context.log.startOffset}`;
       this.#fail(stream, failure('POSITION_OUT_OF_RANGE', `${what}; follow anew to be sent a snapshot`));
       return;
     }
@@ -136,7 +125,7 @@ export class FollowStreams {
       return;
     }
     stream.reading = true;
-    this.#parts.log.read(position, stable, this.#parts.messageBytes, (batches) => {
+    this.#context.log.read(position, stable, this.#messageBytes, (batches) => {
       stream.reading = false;
       if (this.#isUnreadable(batches) || !this.#streams.has(stream)) return;
       if (batches instanceof Error) this.#fail(stream, batches);
@@ -152,24 +141,24 @@ export class FollowStreams {
   /** Whether the read failed because of a bad log or disk. That is fatal for the node, not an error of the follower (W3, decision D12). */
   #isUnreadable(result: ReadResult): boolean {
     const isFatal = result instanceof QuorateError && result.code !== 'POSITION_OUT_OF_RANGE';
-    if (isFatal) this.#parts.fatal(result);
+    if (isFatal) this.#context.fatal(result);
     return isFatal;
   }
 
   #tell(stream: Stream, batches: readonly Uint8Array[], stable: Offset): void {
     stream.told = stable;
-    stream.ready = stream.sink.batches(batches, stable, this.#parts.leader());
+    stream.ready = stream.sink.batches(batches, stable, this.#context.leader());
   }
 
   /** Where the stream starts; null: not known yet, or it was refused. */
   #begin(stream: Stream, stable: Offset): Offset | null {
-    const { log } = this.#parts;
+    const { log } = this.#context;
     const claimed = stream.claimed;
     // The epoch before the log's first record is not known here, unless the log begins at 0.
     const isBefore = claimed !== null && log.startOffset > 0 && claimed.offset <= log.startOffset;
     if (claimed === null || isBefore) {
       stream.reading = true;
-      this.#parts.snapshot((snapshot) => this.#beginAt(stream, snapshot));
+      this.#snapshots.taker.request(this.#context.stableOffset(), (snapshot) => this.#beginAt(stream, snapshot));
       return null;
     }
     // The follower is ahead of what this node knows to be stable: it waits until this node has caught up.
@@ -188,17 +177,15 @@ export class FollowStreams {
    */
   #check(stream: Stream, claimed: OffsetAndEpoch, stable: Offset): void {
     stream.reading = true;
-    this.#parts.log.read(offset(claimed.offset - 1), stable, 1, (batches) => {
+    this.#context.log.read(offset(claimed.offset - 1), stable, 1, (batches) => {
       stream.reading = false;
       if (this.#isUnreadable(batches) || !this.#streams.has(stream)) return;
       const header = batches instanceof Error || batches[0] === undefined ? null : readBatchHeader(batches[0]);
       if (header?.epoch !== claimed.epoch) {
         sometimes('driver: follower at a place that is not in the log');
         const where = `offset ${claimed.offset}, epoch ${claimed.epoch}`;
-        this.#fail(
-          stream,
-          failure('POSITION_OUT_OF_RANGE', `the position (${where}) is not in this log; start from nothing`),
-        );
+        const what = `the position (${where}) is not in this log; start from nothing`;
+        this.#fail(stream, failure('POSITION_OUT_OF_RANGE', what));
         return;
       }
       stream.position = header.endOffset === claimed.offset ? claimed.offset : header.baseOffset;
@@ -212,7 +199,7 @@ export class FollowStreams {
     const { claimed } = stream;
     const hasIt = snapshot?.id.offset === claimed?.offset && snapshot?.id.epoch === claimed?.epoch;
     if (snapshot === null || hasIt) {
-      stream.position = snapshot?.id.offset ?? this.#parts.log.startOffset;
+      stream.position = snapshot?.id.offset ?? this.#context.log.startOffset;
     } else {
       sometimes('driver: snapshot served');
       stream.snapshot = { ...snapshot, sent: 0 };
@@ -232,15 +219,15 @@ export class FollowStreams {
       return;
     }
     stream.reading = true;
-    this.#parts.readSnapshot(snapshot.id, snapshot.sent, this.#parts.messageBytes, (result) => {
+    this.#snapshots.store.read(snapshot.id, snapshot.sent, this.#messageBytes, (result) => {
       stream.reading = false;
       if (!this.#streams.has(stream)) return;
-      if (!(result instanceof Uint8Array)) {
+      if ('code' in result) {
         this.#fail(stream, result);
         return;
       }
-      snapshot.sent += result.length;
-      stream.ready = stream.sink.snapshotChunk(result);
+      snapshot.sent += result.bytes.length;
+      stream.ready = stream.sink.snapshotChunk(result.bytes);
       this.#sendSnapshot(stream);
     });
   }

@@ -3,7 +3,7 @@ import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import { CommandQueue, notController } from './command-queue.ts';
-import type { Done } from './pending-replies.ts';
+import { type Done, failed } from './pending-replies.ts';
 import type { AnswerParts, ControllerService } from './ports.ts';
 
 /** Most elections take less. */
@@ -34,7 +34,7 @@ export class HeldCommands {
       this.#queue.take();
       sometimes(isOver ? 'driver: command held until a leader was known' : 'driver: election outlasted a command');
       if (isOver) service.submit(next.command, next.done, undefined, next.parts ?? undefined);
-      else next.done({ kind: 'failed', failure: notController(null), leader: null });
+      else next.done(failed(notController(null)));
     }
   }
 }

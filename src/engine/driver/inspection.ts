@@ -1,16 +1,11 @@
-/** What a driver shows to the simulator's checks, tests and metrics. */
-import type { BoundUse } from '../../base/bound.ts';
-import type { Offset } from '../../base/ids.ts';
+/** What a driver shows to operators, the simulator's checks, tests and metrics. */
+import { type Offset, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { Raft } from '../../raft/raft.ts';
 import type { RaftLoad, RaftStatus } from '../../raft/status.ts';
+import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { Log } from '../storage/log.ts';
-import type { CommandBounds } from './command-bounds.ts';
-import type { FollowStreams } from './follow-streams.ts';
-import type { Machine } from './machine.ts';
-import type { RaftAnswers } from './raft-answers.ts';
+import type { DriverContext } from './context.ts';
 import type { SnapshotFile } from './snapshot-store.ts';
-import type { StateReads } from './state-reads.ts';
 
 /** For the simulator's checks and tests. */
 export interface DriverInspection {
@@ -35,38 +30,22 @@ export interface DriverLoad extends RaftLoad {
   readonly undoEntries: number;
 }
 
-/** The parts of a driver in which something can wait. */
-export interface Loaded {
-  readonly raft: Raft;
-  readonly machine: Machine;
-  readonly stateReads: StateReads;
-  readonly follow: FollowStreams;
-  readonly raftAnswers: RaftAnswers;
-}
-
-export function loadOf({ raft, machine, stateReads, follow }: Loaded): DriverLoad {
+export function nodeStatus(context: DriverContext, diskIsFull: boolean): NodeStatus {
+  const { clusterId, directoryId, options, raft, machine, leader, stableOffset } = context;
+  const { role, epoch, highWatermark, logEndOffset } = raft.status();
+  const { active, state } = machine();
   return {
-    ...raft.load(),
-    commands: machine.active.waitingCommands,
-    replies: machine.active.waitingReplies,
-    reads: stateReads.size,
-    streams: follow.size,
-    undoEntries: machine.state.undo.size,
+    clusterId,
+    nodeId: options.nodeId,
+    directoryId,
+    role,
+    epoch,
+    leader: leader(),
+    active: active.active,
+    highWatermark,
+    logEndOffset,
+    stableOffset: stableOffset(),
+    appliedOffset: offset(state.appliedEndOffset),
+    ...(diskIsFull ? { diskIsFull } : {}),
   };
-}
-
-/** Every limit of a driver, always in the same order. */
-export function boundsOf(
-  { raft, machine, stateReads, follow, raftAnswers }: Loaded,
-  { uncommittedBytes }: CommandBounds,
-  nowMs: number,
-): readonly BoundUse[] {
-  return [
-    ...machine.active.bounds(),
-    uncommittedBytes.use(raft.load().uncommittedBytes),
-    stateReads.bound(),
-    follow.bound(),
-    raftAnswers.bound(),
-    ...raft.bounds(nowMs),
-  ];
 }

@@ -9,13 +9,17 @@
 
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { failure } from '../../base/error.ts';
+import { type Failure, failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
 import { Queue } from '../../base/queue.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 
 /** A way to answer a command. */
 export type Done = (result: CommandResult) => void;
+
+export function failed(why: Failure, leader: LeaderAddress | null = null): CommandResult {
+  return { kind: 'failed', failure: why, leader };
+}
 
 interface PendingReply {
   /** The reply is sent once everything below this offset is stable, */
@@ -95,14 +99,12 @@ export class PendingReplies {
 /** The answer when the outcome of a command is not known here. `wrote`: records were written for it, and may be committed. */
 export function lost(wrote: boolean, why: string, leader: LeaderAddress | null): CommandResult {
   sometimes(wrote ? 'driver: outcome unknown' : 'driver: answer not confirmed');
-  return {
-    kind: 'failed',
-    failure: wrote
-      ? failure('OUTCOME_UNKNOWN', `the command was accepted, but ${why}: it may or may not have been applied`)
-      : failure(
-          'NOT_CONTROLLER',
-          `the answer could not be confirmed: ${why}. Nothing was applied; ask the active controller`,
-        ),
-    leader,
-  };
+  if (wrote) {
+    return failed(
+      failure('OUTCOME_UNKNOWN', `the command was accepted, but ${why}: it may or may not have been applied`),
+      leader,
+    );
+  }
+  const what = `the answer could not be confirmed: ${why}. Nothing was applied; ask the active controller`;
+  return failed(failure('NOT_CONTROLLER', what), leader);
 }

@@ -1,90 +1,141 @@
-/** Describes and changes the quorum for operators. The work is done within a turn, never within the caller's call. */
-import type { Clock } from '../../base/clock.ts';
-import type { Failure } from '../../base/error.ts';
-import type { NodeId } from '../../base/ids.ts';
-import type { Raft } from '../../raft/raft.ts';
+/**
+ * Describes and changes the quorum for operators. Changes of the voters and of the leader are passed to consensus, and
+ * answered when they are committed, or when it can no longer be known whether they will be.
+ *
+ * Invariants
+ *   Q1  each request is answered once, never from within the call
+ *   Q2  success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the log
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import type { NodeId, Offset } from '../../base/ids.ts';
+import type { ReplicaDescription as RaftReplica } from '../../raft/status.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import type { Consistency } from '../../schema/commands/commands.ts';
-import type { FailureHere, LeaderAddress } from '../../schema/descriptions.ts';
-import type { StateAlarm } from '../../schema/state-alarm.ts';
+import type { FailureHere, LeaderAddress, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { notController } from './command-queue.ts';
+import type { DriverContext } from './context.ts';
 import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
-import { QuorumChanges } from './quorum-changes.ts';
-import { describeQuorum } from './quorum-description.ts';
+import type { StateWatch } from './state-watch.ts';
 
-export interface QuorumServiceParts {
-  readonly clusterId: string;
-  readonly raft: Raft;
-  readonly stateAlarm: () => StateAlarm | null;
-  readonly clock: Clock;
-  readonly timeoutMs: number;
-  readonly leader: () => LeaderAddress | null;
-  readonly runEffects: () => void;
-  /** Runs `work` within the next turn, or `stopping` if there are no more turns. */
-  readonly withinTurn: (work: () => void, stopping: (why: Failure) => void) => void;
-  readonly wake: () => void;
+/** A change of the voters that is in the log, but not committed. */
+interface Waiting {
+  readonly endOffset: Offset;
+  readonly deadlineMs: number;
+  readonly done: QuorumChangeDone;
 }
 
 export class QuorumService {
-  readonly #parts: QuorumServiceParts;
-  readonly changes: QuorumChanges;
+  readonly #context: DriverContext;
+  readonly #stateWatch: StateWatch;
+  #waiting: Waiting[] = [];
 
-  constructor(parts: QuorumServiceParts) {
-    this.#parts = parts;
-    const { raft, clock, runEffects, timeoutMs } = parts;
-    this.changes = new QuorumChanges({
-      changeVoters: (change, dryRun) => {
-        const result = raft.changeVoters(change, dryRun, clock.monotonicMs());
-        runEffects();
-        return result;
-      },
-      transferLeadership: (to, dryRun) => {
-        const result = raft.transferLeadership(to, dryRun, clock.monotonicMs());
-        runEffects();
-        return result;
-      },
-      now: () => clock.monotonicMs(),
-      timeoutMs,
-      answer: (give) => this.#answer(give),
-    });
+  constructor(context: DriverContext, stateWatch: StateWatch) {
+    this.#context = context;
+    this.#stateWatch = stateWatch;
+  }
+
+  get nextDeadlineMs(): number {
+    return Math.min(Number.POSITIVE_INFINITY, ...this.#waiting.map(({ deadlineMs }) => deadlineMs));
   }
 
   describe(done: DescribeQuorumDone, consistency: Consistency = 'linearizable'): void {
-    const { clusterId, raft, stateAlarm, clock, leader, withinTurn } = this.#parts;
-    withinTurn(
-      () => {
-        if (consistency === 'local' || raft.status().role === 'leader')
-          done(describeQuorum(clusterId, raft.describe(clock.monotonicMs()), stateAlarm(), clock.wallMs()));
-        else done({ ...notController(leader()), leader: leader() });
-      },
-      (why) => done({ ...why, leader: null }),
-    );
+    const { raft, leader } = this.#context;
+    this.#withinTurn(done, () => {
+      if (consistency === 'local' || raft.ledEpoch !== null) done(this.#description());
+      else done({ ...notController(leader()), leader: leader() });
+    });
   }
 
   changeVoters(change: VoterChange, dryRun: boolean, done: QuorumChangeDone): void {
-    this.#change(done, () => this.changes.changeVoters(change, dryRun, done));
+    const { raft, clock, options, runEffects, wake } = this.#context;
+    this.#withinTurn(done, () => {
+      const result = raft.changeVoters(change, dryRun, clock.monotonicMs());
+      runEffects();
+      if (result.kind === 'appended') {
+        const deadlineMs = clock.monotonicMs() + options.timers.commandTimeoutMs;
+        this.#waiting.push({ endOffset: result.endOffset, deadlineMs, done });
+      } else this.#answerChange(done, result.kind === 'refused' ? result.failure : null);
+      // Appended records must be flushed and fetched.
+      wake();
+    });
   }
 
   transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone): void {
-    this.#change(done, () => this.changes.transferLeadership(to, dryRun, done));
+    const { raft, clock, runEffects } = this.#context;
+    this.#withinTurn(done, () => {
+      const result = raft.transferLeadership(to, dryRun, clock.monotonicMs());
+      runEffects();
+      this.#answer((leader) => done(result.kind === 'refused' ? { ...result.failure, leader } : { to: result.to }));
+    });
   }
 
-  #change(done: (problem: FailureHere) => void, ask: () => void): void {
-    const { withinTurn, wake } = this.#parts;
-    withinTurn(
-      () => {
-        ask();
-        // Appended records must be flushed and fetched.
-        wake();
-      },
-      (why) => done({ ...why, leader: null }),
-    );
+  committedTo(highWatermark: Offset): void {
+    this.#settle(({ endOffset }) => endOffset <= highWatermark, null);
+  }
+
+  /** Uncommitted changes may still be committed, under another leader. */
+  leadershipEnded(): void {
+    this.#settle(() => true, unknown('leadership ended before it was committed'));
+  }
+
+  expire(): void {
+    const { clock, options } = this.#context;
+    const nowMs = clock.monotonicMs();
+    const why = `not committed within ${options.timers.commandTimeoutMs} ms`;
+    this.#settle(({ deadlineMs }) => deadlineMs <= nowMs, unknown(why));
+  }
+
+  #description(): QuorumDescription {
+    const { clusterId, raft, clock } = this.#context;
+    const { leaderId, leaderEpoch, highWatermark, voters, observers } = raft.describe(clock.monotonicMs());
+    const wallMs = clock.wallMs();
+    return {
+      clusterId,
+      leaderId: leaderId ?? -1,
+      leaderEpoch,
+      highWatermark,
+      voters: voters.map((replica) => describeReplica(replica, wallMs)),
+      observers: observers.map((replica) => describeReplica(replica, wallMs)),
+      stateAlarm: this.#stateWatch.alarm,
+    };
+  }
+
+  #withinTurn(done: (problem: FailureHere) => void, work: () => void): void {
+    this.#context.withinTurn(work, (why) => done({ ...why, leader: null }));
+  }
+
+  #settle(isOver: (waiting: Waiting) => boolean, problem: Failure | null): void {
+    const over = this.#waiting.filter(isOver);
+    if (over.length === 0) return;
+    this.#waiting = this.#waiting.filter((waiting) => !isOver(waiting));
+    for (const { done } of over) this.#answerChange(done, problem);
+  }
+
+  #answerChange(done: QuorumChangeDone, problem: Failure | null): void {
+    this.#answer((leader) => done(problem === null ? null : { ...problem, leader }));
   }
 
   /** Answers within a turn. Once a change is committed or refused, the answer stays true even if the node stops meanwhile. */
   #answer(give: (leader: LeaderAddress | null) => void): void {
-    const leader = this.#parts.leader();
+    const leader = this.#context.leader();
     const answer = (): void => give(leader);
-    this.#parts.withinTurn(answer, answer);
+    this.#context.withinTurn(answer, answer);
   }
+}
+
+/** `wallMs` is the present time; raft knows only how long ago things were. */
+function describeReplica(replica: RaftReplica, wallMs: number): ReplicaDescription {
+  const timestamp = (msAgo: number | null): number | null => (msAgo === null ? null : Math.round(wallMs - msAgo));
+  return {
+    id: replica.id,
+    directoryId: replica.directoryId,
+    endpoints: replica.endpoints,
+    logEndOffset: replica.logEndOffset,
+    lastFetchTimestampMs: timestamp(replica.msSinceLastFetch),
+    lastCaughtUpTimestampMs: timestamp(replica.msSinceCaughtUp),
+  };
+}
+
+function unknown(why: string): Failure {
+  return failure('OUTCOME_UNKNOWN', `${why}; look at the voters before you repeat it`);
 }

@@ -9,8 +9,7 @@ import type {
   RaftResponse,
   SnapshotContent,
 } from '../../raft/messages.ts';
-import type { Log } from '../storage/log.ts';
-import type { Transport } from './ports.ts';
+import type { DriverContext } from './context.ts';
 import type { SnapshotStore } from './snapshot-store.ts';
 
 /**
@@ -21,22 +20,15 @@ const ANSWER_BYTES = 1024 * 1024;
 /** Number of snapshot pieces that are read for other controllers at once. A controller that is refused soon asks again. */
 const MAX_SNAPSHOT_PIECES = 64;
 
-export interface RaftAnswersParts {
-  readonly transport: Transport;
-  readonly log: Log;
-  readonly store: SnapshotStore;
-  /** Whether the node has stopped sending. */
-  readonly isStopped: () => boolean;
-  readonly fatal: (error: Error) => void;
-}
-
 export class RaftAnswers {
-  readonly #parts: RaftAnswersParts;
+  readonly #context: DriverContext;
+  readonly #store: SnapshotStore;
   readonly #pieces = new Bound('snapshot_pieces', MAX_SNAPSHOT_PIECES);
   #piecesInUse = 0;
 
-  constructor(parts: RaftAnswersParts) {
-    this.#parts = parts;
+  constructor(context: DriverContext, store: SnapshotStore) {
+    this.#context = context;
+    this.#store = store;
   }
 
   bound(): BoundUse {
@@ -48,7 +40,7 @@ export class RaftAnswers {
       this.#records(replyTo, response, response.content);
     else if (response.kind === 'FetchSnapshot' && response.content.kind === 'slice')
       this.#slice(replyTo, response, response.content);
-    else this.#parts.transport.respond(replyTo, response, []);
+    else this.#context.transport.respond(replyTo, response, []);
   }
 
   #records(
@@ -56,7 +48,7 @@ export class RaftAnswers {
     response: FetchResponse,
     { fetchOffset, endOffset, maxBytes }: Extract<FetchContent, { kind: 'records' }>,
   ): void {
-    const { transport, log, isStopped, fatal } = this.#parts;
+    const { transport, log, isStopped, fatal } = this.#context;
     log.read(fetchOffset, endOffset, Math.min(maxBytes, ANSWER_BYTES), (batches) => {
       if (isStopped()) return;
       if (!(batches instanceof Error)) transport.respond(replyTo, response, batches);
@@ -72,13 +64,13 @@ export class RaftAnswers {
     response: FetchSnapshotResponse,
     { snapshotId, position, maxBytes }: Extract<SnapshotContent, { kind: 'slice' }>,
   ): void {
-    const { transport, store, isStopped } = this.#parts;
+    const { transport, isStopped } = this.#context;
     if (!this.#pieces.admits(this.#piecesInUse)) {
       transport.respond(replyTo, { ...response, error: 'OVERLOADED', content: { kind: 'none' } }, []);
       return;
     }
     this.#piecesInUse++;
-    store.read(snapshotId, position, Math.min(maxBytes, ANSWER_BYTES), (piece) => {
+    this.#store.read(snapshotId, position, Math.min(maxBytes, ANSWER_BYTES), (piece) => {
       this.#piecesInUse--;
       if (isStopped()) return;
       const answer: FetchSnapshotResponse =

@@ -5,24 +5,6 @@ import type { DriverPorts } from './options.ts';
 
 type Change = Extract<RaftEffect, { readonly kind: 'roleChanged' }>;
 
-export class RoleChanges {
-  readonly #ports: Pick<DriverPorts, 'observer' | 'clock'>;
-  readonly #watch = new RoleChangeWatch();
-
-  constructor(ports: Pick<DriverPorts, 'observer' | 'clock'>) {
-    this.#ports = ports;
-  }
-
-  note({ from, to, epoch, leaderId, reason: { cause, text: reason } }: Change): void {
-    const { observer, clock } = this.#ports;
-    const detail = { from, to, epoch, leaderId, cause, reason };
-    const isNew = this.#watch.isNew(detail);
-    const level = isNew ? 'info' : 'debug';
-    observer.log(level, 'role-changed', detail);
-    if (isNew) observer.roleChanged({ wallMs: Math.floor(clock.wallMs()), ...detail });
-  }
-}
-
 /**
  * Recognises repeated changes of role: a node that is refused pre-votes goes through the same changes many times a
  * second while the others have a leader that it cannot reach. After a new epoch, every change counts as new again.
@@ -30,6 +12,14 @@ export class RoleChanges {
 export class RoleChangeWatch {
   readonly #seen = new Set<string>();
   #epoch = -1;
+
+  report({ observer, clock }: DriverPorts, { from, to, epoch, leaderId, reason }: Change): void {
+    const detail = { from, to, epoch, leaderId, cause: reason.cause, reason: reason.text };
+    const isNew = this.isNew(detail);
+    const level = isNew ? 'info' : 'debug';
+    observer.log(level, 'role-changed', detail);
+    if (isNew) observer.roleChanged({ wallMs: Math.floor(clock.wallMs()), ...detail });
+  }
 
   /** Whether this is the first such change since the epoch last changed. */
   isNew({ from, to, epoch, reason }: Pick<RoleChange, 'from' | 'to' | 'epoch' | 'reason'>): boolean {

@@ -7,32 +7,18 @@
  *   N2  no more is requested while too many bytes wait for the disk
  *   N3  a snapshot is reported once it is complete, valid, and durable under its name
  */
-import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { SnapshotHead } from '../../schema/bytes/snapshot.ts';
-import type { Disk, DiskError } from '../storage/disk.ts';
-import { SnapshotReceiver } from '../storage/snapshot-files.ts';
+import { DISK_PAUSE_MS, MAX_WAITING_BYTES, SnapshotReceiver } from '../storage/snapshot-files.ts';
+import type { DriverContext } from './context.ts';
 
-/** No more is requested while so many bytes wait to be written. */
-const MAX_WAITING_BYTES = 8 * 1024 * 1024;
-/** How long to wait in that case. */
-const DISK_PAUSE_MS = 5;
 /** How long to wait after a failed transfer. */
 const RETRY_MS = 1000;
 
-export interface SnapshotReceivingParts {
-  readonly disk: Disk;
-  readonly clock: Clock;
-  /** Requests the bytes from this position on from the leader. */
-  readonly fetchFrom: (id: OffsetAndEpoch, position: number) => void;
-  /** The transfer has failed. */
-  readonly abandon: () => void;
-  /** The snapshot is complete (N3). */
-  readonly received: (id: OffsetAndEpoch, head: SnapshotHead, sizeBytes: number) => void;
-  readonly report: (level: 'info' | 'warn', event: string, detail: Readonly<Record<string, unknown>>) => void;
-}
+/** Called for a snapshot that is complete (N3). */
+type Received = (id: OffsetAndEpoch, head: SnapshotHead, sizeBytes: number) => void;
 
 interface Transfer {
   readonly file: SnapshotReceiver;
@@ -43,14 +29,16 @@ interface Transfer {
 }
 
 export class SnapshotReceiving {
-  readonly #parts: SnapshotReceivingParts;
+  readonly #context: DriverContext;
+  readonly #received: Received;
   #transfer: Transfer | null = null;
   /** When to request more; infinite: not by the clock. */
   #askMs = Number.POSITIVE_INFINITY;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: SnapshotReceivingParts) {
-    this.#parts = parts;
+  constructor(context: DriverContext, received: Received) {
+    this.#context = context;
+    this.#received = received;
   }
 
   get nextDeadlineMs(): number {
@@ -59,12 +47,12 @@ export class SnapshotReceiving {
 
   /** The leader has named a snapshot. */
   begin(id: OffsetAndEpoch): void {
-    const { disk, clock, abandon } = this.#parts;
+    const { disk, clock } = this.#context;
     const before = this.#transfer;
     // A complete file is finished first. Then the log begins there, and the leader is asked again.
     if (before?.isFinishing === true) return;
     if (clock.monotonicMs() < this.#notBeforeMs) {
-      abandon();
+      this.#abandon();
       return;
     }
     if (before === null || compareOffsetAndEpoch(before.file.id, id) !== 0) {
@@ -92,7 +80,7 @@ export class SnapshotReceiving {
       if (file.size > sizeBytes) throw misfit(`${file.size} bytes of ${sizeBytes}`);
       if (bytes.length === 0 && file.size < sizeBytes) throw misfit(`it ends at byte ${file.size} of ${sizeBytes}`);
       if (file.size === sizeBytes) this.#finish(transfer);
-      else this.#askMs = this.#parts.clock.monotonicMs();
+      else this.#askMs = this.#context.clock.monotonicMs();
     } catch (thrown) {
       if (!(thrown instanceof QuorateError) || thrown.code !== 'MALFORMED_MESSAGE') throw thrown;
       this.#drop(transfer, messageOf(thrown));
@@ -113,7 +101,7 @@ export class SnapshotReceiving {
   /** Requests the next piece if it is time. */
   run(): void {
     const transfer = this.#transfer;
-    const { clock, fetchFrom } = this.#parts;
+    const { clock, raft } = this.#context;
     const nowMs = clock.monotonicMs();
     if (transfer === null || transfer.isFinishing || nowMs < this.#askMs) return;
     if (transfer.file.waitingBytes > MAX_WAITING_BYTES) {
@@ -121,15 +109,15 @@ export class SnapshotReceiving {
       return;
     }
     this.#askMs = Number.POSITIVE_INFINITY;
-    fetchFrom(transfer.file.id, transfer.file.size);
+    raft.fetchSnapshotFrom(transfer.file.id, transfer.file.size, clock.monotonicMs());
   }
 
   #finish(transfer: Transfer): void {
-    const { clock, received, report } = this.#parts;
+    const { clock, report } = this.#context;
     const { file, startedMs } = transfer;
     transfer.isFinishing = true;
     file.finish((result) => {
-      if (isDiskError(result)) {
+      if ('code' in result) {
         this.#drop(transfer, result.message);
         return;
       }
@@ -137,26 +125,29 @@ export class SnapshotReceiving {
       const { id, size } = file;
       const tookMs = Math.round(clock.monotonicMs() - startedMs);
       report('info', 'snapshot-received', { ...id, sizeBytes: size, tookMs });
-      received(id, result, size);
+      this.#received(id, result, size);
     });
   }
 
   /** Drops the whole transfer (N1). */
   #drop(transfer: Transfer, reason: string): void {
     sometimes('driver: snapshot transfer dropped');
-    const { clock, report, abandon } = this.#parts;
+    const { clock, report } = this.#context;
     const { id } = transfer.file;
     report('warn', 'snapshot-transfer-failed', { ...id, reason });
     this.#transfer = null;
     this.#askMs = Number.POSITIVE_INFINITY;
     this.#notBeforeMs = clock.monotonicMs() + RETRY_MS;
     transfer.file.abandon(() => {});
-    abandon();
+    this.#abandon();
   }
-}
 
-function isDiskError(result: SnapshotHead | DiskError): result is DiskError {
-  return 'code' in result;
+  /** Lets consensus return to fetching. */
+  #abandon(): void {
+    const { raft, clock, wake } = this.#context;
+    raft.snapshotAbandoned(clock.monotonicMs());
+    wake();
+  }
 }
 
 function misfit(what: string): QuorateError {

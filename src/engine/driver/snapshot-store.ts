@@ -10,33 +10,17 @@
  *   P4  what this node's own state has yet to read stays: the log from there on, and the snapshot that ends there,
  *       which may be being loaded. A snapshot from the leader may be far ahead of the state
  */
-import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
-import type { Failure } from '../../base/error.ts';
-import { failure } from '../../base/error.ts';
+import { type Failure, failure } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import type { Disk } from '../storage/disk.ts';
 import { snapshotPath } from '../storage/layout.ts';
-import type { Log } from '../storage/log.ts';
 import { removeSnapshots } from '../storage/snapshot-files.ts';
+import type { DriverContext } from './context.ts';
 
 /** A complete snapshot on disk. */
 export interface SnapshotFile {
   readonly id: OffsetAndEpoch;
   readonly sizeBytes: number;
-}
-
-export interface SnapshotStoreParts {
-  readonly disk: Disk;
-  readonly log: Log;
-  readonly clock: Clock;
-  /** How long after the last read of a piece a snapshot still counts as being sent. */
-  readonly graceMs: number;
-  /** How much log is kept in addition to P1 and P2. */
-  readonly retentionBytes: number;
-  /** The log begins at `logStartOffset` now. Followers that need earlier records get the snapshot. */
-  readonly offer: (snapshotId: OffsetAndEpoch, logStartOffset: Offset) => void;
-  readonly report: (level: 'info' | 'warn', event: string, detail: Readonly<Record<string, unknown>>) => void;
 }
 
 interface Stored extends SnapshotFile {
@@ -46,18 +30,21 @@ interface Stored extends SnapshotFile {
   lastUsedMs: number;
 }
 
+/** How long after the last read of a piece a snapshot still counts as being sent, in fetch timeouts. */
+const GRACE_TIMEOUTS = 25;
+
 const UNUSED = { reads: 0, lastUsedMs: Number.NEGATIVE_INFINITY } as const;
 
 export class SnapshotStore {
-  readonly #parts: SnapshotStoreParts;
+  readonly #context: DriverContext;
   /** Oldest first. */
   #files: Stored[];
   /** When to check again what can be removed. */
   #tidyMs = Number.POSITIVE_INFINITY;
   #latestIsBad = false;
 
-  constructor(parts: SnapshotStoreParts, files: readonly SnapshotFile[]) {
-    this.#parts = parts;
+  constructor(context: DriverContext, files: readonly SnapshotFile[]) {
+    this.#context = context;
     this.#files = files.map((file) => ({ ...file, ...UNUSED }));
     if (this.#files.length > 1) this.#tidyMs = Number.NEGATIVE_INFINITY;
   }
@@ -81,7 +68,7 @@ export class SnapshotStore {
     this.#files = [...others, { ...file, ...UNUSED }];
     this.#files.sort((a, b) => compareOffsetAndEpoch(a.id, b.id));
     this.#latestIsBad = false;
-    this.#tidyMs = this.#parts.clock.monotonicMs();
+    this.#tidyMs = this.#context.clock.monotonicMs();
   }
 
   /** Reads a piece for a node that is being sent the snapshot. The piece is short or empty only at the end. */
@@ -103,16 +90,16 @@ export class SnapshotStore {
       return;
     }
     file.reads++;
-    this.#parts.disk.read(snapshotPath(id), position, Math.min(length, sizeBytes - position), (result) => {
+    this.#context.disk.read(snapshotPath(id), position, Math.min(length, sizeBytes - position), (result) => {
       file.reads--;
       // The disk may be slow, and the receiver gets its piece only now.
-      file.lastUsedMs = this.#parts.clock.monotonicMs();
+      file.lastUsedMs = this.#context.clock.monotonicMs();
       if (result instanceof Uint8Array && (result.length > 0 || position === sizeBytes)) {
         done({ sizeBytes, bytes: result });
         return;
       }
       const why = result instanceof Uint8Array ? `ends before byte ${position}` : result.message;
-      this.#parts.report('warn', 'snapshot-unreadable', { ...id, reason: why });
+      this.#context.report('warn', 'snapshot-unreadable', { ...id, reason: why });
       if (id.offset === this.latest?.id.offset) this.#latestIsBad = true;
       done(failure('SNAPSHOT_NOT_FOUND', `${name} cannot be read: ${why}`));
     });
@@ -121,7 +108,8 @@ export class SnapshotStore {
   /** Removes what is no longer needed (P1 to P4), if it is time to check. `neededFrom`: the offset of this node's state. */
   tidy(neededFrom: Offset): void {
     const { latest } = this;
-    const { clock, graceMs } = this.#parts;
+    const { clock, options } = this.#context;
+    const graceMs = GRACE_TIMEOUTS * options.timers.fetchTimeoutMs;
     const nowMs = clock.monotonicMs();
     if (nowMs < this.#tidyMs || latest === null) return;
     const stays = (file: Stored): boolean =>
@@ -135,12 +123,13 @@ export class SnapshotStore {
   }
 
   #trimLog(latest: OffsetAndEpoch, neededFrom: Offset): void {
-    const { log, retentionBytes, offer, report } = this.#parts;
+    const { log, raft, options, report } = this.#context;
     const before = log.startOffset;
     // P2: the oldest snapshot that stays.
     const lowest = offset(Math.min(this.#files[0]?.id.offset ?? latest.offset, neededFrom));
-    const logStartOffset = log.removeBefore(lowest, retentionBytes);
-    if (logStartOffset > 0) offer(latest, logStartOffset);
+    const logStartOffset = log.removeBefore(lowest, options.log.retentionBytes);
+    // Followers that need earlier records get the snapshot.
+    if (logStartOffset > 0) raft.snapshotWritten(latest, logStartOffset);
     if (logStartOffset === before) return;
     sometimes('driver: log trimmed');
     report('info', 'log-trimmed', { from: before, logStartOffset, snapshot: latest.offset });
@@ -148,8 +137,8 @@ export class SnapshotStore {
 
   #remove(ids: readonly OffsetAndEpoch[]): void {
     if (ids.length === 0) return;
-    removeSnapshots(this.#parts.disk, ids, (error) => {
-      if (error !== null) this.#parts.report('warn', 'snapshot-not-removed', { reason: error.message });
+    removeSnapshots(this.#context.disk, ids, (error) => {
+      if (error !== null) this.#context.report('warn', 'snapshot-not-removed', { reason: error.message });
     });
   }
 }

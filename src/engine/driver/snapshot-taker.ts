@@ -12,49 +12,20 @@
  *       the rest of that log, and would delete them. The replica waits for a snapshot of an epoch that began here
  */
 
-import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import type { FrozenState } from '../../metadata/state-view.ts';
-import type { RaftStatus } from '../../raft/status.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import type { Disk, DiskError } from '../storage/disk.ts';
-import type { Log } from '../storage/log.ts';
-import { SnapshotWriter } from '../storage/snapshot-files.ts';
+import type { DiskError } from '../storage/disk.ts';
+import { DISK_PAUSE_MS, MAX_WAITING_BYTES, SnapshotWriter } from '../storage/snapshot-files.ts';
+import type { DriverContext } from './context.ts';
+import { SNAPSHOT_LOG_OFFSETS } from './options.ts';
 import type { SnapshotFile, SnapshotStore } from './snapshot-store.ts';
 
-/** Writing pauses while this many bytes wait for the disk. */
-const MAX_WAITING_BYTES = 8 * 1024 * 1024;
-/** How long writing pauses in that case. */
-const DISK_PAUSE_MS = 5;
 /** How long to wait after a failed snapshot, unless a new follower needs one. */
 const RETRY_MS = 10_000;
-
-export interface SnapshotTakerParts {
-  readonly disk: Disk;
-  readonly log: Log;
-  readonly state: () => MetadataState;
-  /** The last epoch of a log that other controllers began; 0: there was none. */
-  readonly adoptedEpoch: Epoch;
-  readonly clock: Clock;
-  readonly store: SnapshotStore;
-  readonly raftStatus: () => RaftStatus;
-  readonly wake: () => void;
-  /** A new follower reads up to this many offsets of the log instead of waiting for a snapshot. */
-  readonly logOffsetsInstead: number;
-  readonly interval: SnapshotInterval;
-  readonly report: (level: 'info' | 'warn', event: string, detail: Readonly<Record<string, unknown>>) => void;
-}
-
-/** A new snapshot is taken when the first of these limits is reached. */
-export interface SnapshotInterval {
-  readonly bytes: number;
-  readonly offsets: number;
-  readonly ms: number;
-}
 
 interface Taking {
   readonly id: OffsetAndEpoch;
@@ -68,7 +39,8 @@ interface Taking {
 type Done = (snapshot: SnapshotFile | null) => void;
 
 export class SnapshotTaker {
-  readonly #parts: SnapshotTakerParts;
+  readonly #context: DriverContext;
+  readonly #store: SnapshotStore;
   #taking: Taking | null = null;
   #waiting: Done[] = [];
   /** When to check whether the disk has caught up enough to write on. */
@@ -78,26 +50,28 @@ export class SnapshotTaker {
   #isOld = false;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: SnapshotTakerParts) {
-    this.#parts = parts;
-    this.#oldMs = parts.clock.monotonicMs() + parts.interval.ms;
+  constructor(context: DriverContext, store: SnapshotStore) {
+    this.#context = context;
+    this.#store = store;
+    this.#oldMs = context.clock.monotonicMs() + context.options.log.snapshotIntervalMs;
   }
 
   /** Returns a snapshot that is new enough, now or once it has been taken; null: it is better to start from the log. */
   request(stableOffset: Offset, done: Done): void {
-    const { store, log, logOffsetsInstead } = this.#parts;
-    const from = store.latest?.id.offset ?? log.startOffset;
-    if (!this.#isWithinAdopted() && stableOffset - from <= logOffsetsInstead) done(store.latest);
+    const { log, options } = this.#context;
+    const logOffsetsInstead = options.limits.snapshotLogOffsets ?? SNAPSHOT_LOG_OFFSETS;
+    const from = this.#store.latest?.id.offset ?? log.startOffset;
+    if (!this.#isWithinAdopted() && stableOffset - from <= logOffsetsInstead) done(this.#store.latest);
     else {
       this.#waiting.push(done);
-      this.#parts.wake();
+      this.#context.wake();
     }
   }
 
   /** Whether the newest snapshot ends within a log that other controllers began (T4). */
   #isWithinAdopted(): boolean {
-    const { adoptedEpoch, store } = this.#parts;
-    return adoptedEpoch > 0 && (store.latest?.id.epoch ?? 0) <= adoptedEpoch;
+    const { adoptedEpoch } = this.#context;
+    return adoptedEpoch > 0 && (this.#store.latest?.id.epoch ?? 0) <= adoptedEpoch;
   }
 
   /** When to check again if nothing else happens. */
@@ -107,14 +81,14 @@ export class SnapshotTaker {
 
   /** Works until `untilMs`. Returns whether there is more to do at once. `atBatchEnd`: the state may be frozen now. */
   run(untilMs: number, stableOffset: Offset, atBatchEnd: boolean): boolean {
-    const nowMs = this.#parts.clock.monotonicMs();
+    const nowMs = this.#context.clock.monotonicMs();
     if (nowMs >= this.#oldMs) this.#grownOld(nowMs, true);
     if (this.#taking === null && atBatchEnd && (this.#waiting.length > 0 || this.#isDue(stableOffset))) this.#begin();
     const taking = this.#taking;
     this.#writeOnMs = Number.POSITIVE_INFINITY;
     if (taking === null) return false;
     if (taking.phase === 'writing') return this.#write(taking, untilMs);
-    const lasting = Math.min(stableOffset, this.#parts.log.durableEndOffset);
+    const lasting = Math.min(stableOffset, this.#context.log.durableEndOffset);
     if (taking.phase === 'sealed' && taking.id.offset <= lasting) this.#publish(taking);
     return false;
   }
@@ -127,32 +101,32 @@ export class SnapshotTaker {
     taking.frozen.release();
     this.#taking = null;
     taking.writer.abandon(() => {});
-    this.#parts.wake();
+    this.#context.wake();
   }
 
   #grownOld(nowMs: number, isOld: boolean): void {
-    this.#oldMs = nowMs + this.#parts.interval.ms;
+    this.#oldMs = nowMs + this.#context.options.log.snapshotIntervalMs;
     this.#isOld = isOld;
   }
 
   #isDue(stableOffset: Offset): boolean {
-    const { store, log, clock, interval } = this.#parts;
-    const from = store.latest?.id.offset ?? log.startOffset;
+    const { log, clock, options } = this.#context;
+    const from = this.#store.latest?.id.offset ?? log.startOffset;
     const nowMs = clock.monotonicMs();
     if (stableOffset <= from || nowMs < this.#notBeforeMs) return false;
     return (
       this.#isOld ||
-      store.latestIsBad ||
-      stableOffset - from >= interval.offsets ||
-      log.bytesFrom(from) >= interval.bytes
+      this.#store.latestIsBad ||
+      stableOffset - from >= options.log.snapshotIntervalRecords ||
+      log.bytesFrom(from) >= options.log.snapshotIntervalBytes
     );
   }
 
   #begin(): void {
-    const { log, raftStatus, disk } = this.#parts;
-    const state = this.#parts.state();
+    const { log, raft, disk, machine } = this.#context;
+    const { state } = machine();
     const end = offset(state.appliedEndOffset);
-    const { voters, removedVoters, votersOffset, kraftVersion, epoch: currentEpoch } = raftStatus();
+    const { voters, removedVoters, votersOffset, kraftVersion, epoch: currentEpoch } = raft.status();
     // T1: the voters may be newer than the end of the snapshot. The state will soon be past them.
     if (end === 0 || (votersOffset ?? -1) >= end) return;
     const last = log.readCached(offset(end - 1), end, 1)?.[0];
@@ -167,7 +141,7 @@ export class SnapshotTaker {
       kraftVersion: { kind: 'KRaftVersion', kraftVersion },
       voters: { kind: 'Voters', voters, removed: removedVoters },
     });
-    const startedMs = this.#parts.clock.monotonicMs();
+    const startedMs = this.#context.clock.monotonicMs();
     this.#taking = { id, writer, frozen, content: snapshotContent(frozen), startedMs, phase: 'writing' };
   }
 
@@ -181,9 +155,9 @@ export class SnapshotTaker {
         return false;
       }
       if (slice.value.length > 0) taking.writer.add(slice.value);
-      if (this.#parts.clock.monotonicMs() >= untilMs) return true;
+      if (this.#context.clock.monotonicMs() >= untilMs) return true;
     }
-    this.#writeOnMs = this.#parts.clock.monotonicMs() + DISK_PAUSE_MS;
+    this.#writeOnMs = this.#context.clock.monotonicMs() + DISK_PAUSE_MS;
     return false;
   }
 
@@ -191,7 +165,7 @@ export class SnapshotTaker {
     if (this.#taking !== taking) return;
     if (error !== null) this.#failed(taking, error);
     else taking.phase = 'sealed';
-    this.#parts.wake();
+    this.#context.wake();
   }
 
   #publish(taking: Taking): void {
@@ -203,29 +177,26 @@ export class SnapshotTaker {
       if (error !== null) this.#failed(taking, error);
       else {
         if (this.#taking === taking) this.#taking = null;
-        const nowMs = this.#parts.clock.monotonicMs();
+        const nowMs = this.#context.clock.monotonicMs();
         this.#grownOld(nowMs, false);
         const snapshot = { id, sizeBytes };
-        this.#parts.store.add(snapshot);
-        this.#parts.report('info', 'snapshot-taken', {
-          ...id,
-          sizeBytes,
-          tookMs: Math.round(nowMs - taking.startedMs),
-        });
+        this.#store.add(snapshot);
+        const tookMs = Math.round(nowMs - taking.startedMs);
+        this.#context.report('info', 'snapshot-taken', { ...id, sizeBytes, tookMs });
         this.#answer(snapshot);
       }
-      this.#parts.wake();
+      this.#context.wake();
     });
   }
 
   /** Drops a snapshot that failed. New followers start from an older one, or from the log. */
   #failed(taking: Taking, error: DiskError): void {
     sometimes('driver: snapshot failed');
-    this.#parts.report('warn', 'snapshot-failed', { ...taking.id, reason: error.message });
+    this.#context.report('warn', 'snapshot-failed', { ...taking.id, reason: error.message });
     if (this.#taking === taking) this.#taking = null;
-    this.#notBeforeMs = this.#parts.clock.monotonicMs() + RETRY_MS;
+    this.#notBeforeMs = this.#context.clock.monotonicMs() + RETRY_MS;
     taking.writer.abandon(() => {});
-    this.#answer(this.#parts.store.latest);
+    this.#answer(this.#store.latest);
   }
 
   /** Drops the snapshot, because another state replaces this node's state. New followers get an older one. */
@@ -236,11 +207,11 @@ export class SnapshotTaker {
       taking.writer.abandon(() => {});
     }
     this.#taking = null;
-    this.#answer(this.#parts.store.latest);
+    this.#answer(this.#store.latest);
   }
 
   #answer(snapshot: SnapshotFile | null): void {
-    if (this.#isWithinAdopted() && (snapshot?.id.epoch ?? 0) <= this.#parts.adoptedEpoch) return;
+    if (this.#isWithinAdopted() && (snapshot?.id.epoch ?? 0) <= this.#context.adoptedEpoch) return;
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const done of waiting) done(snapshot);

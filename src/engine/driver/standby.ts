@@ -8,7 +8,6 @@
  */
 
 import { assert, broken } from '../../base/assert.ts';
-import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import { Queue } from '../../base/queue.ts';
@@ -17,26 +16,18 @@ import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { TransactionFilter } from '../../metadata/transaction-filter.ts';
 import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { transactionMark } from '../../schema/bytes/transaction-mark.ts';
-import type { Log } from '../storage/log.ts';
+import type { DriverContext } from './context.ts';
+import type { StateHashes } from './state-hashes.ts';
 
 /** Number of bytes in one read of the log. */
 const READ_BYTES = 1024 * 1024;
 /** Number of batches that are decoded ahead of being applied; an open transaction may hold more. */
 const MAX_READY = 1024;
 
-export interface StandbyParts {
-  readonly log: Log;
-  readonly state: MetadataState;
-  readonly clock: Clock;
-  /** See {@link StateHashes.applied}. */
-  readonly applied: (state: MetadataState, startOffset: number) => void;
-  /** There are batches to apply. */
-  readonly wake: () => void;
-  readonly fatal: (error: Error) => void;
-}
-
 export class Standby {
-  readonly #parts: StandbyParts;
+  readonly #context: DriverContext;
+  readonly #state: MetadataState;
+  readonly #hashes: StateHashes;
   #filter: TransactionFilter<Uint8Array>;
   #ready = new Queue<Uint8Array>();
   #highWatermark: Offset;
@@ -47,8 +38,11 @@ export class Standby {
   /** The node is the active controller, whose state runs ahead of the committed log. */
   #paused = false;
 
-  constructor(parts: StandbyParts, startOffset: Offset) {
-    this.#parts = parts;
+  constructor(context: DriverContext, state: MetadataState, hashes: StateHashes) {
+    const startOffset = offset(state.appliedEndOffset);
+    this.#context = context;
+    this.#state = state;
+    this.#hashes = hashes;
     this.#filter = new TransactionFilter(startOffset);
     this.#highWatermark = startOffset;
     this.#scanned = startOffset;
@@ -61,7 +55,7 @@ export class Standby {
 
   /** Every committed record below this has been applied, except for those of an open transaction. */
   get appliedThrough(): Offset {
-    return this.#ready.size === 0 ? this.#scanned : offset(this.#parts.state.appliedEndOffset);
+    return this.#ready.size === 0 ? this.#scanned : offset(this.#state.appliedEndOffset);
   }
 
   /** Whether every committed record has been applied, except for those of an open transaction. */
@@ -105,13 +99,13 @@ export class Standby {
 
   /** Applies decoded batches until `untilMs`, at least one. Returns whether there are more. */
   applySome(untilMs: number): boolean {
-    const { state, clock } = this.#parts;
+    const state = this.#state;
     while (this.#ready.size > 0) {
       const bytes = this.#ready.shift();
       assert(bytes !== undefined, 'S1: a hole in the queue');
       const batch = decodeBatch(bytes);
       if (batch.kind === 'records') this.#apply(batch.batch);
-      if (clock.monotonicMs() >= untilMs) break;
+      if (this.#context.clock.monotonicMs() >= untilMs) break;
     }
     if (this.#ready.size === 0) {
       if (!this.#filter.inTransaction) state.advanceTo(this.#filter.stableEndOffset);
@@ -122,32 +116,32 @@ export class Standby {
   }
 
   #apply(batch: RecordBatch): void {
-    const { state, applied } = this.#parts;
+    const state = this.#state;
     const startOffset = state.openTransactionOffset ?? batch.baseOffset;
     let at = batch.baseOffset as number;
     for (const record of batch.records) {
       state.apply(record, at);
       at += offsetSpan(record);
     }
-    applied(state, startOffset);
+    this.#hashes.applied(state, startOffset);
   }
 
   #read(): void {
     if (this.#paused || this.#reading || this.#scanned >= this.#highWatermark || this.#ready.size >= MAX_READY) return;
     this.#reading = true;
     const generation = this.#generation;
-    this.#parts.log.read(this.#scanned, this.#highWatermark, READ_BYTES, (batches) => {
+    this.#context.log.read(this.#scanned, this.#highWatermark, READ_BYTES, (batches) => {
       if (generation !== this.#generation) {
         sometimes('driver: read of the log voided by a new start');
         return;
       }
       this.#reading = false;
       if (batches instanceof Error) {
-        this.#parts.fatal(batches);
+        this.#context.fatal(batches);
         return;
       }
       for (const bytes of batches) this.#take(bytes);
-      this.#parts.wake();
+      this.#context.wake();
       this.#read();
     });
   }

@@ -16,6 +16,7 @@ import type { Uuid } from '../../base/uuid.ts';
 import { STATE_HASH_VERSION } from '../../metadata/image-hash.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { StateHash } from '../../raft/messages.ts';
+import { matches } from '../../raft/voters.ts';
 import type { StateAlarm, StateGroup } from '../../schema/state-alarm.ts';
 
 /** Number of offsets that are remembered, not counting those with an open difference. */
@@ -84,7 +85,7 @@ export class StateComparison {
     const holdsRight = (member: ComparedMember): boolean =>
       later.some((at) => {
         const right = rightOf(this.#groups(at, members), members);
-        return right?.members.some((holder) => isSame(member, holder)) ?? false;
+        return right?.members.some((holder) => matches(member, holder)) ?? false;
       });
     // A disk that has lost its vote stays a member for a while without sending hashes. The present voter with its id counts instead.
     const speaksFor = (id: NodeId): ComparedMember[] => {
@@ -121,9 +122,5 @@ function rightOf(groups: readonly StateGroup[], members: readonly ComparedMember
 }
 
 function votersIn(holders: StateGroup['members'], members: readonly ComparedMember[]): number {
-  return members.filter((member) => member.isVoter && holders.some((holder) => isSame(member, holder))).length;
-}
-
-function isSame(member: ComparedMember, holder: StateGroup['members'][number]): boolean {
-  return member.id === holder.id && (member.directoryId === null || member.directoryId === holder.directoryId);
+  return members.filter((member) => member.isVoter && holders.some((holder) => matches(member, holder))).length;
 }

@@ -61,9 +61,7 @@ export class StateHashes {
   run(untilMs: number, stableOffset: Offset): boolean {
     const taking = this.#taking;
     if (taking !== null) this.#work(taking, untilMs);
-    while (this.#waiting.length > 0) {
-      const [first] = this.#waiting;
-      if (first === undefined || first.offset > stableOffset) break;
+    for (let first = this.#waiting[0]; first !== undefined && first.offset <= stableOffset; first = this.#waiting[0]) {
       this.#waiting.shift();
       this.#kept = [...this.#kept.filter((hash) => hash.offset < first.offset), first].slice(-KEPT);
       this.#version++;

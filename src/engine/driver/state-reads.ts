@@ -12,36 +12,19 @@
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure } from '../../base/error.ts';
-import { type NodeId, type Offset, offset, ZERO_OFFSET } from '../../base/ids.ts';
+import { type Offset, offset, ZERO_OFFSET } from '../../base/ids.ts';
 import type { Answer } from '../../controller/answer-steps.ts';
-import type { Now } from '../../controller/outcome.ts';
 import type { ReadCommand } from '../../schema/commands/commands.ts';
-import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
+import type { CommandResult } from '../../schema/descriptions.ts';
 import { notController } from './command-queue.ts';
+import type { DriverContext } from './context.ts';
 import { LongAnswer, shortAnswer } from './long-answer.ts';
-import type { Machine } from './machine.ts';
-import { type Done, lost } from './pending-replies.ts';
+import { type Done, failed, lost } from './pending-replies.ts';
 import type { AnswerParts } from './ports.ts';
 
 /** Only the active controller knows why a broker is fenced and when it last heard from it. */
 export function isForFollowers({ kind }: ReadCommand): boolean {
   return kind !== 'DescribeBrokers' && kind !== 'Explain';
-}
-
-export interface StateReadsParts {
-  readonly nodeId: NodeId;
-  readonly machine: () => Machine;
-  /** The end of the committed records outside of an open transaction. */
-  readonly stableOffset: () => Offset;
-  /** Time since the leader last answered this node; null: never. */
-  readonly msSinceLeader: () => number | null;
-  /** Asks the leader how far this node must have applied the log; {@link StateReads.told} follows. False: no leader is known. */
-  readonly askReadOffset: () => boolean;
-  readonly leader: () => LeaderAddress | null;
-  readonly now: () => Now;
-  /** How many questions may wait. */
-  readonly maxWaiting: number;
-  readonly timeoutMs: number;
 }
 
 interface WaitingRead {
@@ -66,7 +49,7 @@ interface LongRead {
 }
 
 export class StateReads {
-  readonly #parts: StateReadsParts;
+  readonly #context: DriverContext;
   /** The leader is being asked on behalf of the questions with `from` 'asked'. */
   #isAsking = false;
   #waiting: WaitingRead[] = [];
@@ -74,9 +57,9 @@ export class StateReads {
   #long: LongRead | null = null;
   readonly #bound: Bound;
 
-  constructor(parts: StateReadsParts) {
-    this.#parts = parts;
-    this.#bound = new Bound('waiting_reads', parts.maxWaiting);
+  constructor(context: DriverContext) {
+    this.#context = context;
+    this.#bound = new Bound('waiting_reads', context.options.limits.maxWaitingCommands);
   }
 
   get size(): number {
@@ -94,37 +77,30 @@ export class StateReads {
 
   /** Takes a question. It is answered at once only if too many are waiting. */
   submit(command: ReadCommand, done: Done, parts: AnswerParts | null = null): void {
-    const { maxWaiting, timeoutMs, now } = this.#parts;
+    const { options, now } = this.#context;
     if (!this.#bound.admits(this.size)) {
-      const message = `${maxWaiting} questions are waiting at this controller already; try again in a moment`;
-      done({ kind: 'failed', failure: failure('OVERLOADED', message), leader: null });
+      const message = `${this.#bound.limit} questions are waiting at this controller already; try again in a moment`;
+      done(failed(failure('OVERLOADED', message)));
       return;
     }
     const from = command.consistency === 'local' ? ZERO_OFFSET : 'unknown';
-    this.#waiting.push({
-      command,
-      deadlineMs: now().monotonicMs + timeoutMs,
-      done,
-      parts,
-      isLong: false,
-      from,
-      answer: null,
-    });
+    const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
+    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, answer: null });
   }
 
   /** Asks the leader if need be, then makes answers until `untilMs`, at least one. Returns whether there may be more to make now. */
   run(untilMs: number): boolean {
     if (this.#waiting.length === 0) return false;
     this.#ask();
-    const { state } = this.#parts.machine();
+    const { state } = this.#context.machine();
     if (state.openTransactionOffset !== null) return false;
     const appliedThrough = this.#appliedThrough();
     for (const read of this.#waiting) {
       if (read.answer !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
       this.#answer(read, appliedThrough);
-      if (this.#parts.now().monotonicMs >= untilMs) return true;
+      if (this.#context.now().monotonicMs >= untilMs) return true;
     }
-    while (this.#longStep(appliedThrough)) if (this.#parts.now().monotonicMs >= untilMs) return true;
+    while (this.#longStep(appliedThrough)) if (this.#context.now().monotonicMs >= untilMs) return true;
     return false;
   }
 
@@ -143,8 +119,8 @@ export class StateReads {
   #beginLong(appliedThrough: Offset): LongRead | null {
     const read = this.#waiting.find((each) => each.isLong && each.answer === null && hasReached(each, appliedThrough));
     if (read === undefined) return null;
-    const { state, controller } = this.#parts.machine();
-    const answer = new LongAnswer(controller, state, read.command, this.#parts.now(), read.parts);
+    const { state, controller } = this.#context.machine();
+    const answer = new LongAnswer(controller, state, read.command, this.#context.now(), read.parts);
     return { read, answer, readFrom: this.#readFrom(appliedThrough) };
   }
 
@@ -157,7 +133,7 @@ export class StateReads {
   told(readOffset: Offset | null): void {
     this.#isAsking = false;
     if (readOffset === null) {
-      const { leader } = this.#parts;
+      const { leader } = this.#context;
       this.#fail('asked', lost(false, 'the leader did not confirm it', leader()));
       return;
     }
@@ -167,8 +143,8 @@ export class StateReads {
   /** Sends the answers that are based on committed records, and fails the questions that have timed out. */
   release(): void {
     if (this.#waiting.length === 0) return;
-    const stableOffset = this.#parts.stableOffset();
-    const nowMs = this.#parts.now().monotonicMs;
+    const stableOffset = this.#context.stableOffset();
+    const nowMs = this.#context.now().monotonicMs;
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const read of waiting) {
@@ -197,9 +173,11 @@ export class StateReads {
   /** Asks the leader once for all waiting questions (Q4). */
   #ask(): void {
     if (this.#isAsking || !this.#waiting.some(({ from }) => from === 'unknown')) return;
-    const { askReadOffset, leader } = this.#parts;
-    if (!askReadOffset()) {
-      this.#fail('unknown', { kind: 'failed', failure: notController(leader()), leader: leader() });
+    const { raft, clock, runEffects, leader } = this.#context;
+    const isAsked = raft.askReadOffset(clock.monotonicMs());
+    runEffects();
+    if (!isAsked) {
+      this.#fail('unknown', failed(notController(leader()), leader()));
       return;
     }
     this.#isAsking = true;
@@ -208,19 +186,19 @@ export class StateReads {
   }
 
   #fail(which: 'unknown' | 'asked', result: CommandResult): void {
-    const failed = this.#waiting.filter(({ from }) => from === which);
+    const reads = this.#waiting.filter(({ from }) => from === which);
     this.#waiting = this.#waiting.filter(({ from }) => from !== which);
-    for (const { done } of failed) done(result);
+    for (const { done } of reads) done(result);
   }
 
   #appliedThrough(): Offset {
-    const { state, standby, active } = this.#parts.machine();
+    const { state, standby, active } = this.#context.machine();
     return active.active ? offset(state.appliedEndOffset) : standby.appliedThrough;
   }
 
   #answer(read: WaitingRead, appliedThrough: Offset): void {
-    const { state, controller } = this.#parts.machine();
-    const reply = shortAnswer(controller, read.command, this.#parts.now());
+    const { state, controller } = this.#context.machine();
+    const reply = shortAnswer(controller, read.command, this.#context.now());
     if (reply === null) read.isLong = true;
     else
       read.answer = {
@@ -230,13 +208,13 @@ export class StateReads {
   }
 
   #readFrom(endOffset: Offset): ReadFrom {
-    const { nodeId, msSinceLeader } = this.#parts;
-    return { nodeId, endOffset, msSinceLeader: msSinceLeader() };
+    const { options, raft, clock } = this.#context;
+    return { nodeId: options.nodeId, endOffset, msSinceLeader: raft.msSinceLeader(clock.monotonicMs()) };
   }
 }
 
 function resultOf(reply: Answer | Failure, readFrom: ReadFrom): CommandResult {
-  if ('code' in reply) return { kind: 'failed', failure: reply, leader: null };
+  if ('code' in reply) return failed(reply);
   return { kind: 'reply', reply: { ...reply, readFrom } };
 }
 
@@ -244,11 +222,9 @@ function hasReached({ from }: WaitingRead, appliedThrough: Offset): boolean {
   return typeof from === 'number' && from <= appliedThrough;
 }
 
-const TOO_LATE: CommandResult = {
-  kind: 'failed',
-  failure: failure(
+const TOO_LATE = failed(
+  failure(
     'REQUEST_TIMED_OUT',
     'this controller could not answer in time: what it needs for that is not committed, or has not reached it',
   ),
-  leader: null,
-};
+);

@@ -26,6 +26,11 @@ const FLUSH_LOG_DIRECTORY: DiskOp = { kind: 'flushDirectory', path: LOG_DIRECTOR
 /** Number of bytes that are written or read at once. */
 const PIECE_BYTES = 1024 * 1024;
 
+/** Taking or receiving a snapshot pauses while so many bytes wait for the disk. */
+export const MAX_WAITING_BYTES = 8 * 1024 * 1024;
+/** How long it pauses in that case. */
+export const DISK_PAUSE_MS = 5;
+
 /** A valid snapshot file. */
 export interface FoundSnapshot {
   readonly id: OffsetAndEpoch;

@@ -10,6 +10,7 @@ import type { ReplyTo } from '../../../src/raft/events.ts';
 import type { FetchSnapshotResponse, RaftResponse } from '../../../src/raft/messages.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { LogHarness, newDisk } from '../storage/log-harness.ts';
+import { contextOf } from './context.ts';
 import { codeOf, nodeWithBroker, SingleNode } from './single-node.ts';
 
 function create(name: string): Command {
@@ -136,20 +137,19 @@ test('uncommitted_bytes: a transaction waits for room: it is not refused', () =>
 test('snapshot_pieces: more at once than are read: OVERLOADED, counted; room again when they are read', () => {
   const disk = newDisk();
   const { log } = new LogHarness(disk);
-  const report = (): void => {};
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const store = new SnapshotStore({ disk, log, clock, graceMs: 1, retentionBytes: 0, offer: report, report }, []);
+  const store = new SnapshotStore(contextOf({ disk, log, clock }), []);
   const snapshotId = { offset: offset(7), epoch: 1 as Epoch };
   disk.runSync([{ kind: 'write', path: snapshotPath(snapshotId), position: 0, chunks: [Uint8Array.of(1, 2, 3)] }]);
   store.add({ id: snapshotId, sizeBytes: 3 });
   const errors: string[] = [];
-  const answers = new RaftAnswers({
+  const context = contextOf({
     transport: { request: () => {}, respond: (_to, response: RaftResponse) => errors.push(response.error) },
     log,
-    store,
     isStopped: () => false,
     fatal: (error) => expect.unreachable(error.message),
   });
+  const answers = new RaftAnswers(context, store);
   const { limit } = answers.bound();
   const response: FetchSnapshotResponse = {
     kind: 'FetchSnapshot',

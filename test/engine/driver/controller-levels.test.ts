@@ -1,7 +1,9 @@
 /** What the leader knows of the levels that other controllers read, and what follows for UpdateFeatures. */
 import { expect, test } from 'vitest';
 import { ControllerLevels } from '../../../src/engine/driver/controller-levels.ts';
+import { resolveRaftOptions } from '../../../src/raft/options.ts';
 import { directoryOf, fetchRequest, raftOf, restored } from '../../raft/one-raft.ts';
+import { contextOf } from './context.ts';
 import { SmallCluster } from './small-cluster.ts';
 
 const RAISE = {
@@ -32,11 +34,12 @@ test('what fetches say counts in their epoch, from members alone; a release that
   const raft = raftOf(1, restored([1, 2, 3]));
   const told = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const levels = new ControllerLevels({
-    raftOptions: { self: { id: 1, directoryId: directoryOf(1) }, clusterId: 'c' },
-    raft: told,
-    clock,
+  const raftOptions = resolveRaftOptions({
+    self: { id: 1, directoryId: directoryOf(1) },
+    clusterId: 'c',
+    endpoints: [],
   });
+  const levels = new ControllerLevels(contextOf({ raftOptions, raft: told, clock }));
   const newest = (): unknown => levels.others().map(({ id, newestMetadataVersion }) => [id, newestMetadataVersion]);
   levels.heard(fetchRequest(2, { newestMetadataVersion: 33 }));
   levels.heard(fetchRequest(3));

@@ -7,6 +7,7 @@ import { SnapshotWriter } from '../../../src/engine/storage/snapshot-files.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { newDisk } from '../storage/log-harness.ts';
 import type { MemoryDisk } from '../storage/memory-disk.ts';
+import { contextOf } from './context.ts';
 
 const HEAD = { lastContainedLogTimestampMs: 5, metadataVersion: 21, kraftVersion: null, voters: null };
 
@@ -33,14 +34,18 @@ class Bench {
   readonly reports: string[] = [];
   abandoned = 0;
   nowMs = 0;
-  readonly receiving = new SnapshotReceiving({
-    disk: this.disk,
-    clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-    fetchFrom: (id, position) => this.asked.push(`${id.offset} from ${position}`),
-    abandon: () => this.abandoned++,
-    received: (id) => this.received.push(id),
-    report: (_level, event) => this.reports.push(event),
-  });
+  readonly receiving = new SnapshotReceiving(
+    contextOf({
+      disk: this.disk,
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
+      raft: {
+        fetchSnapshotFrom: (id, position) => this.asked.push(`${id.offset} from ${position}`),
+        snapshotAbandoned: () => this.abandoned++,
+      },
+      report: (_level, event) => this.reports.push(event),
+    }),
+    (id) => this.received.push(id),
+  );
 
   /** Gives it the bytes [from, to) of a snapshot. */
   give(id: OffsetAndEpoch, bytes: Uint8Array, from: number, to: number): void {

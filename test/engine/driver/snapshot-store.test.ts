@@ -4,6 +4,7 @@ import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../../s
 import { SnapshotStore } from '../../../src/engine/driver/snapshot-store.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { LogHarness, newDisk } from '../storage/log-harness.ts';
+import { contextOf } from './context.ts';
 
 const GRACE_MS = 100;
 
@@ -25,18 +26,16 @@ class Bench {
       this.log.log.flush();
       this.disk.pump();
     }
-    this.store = new SnapshotStore(
+    const context = contextOf(
       {
         disk: this.disk,
         log: this.log.log,
         clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-        graceMs: GRACE_MS,
-        retentionBytes,
-        offer: (id, start) => this.offers.push([id, start]),
-        report: () => {},
+        raft: { snapshotWritten: (id, start) => this.offers.push([id, start]) },
       },
-      [],
+      { timers: { fetchTimeoutMs: GRACE_MS / 25 }, log: { retentionBytes } },
     );
+    this.store = new SnapshotStore(context, []);
   }
 
   add(end: number): void {
@@ -146,17 +145,9 @@ test('found at the start: the newest stays', () => {
   for (const end of [40, 80])
     disk.runSync([{ kind: 'write', path: snapshotPath(idOf(end)), position: 0, chunks: [Uint8Array.of(1)] }]);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const parts = {
-    disk,
-    log: log.log,
-    clock,
-    graceMs: GRACE_MS,
-    retentionBytes: 0,
-    offer: () => {},
-    report: () => {},
-  };
+  const context = contextOf({ disk, log: log.log, clock, raft: { snapshotWritten: () => {} } });
   const store = new SnapshotStore(
-    parts,
+    context,
     [40, 80].map((end) => ({ id: idOf(end), sizeBytes: 1 })),
   );
   store.tidy(offset(1000));

@@ -1,6 +1,7 @@
 /** When a snapshot is written on, and when it gets its name. */
 import { expect, test } from 'vitest';
 import { type Epoch, epoch, offset } from '../../../src/base/ids.ts';
+import type { Machine } from '../../../src/engine/driver/machine.ts';
 import { SnapshotStore } from '../../../src/engine/driver/snapshot-store.ts';
 import { SnapshotTaker } from '../../../src/engine/driver/snapshot-taker.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.ts';
@@ -8,6 +9,7 @@ import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
 import { LogHarness, newDisk } from '../storage/log-harness.ts';
 import type { MemoryDisk } from '../storage/memory-disk.ts';
+import { contextOf } from './context.ts';
 
 const LOG_OPTIONS = { segmentBytes: 1 << 24, preallocateBytes: 1 << 16, tailCacheBytes: 1 << 24 };
 /** More log than a newcomer is asked to read. */
@@ -28,22 +30,26 @@ class Bench {
     this.disk.pump();
     const { log } = this.harness;
     const { disk } = this;
-    const report = (): void => {};
-    const clock = { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs };
-    this.store = new SnapshotStore({ disk, log, clock, graceMs: 1000, retentionBytes: 0, offer: () => {}, report }, []);
-    this.taker = new SnapshotTaker({
-      disk,
-      log,
-      state: () => this.state,
-      adoptedEpoch: adoptedEpoch as Epoch,
-      store: this.store,
-      clock,
-      raftStatus: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }),
-      wake: () => {},
-      logOffsetsInstead: 50_000,
-      interval: { bytes: 1 << 30, offsets: 1 << 30, ms: Number.POSITIVE_INFINITY },
-      report,
-    });
+    const context = contextOf(
+      {
+        disk,
+        log,
+        machine: () => ({ state: this.state }) as Machine,
+        adoptedEpoch: adoptedEpoch as Epoch,
+        clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
+        raft: { status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
+      },
+      {
+        limits: { snapshotLogOffsets: 50_000 },
+        log: {
+          snapshotIntervalBytes: 1 << 30,
+          snapshotIntervalRecords: 1 << 30,
+          snapshotIntervalMs: Number.POSITIVE_INFINITY,
+        },
+      },
+    );
+    this.store = new SnapshotStore(context, []);
+    this.taker = new SnapshotTaker(context, this.store);
   }
 
   /** Appends batches until the log is long, without flushing them. */

@@ -1,13 +1,13 @@
 /** What a node keeps of its own disk while its state is behind the snapshots that lie there. */
 import { expect, test } from 'vitest';
 import { type Epoch, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
+import type { Machine } from '../../../src/engine/driver/machine.ts';
 import { Snapshots } from '../../../src/engine/driver/snapshots.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { SnapshotWriter } from '../../../src/engine/storage/snapshot-files.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import type { Raft } from '../../../src/raft/raft.ts';
 import { LogHarness, newDisk } from '../storage/log-harness.ts';
-import { OPTIONS } from './single-node.ts';
+import { contextOf } from './context.ts';
 
 const HEAD = { lastContainedLogTimestampMs: 5, metadataVersion: 21, kraftVersion: null, voters: null };
 
@@ -42,26 +42,22 @@ class Bench {
       snapshotReceived: () => this.generation,
       snapshotWritten: () => {},
     };
-    this.snapshots = new Snapshots(
+    const context = contextOf(
       {
         disk: this.disk,
         clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
         log: this.log.log,
-        raft: raft as unknown as Raft,
-        state: () => this.state,
+        raft,
+        machine: () => ({ state: this.state, standby: { stop: () => {} } }) as Machine,
         adoptedEpoch: 0 as Epoch,
-        options: { ...OPTIONS, log: { ...OPTIONS.log, retentionBytes: 0 } },
-        report: () => {},
-        wake: () => {},
-        guard: (work) => work(),
-        stopReading: () => {},
-        runEffects: () => {},
+        snapshots: [],
         replaceState: (state) => {
           this.state = state;
         },
       },
-      [],
+      { log: { retentionBytes: 0 } },
     );
+    this.snapshots = new Snapshots(context);
   }
 
   grow(batches: number): void {
@@ -75,8 +71,8 @@ class Bench {
   /** All bytes of a snapshot arrive; what the disk has to do for it is done, but nothing is read. */
   receive(id: OffsetAndEpoch): void {
     const bytes = bytesOf(id);
-    this.snapshots.receive(id);
-    this.snapshots.take({ kind: 'snapshotBytes', snapshotId: id, position: 0, sizeBytes: bytes.length, bytes });
+    this.snapshots.receiving.begin(id);
+    this.snapshots.receiving.take(id, 0, bytes.length, bytes);
   }
 
   /** The disk works until it is so, and no longer. */

@@ -4,7 +4,8 @@ import type { Machine } from '../../../src/engine/driver/machine.ts';
 import { StateReads } from '../../../src/engine/driver/state-reads.ts';
 import type { ListTopicsCommand } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
-import { create, nodeWithBroker } from './single-node.ts';
+import { contextOf } from './context.ts';
+import { create, nodeWithBroker, OPTIONS } from './single-node.ts';
 
 const LOCAL: ListTopicsCommand = { kind: 'ListTopics', consistency: 'local' };
 
@@ -76,20 +77,28 @@ class HandMade {
   pauses = 0;
   /** Frozen states that nobody has given back. */
   frozen = 0;
-  readonly reads = new StateReads({
-    askReadOffset: () => {
-      if (this.hasLeader) this.asked++;
-      return this.hasLeader;
-    },
-    leader: () => null,
-    nodeId: 2,
-    machine: () => this.#machine(),
-    stableOffset: () => offset(this.stable),
-    msSinceLeader: () => null,
-    now: () => ({ monotonicMs: this.nowMs, wallMs: 0 }),
-    maxWaiting: 2,
-    timeoutMs: 100,
-  });
+  readonly reads = new StateReads(
+    contextOf({
+      raft: {
+        askReadOffset: () => {
+          if (this.hasLeader) this.asked++;
+          return this.hasLeader;
+        },
+        msSinceLeader: () => null,
+      },
+      options: {
+        ...OPTIONS,
+        nodeId: 2,
+        timers: { ...OPTIONS.timers, commandTimeoutMs: 100 },
+        limits: { ...OPTIONS.limits, maxWaitingCommands: 2 },
+      },
+      leader: () => null,
+      machine: () => this.#machine(),
+      stableOffset: () => offset(this.stable),
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => 0 },
+      now: () => ({ monotonicMs: this.nowMs, wallMs: 0 }),
+    }),
+  );
 
   ask(command = LOCAL): CommandResult[] {
     const results: CommandResult[] = [];

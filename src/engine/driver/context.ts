@@ -1,0 +1,45 @@
+/** What the parts of a driver share: its ports and options, the log, consensus, and the ways to call back into the driver. */
+import type { Bound } from '../../base/bound.ts';
+import type { Failure } from '../../base/error.ts';
+import type { Offset } from '../../base/ids.ts';
+import type { Now } from '../../controller/outcome.ts';
+import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { Raft } from '../../raft/raft.ts';
+import type { RoleChangeReason } from '../../raft/role-change-reason.ts';
+import type { LeaderAddress } from '../../schema/descriptions.ts';
+import type { Machine } from './machine.ts';
+import type { DriverObserver, DriverOptions, DriverPorts } from './options.ts';
+import type { RecoveredNode } from './recover-node.ts';
+
+export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, RecoveredNode {
+  readonly options: DriverOptions;
+  readonly raft: Raft;
+  /**
+   * The limits of the active controller, which is recreated with the state while the count of refusals goes on. Heartbeats
+   * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
+   * bytes, but the active controller counts the refusals, because a transaction waits for room instead.
+   */
+  readonly bounds: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Bound>>;
+  /** Writes a log line. */
+  readonly report: DriverObserver['log'];
+  readonly now: () => Now;
+  readonly machine: () => Machine;
+  /** Replaces the state by that of a snapshot. */
+  readonly replaceState: (state: MetadataState) => void;
+  /** The end of the committed records outside of an open transaction. */
+  readonly stableOffset: () => Offset;
+  readonly leader: () => LeaderAddress | null;
+  /** Carries out the effects of consensus. */
+  readonly runEffects: () => void;
+  /** Gives up leadership, once the present command is finished. */
+  readonly resign: (reason: RoleChangeReason) => void;
+  /** Requests a turn. */
+  readonly wake: () => void;
+  /** Runs `work` within the next turn, or `stopping` if there are no more turns. */
+  readonly withinTurn: (work: () => void, stopping: (why: Failure) => void) => void;
+  /** Runs callbacks that come later: does nothing once the node has stopped, and stops the node if they throw. */
+  readonly guard: (work: () => void) => void;
+  /** Whether the node has stopped sending. */
+  readonly isStopped: () => boolean;
+  readonly fatal: (error: Error) => void;
+}
