@@ -3,7 +3,7 @@
 import { QuorateError } from '../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { MetadataRecord, RecordBatch } from '../metadata/records.ts';
-import { decodeBatch, splitBatches } from '../schema/bytes/batch.ts';
+import { decodeMetadataBatch, splitBatches } from '../schema/bytes/batch.ts';
 import { SnapshotDecoder } from '../schema/bytes/snapshot.ts';
 import { decodeFollowFrame } from '../schema/follow-messages.ts';
 
@@ -38,7 +38,9 @@ export class FollowReader {
         this.#snapshot = null;
         return [{ kind: 'snapshotEnd', lastContainedLogTimestampMs: this.#lastContainedLogTimestampMs }];
       case 'batches': {
-        const batches = event.chunks.flatMap((chunk) => splitBatches(chunk).map(({ bytes }) => recordsOf(bytes)));
+        const batches = event.chunks.flatMap((chunk) =>
+          splitBatches(chunk).map(({ bytes }) => decodeMetadataBatch(bytes)),
+        );
         return [{ kind: 'batches', batches, stableEndOffset: event.stableEndOffset }];
       }
       default:
@@ -51,12 +53,4 @@ export class FollowReader {
       throw new QuorateError('MALFORMED_MESSAGE', 'a piece of a snapshot came outside of one');
     return this.#snapshot;
   }
-}
-
-/** Decodes a stored batch. A control batch has no records, but keeps its offsets. */
-function recordsOf(bytes: Uint8Array): RecordBatch {
-  const decoded = decodeBatch(bytes);
-  if (decoded.kind === 'records') return decoded.batch;
-  const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = decoded.header;
-  return { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records: [] };
 }

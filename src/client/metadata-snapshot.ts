@@ -3,13 +3,12 @@
  * that all followers get, so it costs the cluster no more than a new follower.
  */
 import { QuorateError } from '../base/error.ts';
-import type { Epoch, Offset, OffsetAndEpoch } from '../base/ids.ts';
-import { epoch, offset } from '../base/ids.ts';
+import { type Epoch, epoch, type Offset, type OffsetAndEpoch, offset } from '../base/ids.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import { missingSecrets, secretText } from '../metadata/record-secrets.ts';
 import { snapshotContent } from '../metadata/snapshot-content.ts';
 import { StateFold } from '../metadata/state-fold.ts';
-import { SnapshotEncoder } from '../schema/bytes/snapshot.ts';
+import { encodeSnapshot } from '../schema/bytes/snapshot.ts';
 import type { FollowedMessage } from './follow-records.ts';
 
 export interface MetadataSnapshot {
@@ -77,10 +76,7 @@ export function* savedSnapshotBytes(
   head: Omit<MetadataSnapshot, 'bytes' | 'missingSecrets'>,
 ): Generator<Uint8Array, void> {
   const { metadataVersion } = state.features;
-  const encoder = new SnapshotEncoder({ ...head, metadataVersion, kraftVersion: null, voters: null });
-  yield encoder.start();
-  for (const records of snapshotContent(state)) if (records.length > 0) yield encoder.add(records);
-  yield encoder.finish();
+  yield* encodeSnapshot({ ...head, metadataVersion, kraftVersion: null, voters: null }, snapshotContent(state));
 }
 
 function known(snapshotId: OffsetAndEpoch | null): OffsetAndEpoch {

@@ -98,13 +98,13 @@ export class Driver implements ControllerService {
     this.#ports = ports;
     const state = new MetadataState();
     const node = recoverNode(ports, options, state, {
-      persisted: (generation, endOffset) => {
+      onPersisted: (generation, endOffset) => {
         this.#trouble.flushProgressed();
         this.#post({ kind: 'persisted', generation, endOffset });
       },
-      statePersisted: (version) => this.#post({ kind: 'statePersisted', version }),
-      diskFailed: (error) => this.#fatal(new Error(`the disk failed: ${error.message}`)),
-      noSpace: () =>
+      onSaved: (version) => this.#post({ kind: 'statePersisted', version }),
+      onError: (error) => this.#fatal(new Error(`the disk failed: ${error.message}`)),
+      onNoSpace: () =>
         this.#guard(() => {
           this.#trouble.noSpace();
           this.#post({ kind: 'resign', reason: because('no-space', 'the disk has no space left') });

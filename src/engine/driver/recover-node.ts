@@ -1,21 +1,27 @@
 /** Opens a node's directory at its start: reads the node's identity, its vote, the end of its log and its newest snapshot. */
 import { QuorateError } from '../../base/error.ts';
-import { compareOffsetAndEpoch, type Epoch, type Offset, type OffsetAndEpoch } from '../../base/ids.ts';
+import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../controller/options.ts';
 import { NO_POLICIES } from '../../controller/policies.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type RaftOptions, resolveRaftOptions } from '../../raft/options.ts';
 import type { RestoredLog } from '../../raft/raft.ts';
-import type { Disk, DiskError } from '../storage/disk.ts';
+import type { Disk } from '../storage/disk.ts';
 import { readFormatted } from '../storage/format.ts';
 import { snapshotPath } from '../storage/layout.ts';
 import { Log } from '../storage/log.ts';
-import { ballotProblem, loadQuorumState, QuorumStateFile } from '../storage/quorum-state-file.ts';
-import { listSnapshots, readSnapshot } from '../storage/snapshot-files.ts';
+import type { LogEvents } from '../storage/log-writer.ts';
+import {
+  ballotProblem,
+  loadQuorumState,
+  type QuorumStateEvents,
+  QuorumStateFile,
+} from '../storage/quorum-state-file.ts';
+import { listSnapshots } from '../storage/snapshot-files.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import type { SnapshotFile } from './snapshot-store.ts';
-import { applyAll } from './state-loading.ts';
+import { loadState } from './state-loading.ts';
 
 /**
  * Limits for what one step decides, applies and encodes, and for one batch of a standby: small enough that even code
@@ -26,17 +32,6 @@ const STEP_SCAN_ROWS = 250_000;
 
 /** See {@link RaftOptions.lingerMs}. A commit takes at most this much longer when the fastest follower stalls. */
 const LINGER_MS = 5;
-
-/** Bytes of a snapshot that are read at once. Small pieces keep the cost of garbage collection low. */
-const PIECE_BYTES = 64 * 1024;
-
-/** What the disk reports to the driver later. */
-export interface StorageEvents {
-  readonly persisted: (generation: number, endOffset: Offset) => void;
-  readonly statePersisted: (version: number) => void;
-  readonly diskFailed: (error: DiskError) => void;
-  readonly noSpace: () => void;
-}
 
 /** A node as read from its directory. */
 export interface RecoveredNode {
@@ -61,7 +56,7 @@ export function recoverNode(
   ports: DriverPorts,
   options: DriverOptions,
   state: MetadataState,
-  events: StorageEvents,
+  events: LogEvents & QuorumStateEvents,
 ): RecoveredNode {
   const { disk, observer } = ports;
   const { metaProperties, bootstrapRecords, adoptedEpoch } = readFormatted(disk);
@@ -72,32 +67,22 @@ export function recoverNode(
       `the directory belongs to node ${nodeId} (meta.properties), but this is to be node ${options.nodeId}: start it with the other id or give it its own directory`,
     );
   }
-  const { log, report } = Log.recover(disk, {
-    ...options.log,
-    onPersisted: events.persisted,
-    onError: events.diskFailed,
-    onNoSpace: events.noSpace,
-  });
+  const { log, report } = Log.recover(disk, { ...options.log, ...events });
   observer.log('info', 'log-recovered', { ...report });
   const { recovered } = log;
   const { latestSnapshotId } = recovered;
-  if (latestSnapshotId !== null) loadSnapshot(disk, latestSnapshotId, state);
+  if (latestSnapshotId !== null) loadState(disk, latestSnapshotId, state);
   const ballot = loadQuorumState(disk);
   const problem = ballotProblem(ballot, recovered.epochs.at(-1)?.epoch ?? null);
   if (ballot === null || problem !== null) {
     throw new QuorateError('CORRUPT', `${problem}. Restore this node from the others (quorate storage repair)`);
   }
-  const quorumState = new QuorumStateFile(disk, {
-    onSaved: events.statePersisted,
-    onError: events.diskFailed,
-    onNoSpace: events.noSpace,
-  });
   return {
     clusterId,
     directoryId,
     adoptedEpoch,
     log,
-    quorumState,
+    quorumState: new QuorumStateFile(disk, events),
     restored: {
       quorumState: ballot,
       ...recovered,
@@ -143,11 +128,6 @@ function snapshotFiles(disk: Disk, newest: OffsetAndEpoch | null): SnapshotFile[
   return listSnapshots(disk)
     .filter((id) => id.offset > 0 && compareOffsetAndEpoch(id, newest) <= 0)
     .map((id) => ({ id, sizeBytes: disk.size(snapshotPath(id)) ?? 0 }));
-}
-
-function loadSnapshot(disk: Disk, id: OffsetAndEpoch, state: MetadataState): void {
-  readSnapshot(disk, id, PIECE_BYTES, (records) => applyAll(state, records, id));
-  state.advanceTo(id.offset);
 }
 
 function raftOptions(options: DriverOptions, clusterId: string, directoryId: Uuid): RaftOptions {

@@ -58,7 +58,7 @@ export class SnapshotReceiving {
     if (before === null || compareOffsetAndEpoch(before.file.id, id) !== 0) {
       if (before !== null) {
         sometimes('driver: snapshot transfer replaced by a newer one');
-        before.file.abandon(() => {});
+        before.file.abandon();
       }
       const startedMs = clock.monotonicMs();
       this.#transfer = { file: new SnapshotReceiver(disk, id), startedMs, sizeBytes: null, isFinishing: false };
@@ -95,7 +95,7 @@ export class SnapshotReceiving {
     sometimes('driver: snapshot transfer overtaken by the log');
     this.#transfer = null;
     this.#askMs = Number.POSITIVE_INFINITY;
-    transfer.file.abandon(() => {});
+    transfer.file.abandon();
   }
 
   /** Requests the next piece if it is time. */
@@ -138,7 +138,7 @@ export class SnapshotReceiving {
     this.#transfer = null;
     this.#askMs = Number.POSITIVE_INFINITY;
     this.#notBeforeMs = clock.monotonicMs() + RETRY_MS;
-    transfer.file.abandon(() => {});
+    transfer.file.abandon();
     this.#abandon();
   }
 

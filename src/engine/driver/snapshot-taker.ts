@@ -100,7 +100,7 @@ export class SnapshotTaker {
     sometimes('driver: snapshot dropped by a roll back');
     taking.frozen.release();
     this.#taking = null;
-    taking.writer.abandon(() => {});
+    taking.writer.abandon();
     this.#context.wake();
   }
 
@@ -195,7 +195,7 @@ export class SnapshotTaker {
     this.#context.report('warn', 'snapshot-failed', { ...taking.id, reason: error.message });
     if (this.#taking === taking) this.#taking = null;
     this.#notBeforeMs = this.#context.clock.monotonicMs() + RETRY_MS;
-    taking.writer.abandon(() => {});
+    taking.writer.abandon();
     this.#answer(this.#store.latest);
   }
 
@@ -204,7 +204,7 @@ export class SnapshotTaker {
     const taking = this.#taking;
     if (taking !== null && taking.phase !== 'publishing') {
       if (taking.phase === 'writing') taking.frozen.release();
-      taking.writer.abandon(() => {});
+      taking.writer.abandon();
     }
     this.#taking = null;
     this.#answer(this.#store.latest);

@@ -10,7 +10,7 @@ import type { DriverContext } from './context.ts';
 import { SnapshotReceiving } from './snapshot-receiving.ts';
 import { SnapshotStore } from './snapshot-store.ts';
 import { SnapshotTaker } from './snapshot-taker.ts';
-import { StateLoading } from './state-loading.ts';
+import { loadStateInSteps } from './state-loading.ts';
 
 export class Snapshots {
   readonly store: SnapshotStore;
@@ -18,7 +18,7 @@ export class Snapshots {
   readonly receiving: SnapshotReceiving;
   readonly #context: DriverContext;
   /** The received snapshot that is being loaded as the new state; null: there is none. */
-  #loading: StateLoading | null = null;
+  #loading: { readonly id: OffsetAndEpoch } | null = null;
 
   constructor(context: DriverContext) {
     this.#context = context;
@@ -55,8 +55,10 @@ export class Snapshots {
       machine().standby.stop();
       this.taker.abandon();
       log.restartAt(id, generation);
-      this.#loading?.cancel();
-      this.#loading = new StateLoading(disk, id, (state) => guard(() => this.#loaded(id, state)));
+      const loading = { id };
+      this.#loading = loading;
+      const isNewest = (): boolean => this.#loading === loading;
+      loadStateInSteps(disk, id, isNewest, (state) => guard(() => this.#loaded(id, state)));
       report('info', 'snapshot-installed', { ...id });
     }
     runEffects();

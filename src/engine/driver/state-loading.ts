@@ -1,55 +1,43 @@
-/**
- * Loads a snapshot file as a new state while the node does other work: reads it in pieces and applies them in slices.
- * The state is passed on only when it is complete.
- */
-import { type OffsetAndEpoch, offset } from '../../base/ids.ts';
+/** Loads a snapshot file as the state of a node: at once when the node starts, or in steps while it does other work. */
+import type { OffsetAndEpoch } from '../../base/ids.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import type { Disk } from '../storage/disk.ts';
-import { SnapshotReader } from '../storage/snapshot-files.ts';
+import { readSnapshot, SnapshotReader } from '../storage/snapshot-files.ts';
 
-/** Number of bytes that are read, decoded and applied at once: a few milliseconds. */
+/** Bytes that are read, decoded and applied at once: a few milliseconds, and little work for the garbage collector. */
 const PIECE_BYTES = 64 * 1024;
 
-export class StateLoading {
-  readonly id: OffsetAndEpoch;
-  readonly #state = new MetadataState();
-  readonly #reader: SnapshotReader;
-  readonly #done: (result: MetadataState | Error) => void;
-  #cancelled = false;
-
-  /** Calls `done` once, later, unless it is cancelled first. */
-  constructor(disk: Disk, id: OffsetAndEpoch, done: (result: MetadataState | Error) => void) {
-    this.id = id;
-    this.#reader = new SnapshotReader(disk, id, PIECE_BYTES);
-    this.#done = done;
-    this.#next();
-  }
-
-  /** Stops loading, because something newer replaces this state. */
-  cancel(): void {
-    this.#cancelled = true;
-  }
-
-  #next(): void {
-    this.#reader.next((parts) => {
-      if (this.#cancelled) return;
-      if (parts instanceof Error) {
-        this.#done(parts);
-        return;
-      }
-      if (parts === null) {
-        this.#state.advanceTo(this.id.offset);
-        this.#done(this.#state);
-        return;
-      }
-      for (const part of parts) if (part.kind === 'records') applyAll(this.#state, part.records, this.id);
-      this.#next();
-    });
-  }
+/** Loads a snapshot into an empty state. Throws CORRUPT. */
+export function loadState(disk: Disk, id: OffsetAndEpoch, state: MetadataState): void {
+  readSnapshot(disk, id, PIECE_BYTES, (records) => applyAll(state, records, id));
+  state.advanceTo(id.offset);
 }
 
-/** Applies the records of a snapshot to an otherwise empty state. */
-export function applyAll(state: MetadataState, records: readonly MetadataRecord[], id: OffsetAndEpoch): void {
-  for (const record of records) state.applySnapshotRecord(record, offset(id.offset));
+/** Calls `done` once, later, with the complete state. Stops without that call as soon as `isWanted` returns false. */
+export function loadStateInSteps(
+  disk: Disk,
+  id: OffsetAndEpoch,
+  isWanted: () => boolean,
+  done: (result: MetadataState | Error) => void,
+): void {
+  const state = new MetadataState();
+  const reader = new SnapshotReader(disk, id, PIECE_BYTES);
+  const step = (): void =>
+    reader.next((parts) => {
+      if (!isWanted()) return;
+      if (parts instanceof Error) done(parts);
+      else if (parts === null) {
+        state.advanceTo(id.offset);
+        done(state);
+      } else {
+        for (const part of parts) if (part.kind === 'records') applyAll(state, part.records, id);
+        step();
+      }
+    });
+  step();
+}
+
+function applyAll(state: MetadataState, records: readonly MetadataRecord[], id: OffsetAndEpoch): void {
+  for (const record of records) state.applySnapshotRecord(record, id.offset);
 }

@@ -2,8 +2,9 @@
 import type { DiskOp } from './disk.ts';
 import { TEMPORARY_SUFFIX } from './layout.ts';
 
-/** Writes `bytes` to a temporary file, flushes it, renames it over the old file, and flushes the directory. */
-export function replaceFileOps(path: string, bytes: Uint8Array): DiskOp[] {
+/** Writes `content` to a temporary file, flushes it, renames it over the old file, and flushes the directory. */
+export function replaceFileOps(path: string, content: Uint8Array | string): DiskOp[] {
+  const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
   const temporary = `${path}${TEMPORARY_SUFFIX}`;
   const slash = path.lastIndexOf('/');
   return [

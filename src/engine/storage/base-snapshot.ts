@@ -7,9 +7,9 @@ import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import type { VoterSet } from '../../raft/voters.ts';
-import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
+import { encodeSnapshot, type SnapshotHead } from '../../schema/bytes/snapshot.ts';
 import type { Disk } from './disk.ts';
-import { LOG_DIRECTORY, PART_SUFFIX, snapshotPath } from './layout.ts';
+import { FLUSH_LOG_DIRECTORY, PART_SUFFIX, snapshotPath } from './layout.ts';
 import { type TailRecord, writeTail } from './log-tail.ts';
 
 /** Number of offsets that the lost part of the log may have had. */
@@ -19,8 +19,10 @@ const PRODUCER_ID_MARGIN = OFFSET_MARGIN * 1000;
 /** Number of elections that this node may have missed. */
 const EPOCH_MARGIN = 1000;
 
-/** kraft.version with voters in the log. */
-const KRAFT_VERSION = 1;
+/** The control records of a snapshot with which a quorum starts. From kraft.version 1 on, the voters are in the log. */
+export function firstVoters(voters: VoterSet): Pick<SnapshotHead, 'kraftVersion' | 'voters'> {
+  return { kraftVersion: { kind: 'KRaftVersion', kraftVersion: 1 }, voters: { kind: 'Voters', voters, removed: [] } };
+}
 
 /** The id of a base snapshot for a log that is known to have reached each of these positions. */
 export function baseSnapshotId(...seen: readonly OffsetAndEpoch[]): OffsetAndEpoch {
@@ -40,42 +42,28 @@ export interface BaseSnapshot {
 }
 
 /** Writes the file, which gets its name once it is complete and durable. Returns its size in bytes. */
-export function writeBaseSnapshot(disk: Disk, { id, voters, state, tail, ...base }: BaseSnapshot): number {
+export function writeBaseSnapshot(disk: Disk, base: BaseSnapshot): number {
+  const { id, tail } = base;
   const path = snapshotPath(id);
   const part = `${path}${PART_SUFFIX}`;
   disk.runSync([{ kind: 'remove', path: part }]);
   let position = 0;
-  for (const bytes of snapshotBytes({ id, voters, state, ...base }, tail === undefined)) {
+  for (const bytes of snapshotBytes(base)) {
     disk.runSync([{ kind: 'write', path: part, position, chunks: [bytes] }]);
     position += bytes.length;
   }
-  disk.runSync([
-    { kind: 'flush', path: part },
-    { kind: 'rename', from: part, to: path },
-    { kind: 'flushDirectory', path: LOG_DIRECTORY },
-  ]);
+  disk.runSync([{ kind: 'flush', path: part }, { kind: 'rename', from: part, to: path }, FLUSH_LOG_DIRECTORY]);
   if (tail !== undefined) writeTail(disk, id.offset, tail);
   return position;
 }
 
-/** `mayLack`: the old log may have gone on after this state. */
-function* snapshotBytes(
-  { id, voters, state, lastContainedLogTimestampMs }: BaseSnapshot,
-  mayLack: boolean,
-): Generator<Uint8Array, void> {
-  const encoder = new SnapshotEncoder({
-    epoch: id.epoch,
-    endOffset: id.offset,
-    metadataVersion: state.features.metadataVersion,
-    lastContainedLogTimestampMs,
-    kraftVersion: { kind: 'KRaftVersion', kraftVersion: KRAFT_VERSION },
-    voters: { kind: 'Voters', voters, removed: [] },
-  });
-  yield encoder.start();
+function* snapshotBytes({ id, voters, state, lastContainedLogTimestampMs, tail }: BaseSnapshot): Generator<Uint8Array> {
+  const { metadataVersion } = state.features;
+  const head = { epoch: id.epoch, endOffset: id.offset, metadataVersion, lastContainedLogTimestampMs };
   const frozen = state.freeze();
   const nextProducerId = (frozen.producerIds.nextProducerId ?? 0) + PRODUCER_ID_MARGIN;
-  const producerIds = mayLack ? { nextProducerId } : frozen.producerIds;
-  for (const records of snapshotContent({ ...frozen, producerIds })) if (records.length > 0) yield encoder.add(records);
+  // Without a tail, the old log may have gone on after this state.
+  const producerIds = tail === undefined ? { nextProducerId } : frozen.producerIds;
+  yield* encodeSnapshot({ ...head, ...firstVoters(voters) }, snapshotContent({ ...frozen, producerIds }));
   frozen.release();
-  yield encoder.finish();
 }

@@ -2,7 +2,9 @@
  * Reads the batches of a file in order, checks each against the one before, and decides what bad bytes mean (D12).
  * Recovery and the offline tools use the same rules.
  */
-import type { Epoch, Offset } from '../../base/ids.ts';
+
+import { sometimes } from '../../base/coverage.ts';
+import { type Epoch, type Offset, ZERO_EPOCH } from '../../base/ids.ts';
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -11,6 +13,8 @@ import {
   tryReadBatchHeader,
 } from '../../schema/bytes/batch.ts';
 import type { ChunkedFile } from './chunked-file.ts';
+import type { DiskReader } from './disk.ts';
+import { CLEAN_MARKER } from './layout.ts';
 
 /** What is known about the batch before a position in the log. */
 export interface Predecessor {
@@ -20,6 +24,11 @@ export interface Predecessor {
   readonly epoch: Epoch;
   /** 0: not known. */
   readonly bodyCrc: number;
+}
+
+/** The predecessor of a batch at `endOffset` when nothing is known about the batches before it. */
+export function startAt(endOffset: Offset): Predecessor {
+  return { endOffset, epoch: ZERO_EPOCH, bodyCrc: 0 };
 }
 
 /** A valid batch. */
@@ -74,4 +83,17 @@ export function* intactHeaders(
     }
     at += starts;
   }
+}
+
+/**
+ * The end of the log at its clean stop: anything missing or bad before it is corruption. null: there is no marker, or a
+ * crash has left an incomplete one.
+ */
+export function readCleanMarker(disk: DiskReader): number | null {
+  const size = disk.size(CLEAN_MARKER);
+  if (size === null) return null;
+  sometimes('storage: found a clean stop');
+  const text = new TextDecoder().decode(disk.readSync(CLEAN_MARKER, 0, 64));
+  const end = /^\{"endOffset":(\d+)\}\n$/.exec(text)?.[1];
+  return end === undefined ? null : Number(end);
 }

@@ -9,23 +9,11 @@
  *   and if three processes start at the same moment after a crash, two might get the lock, in a window of microseconds.
  */
 import { spawnSync } from 'node:child_process';
-import {
-  closeSync,
-  existsSync,
-  ftruncateSync,
-  linkSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
+import fs from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { LOCK_FILE } from './layout.ts';
+import { hasCode, isNoSpace } from './node-disk.ts';
 
 /** A directory that this process has locked. */
 export interface DirectoryLock {
@@ -57,9 +45,10 @@ export function holderOf(directory: string): number | null {
  */
 export function javaHolderOf(directory: string, proc: string = '/proc'): number | null {
   const [file, locks] = [join(directory, LOCK_FILE), join(proc, 'locks')];
-  if (!existsSync(locks) || !existsSync(file)) return null;
-  const { ino } = statSync(file);
-  const holders = readFileSync(locks, 'utf8')
+  if (!fs.existsSync(locks) || !fs.existsSync(file)) return null;
+  const { ino } = fs.statSync(file);
+  const holders = fs
+    .readFileSync(locks, 'utf8')
     .split('\n')
     .filter((each) => each.includes(' POSIX ') && each.includes(`:${ino} `))
     .map((line) => Number(/(\d+) \S+:\d+ /.exec(line)?.[1]));
@@ -71,15 +60,15 @@ export function javaHolderOf(directory: string, proc: string = '/proc'): number 
  * same inode number. `descriptors` lists the open files of the process; if it cannot be read, the process may have any file open.
  */
 function mayHaveOpen(descriptors: string, file: string): boolean {
-  const { dev, ino } = statSync(file);
+  const { dev, ino } = fs.statSync(file);
   let names: readonly string[];
   try {
-    names = readdirSync(descriptors);
+    names = fs.readdirSync(descriptors);
   } catch {
     return true;
   }
   return names.some((name) => {
-    const open = statSync(join(descriptors, name), { throwIfNoEntry: false });
+    const open = fs.statSync(join(descriptors, name), { throwIfNoEntry: false });
     return open?.dev === dev && open.ino === ino;
   });
 }
@@ -90,20 +79,20 @@ function lockByFlock(directory: string): DirectoryLock | null {
   const { error, status } = spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'ignore', fd] });
   if (error === undefined && status === 0) {
     try {
-      ftruncateSync(fd, 0);
-      writeSync(fd, `${identity(process.pid)}\n`, 0);
+      fs.ftruncateSync(fd, 0);
+      fs.writeSync(fd, `${identity(process.pid)}\n`, 0);
     } catch (thrown) {
       // The disk is full: the lock works without the name of its process.
-      if (!isFull(thrown)) {
-        closeSync(fd);
+      if (!isNoSpace(thrown)) {
+        fs.closeSync(fd);
         throw notLocked(directory, thrown);
       }
     }
-    return once(() => closeSync(fd));
+    return once(() => fs.closeSync(fd));
   }
-  closeSync(fd);
+  fs.closeSync(fd);
   if (error !== undefined) {
-    if ('code' in error && error.code === 'ENOENT') return null;
+    if (hasCode(error, 'ENOENT')) return null;
     throw new QuorateError('STORAGE_STATE', `cannot lock ${directory}: ${error.message}`, { cause: error });
   }
   if (status !== 1) throw new QuorateError('STORAGE_STATE', `cannot lock ${directory}: flock ended with ${status}`);
@@ -123,39 +112,35 @@ function once(release: () => void): DirectoryLock {
 
 function open(directory: string): number {
   try {
-    return openSync(join(directory, LOCK_FILE), 'a+');
+    return fs.openSync(join(directory, LOCK_FILE), 'a+');
   } catch (thrown) {
     throw notLocked(directory, thrown);
   }
 }
 
 function notLocked(directory: string, thrown: unknown): QuorateError {
-  const todo = isFull(thrown) ? `; free some space for ${join(directory, LOCK_FILE)}` : '';
+  const todo = isNoSpace(thrown) ? `; free some space for ${join(directory, LOCK_FILE)}` : '';
   return new QuorateError('STORAGE_STATE', `cannot lock ${directory}: ${messageOf(thrown)}${todo}`, { cause: thrown });
-}
-
-function isFull(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && ['ENOSPC', 'EDQUOT'].includes(String(thrown.code));
 }
 
 function lockByPidFile(directory: string): DirectoryLock {
   const path = join(directory, LOCK_FILE);
   const mine = `${path}.${process.pid}`;
   try {
-    writeFileSync(mine, `${identity(process.pid)}\n`);
+    fs.writeFileSync(mine, `${identity(process.pid)}\n`);
   } catch (thrown) {
-    rmSync(mine, { force: true });
+    fs.rmSync(mine, { force: true });
     throw notLocked(directory, thrown);
   }
   try {
     for (let attempt = 0; attempt < 3; attempt++) {
-      if (link(mine, path)) return once(() => rmSync(path, { force: true }));
+      if (link(mine, path)) return once(() => fs.rmSync(path, { force: true }));
       const holder = readHolder(path);
       if (holder !== null && isAlive(holder)) throw inUse(directory, holder);
       takeAway(path, holder);
     }
   } finally {
-    rmSync(mine, { force: true });
+    fs.rmSync(mine, { force: true });
   }
   throw inUse(directory, readHolder(path));
 }
@@ -163,10 +148,10 @@ function lockByPidFile(directory: string): DirectoryLock {
 /** Creates the lock file together with its content, in one step; false: it exists already. */
 function link(from: string, to: string): boolean {
   try {
-    linkSync(from, to);
+    fs.linkSync(from, to);
     return true;
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'EEXIST') return false;
+    if (hasCode(thrown, 'EEXIST')) return false;
     throw thrown;
   }
 }
@@ -175,18 +160,18 @@ function link(from: string, to: string): boolean {
 function takeAway(path: string, dead: string | null): void {
   const aside = `${path}.${process.pid}.stale`;
   try {
-    renameSync(path, aside);
+    fs.renameSync(path, aside);
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return;
+    if (hasCode(thrown, 'ENOENT')) return;
     throw thrown;
   }
   if (readHolder(aside) !== dead) link(aside, path);
-  rmSync(aside, { force: true });
+  fs.rmSync(aside, { force: true });
 }
 
 function readHolder(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8').trim() || null;
+    return fs.readFileSync(path, 'utf8').trim() || null;
   } catch {
     // The file is gone or not readable: no process can be named, and a pid file does not count.
     return null;
@@ -207,14 +192,14 @@ function isAlive(holder: string): boolean {
     process.kill(pid, 0);
     return process.platform !== 'linux';
   } catch (thrown) {
-    return thrown instanceof Error && 'code' in thrown && thrown.code === 'EPERM';
+    return hasCode(thrown, 'EPERM');
   }
 }
 
 /** Clock ticks from boot to the start of the process; null: it does not exist or has ended, or there is no /proc here. */
 function startTimeOf(pid: number): number | null {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+    const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');
     // The program's name is in parentheses and may contain anything. The start time is the 20th field after it.
     const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const start = Number(fields[18]);

@@ -2,11 +2,10 @@
 import { assert } from '../../base/assert.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { RecordBatch } from '../../metadata/records.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
 import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import type { VoterSet } from '../../raft/voters.ts';
-import { BATCH_HEADER_BYTES, decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
+import { BATCH_HEADER_BYTES, decodeMetadataBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { ChunkedFile } from './chunked-file.ts';
 import type { Disk } from './disk.ts';
 import { readFormatted } from './format.ts';
@@ -15,6 +14,8 @@ import type { MetaProperties } from './meta-properties.ts';
 import { loadQuorumState } from './quorum-state-file.ts';
 import { type RecoveredLog, type RecoveryReport, recoverLog } from './recovery.ts';
 import { readSnapshot } from './snapshot-files.ts';
+
+const OPTIONS = resolveLogOptions({});
 
 export interface FoldedDirectory {
   readonly metaProperties: MetaProperties;
@@ -36,20 +37,12 @@ export interface FoldedDirectory {
 export function foldDirectory(writable: Disk): FoldedDirectory {
   const disk = readOnly(writable);
   const { metaProperties, bootstrapVoters } = readFormatted(disk);
-  const options = resolveLogOptions({});
-  const recovered = recoverLog(disk, options);
+  const recovered = recoverLog(disk, OPTIONS);
   const fold = new StateFold();
   const { snapshotId } = recovered;
-  let lastAppendMs: number | null = null;
-  if (snapshotId !== null) {
-    const head = readSnapshot(disk, snapshotId, options.recoveryChunkBytes, (records) =>
-      fold.snapshotRecords(records, snapshotId.offset),
-    );
-    fold.snapshotEnd(snapshotId.offset);
-    lastAppendMs = head.lastContainedLogTimestampMs;
-  }
-  for (const bytes of batchesAfter(disk, recovered, options.recoveryChunkBytes)) {
-    const batch = recordsOf(bytes);
+  let lastAppendMs = snapshotId === null ? null : foldSnapshot(disk, snapshotId, fold);
+  for (const bytes of batchesAfter(disk, recovered)) {
+    const batch = decodeMetadataBatch(bytes);
     fold.batch(batch);
     lastAppendMs = batch.appendTimeMs;
   }
@@ -85,26 +78,30 @@ export interface SplitLog {
  */
 export function splitLog(writable: Disk): SplitLog {
   const disk = readOnly(writable);
-  const options = resolveLogOptions({});
-  const recovered = recoverLog(disk, options);
-  const batches = batchesAfter(disk, recovered, options.recoveryChunkBytes);
+  const recovered = recoverLog(disk, OPTIONS);
+  const batches = batchesAfter(disk, recovered);
   const { snapshotId } = recovered;
   if (snapshotId === null)
     return { start: { offset: offset(0), epoch: epoch(0) }, state: null, lastAppendMs: 0, batches };
   const fold = new StateFold();
-  const head = readSnapshot(disk, snapshotId, options.recoveryChunkBytes, (records) =>
-    fold.snapshotRecords(records, snapshotId.offset),
-  );
-  fold.snapshotEnd(snapshotId.offset);
-  let [start, lastAppendMs] = [snapshotId, head.lastContainedLogTimestampMs];
+  let [start, lastAppendMs] = [snapshotId, foldSnapshot(disk, snapshotId, fold)];
   let next = batches.next();
   for (; next.done !== true; next = batches.next()) {
-    const batch = recordsOf(next.value);
+    const batch = decodeMetadataBatch(next.value);
     if (!fold.inTransaction && transactionMarkOf(batch.records) !== 'begin') break;
     fold.batch(batch);
     [start, lastAppendMs] = [{ offset: batch.endOffset, epoch: epoch(batch.epoch) }, batch.appendTimeMs];
   }
   return { start, state: fold.state, lastAppendMs, batches: startingWith(next, batches) };
+}
+
+/** Applies a snapshot. Returns when its last record was appended. */
+function foldSnapshot(disk: Disk, id: OffsetAndEpoch, fold: StateFold): number {
+  const head = readSnapshot(disk, id, OPTIONS.recoveryChunkBytes, (records) =>
+    fold.snapshotRecords(records, id.offset),
+  );
+  fold.snapshotEnd(id.offset);
+  return head.lastContainedLogTimestampMs;
 }
 
 function* startingWith(first: IteratorResult<Uint8Array, void>, others: Iterable<Uint8Array>): Generator<Uint8Array> {
@@ -114,29 +111,17 @@ function* startingWith(first: IteratorResult<Uint8Array, void>, others: Iterable
 }
 
 /** The batches after the newest snapshot, as they are stored. */
-function* batchesAfter(
-  disk: Disk,
-  { segments, snapshotId }: RecoveredLog,
-  chunkBytes: number,
-): Generator<Uint8Array, void> {
+function* batchesAfter(disk: Disk, { segments, snapshotId }: RecoveredLog): Generator<Uint8Array, void> {
   const from = snapshotId?.offset ?? 0;
   for (const segment of segments) {
     if (segment.endOffset <= from) continue;
-    const file = new ChunkedFile(disk, segment.path, chunkBytes);
+    const file = new ChunkedFile(disk, segment.path, OPTIONS.recoveryChunkBytes);
     for (let position = 0; position < segment.size; ) {
       const header = readBatchHeader(file.at(position, BATCH_HEADER_BYTES));
       if (header.baseOffset >= from) yield file.at(position, header.length);
       position += header.length;
     }
   }
-}
-
-/** Decodes a batch. Control batches are returned without their records. */
-function recordsOf(bytes: Uint8Array): RecordBatch {
-  const decoded = decodeBatch(bytes);
-  if (decoded.kind === 'records') return decoded.batch;
-  const { baseOffset, endOffset, epoch: ofEpoch, appendTimeMs, metadataVersion } = decoded.header;
-  return { baseOffset, endOffset, epoch: ofEpoch, appendTimeMs, metadataVersion, records: [] };
 }
 
 /**

@@ -2,16 +2,19 @@
  * Formats a node's directory, and reads the files that format has written. `meta.properties` is written last: a crash
  * before it leaves a directory that is not formatted and can be formatted again.
  */
+
+import { concatenated } from '../../base/bytes.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import type { VoterSet } from '../../raft/voters.ts';
-import { SnapshotEncoder, type SnapshotHeadToWrite } from '../../schema/bytes/snapshot.ts';
+import { encodeSnapshot, type SnapshotHeadToWrite } from '../../schema/bytes/snapshot.ts';
 import { replaceFileOps } from './atomic-file.ts';
-import { type BaseSnapshot, writeBaseSnapshot } from './base-snapshot.ts';
+import { type BaseSnapshot, firstVoters, writeBaseSnapshot } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
+  FLUSH_LOG_DIRECTORY,
   LOG_DIRECTORY,
   META_PROPERTIES,
   QUORUM_STATE,
@@ -23,8 +26,6 @@ import { formatQuorumState, INITIAL_QUORUM_STATE, isInitialQuorumState } from '.
 import { listSnapshots, readSnapshotFile } from './snapshot-files.ts';
 
 const BOOTSTRAP_SNAPSHOT: string = snapshotPath({ offset: 0, epoch: 0 } as OffsetAndEpoch);
-/** kraft.version with voters in the log. */
-const KRAFT_VERSION = 1;
 
 /** What to write into a new directory. */
 export interface FormatRequest {
@@ -86,26 +87,22 @@ export function formatDirectory(disk: Disk, request: FormatRequest): void {
   };
   disk.runSync(replaceFileOps(BOOTSTRAP_CHECKPOINT, snapshotBytes(bootstrap, bootstrapRecords)));
   if (voters !== null) {
-    const head: SnapshotHeadToWrite = {
+    const head = {
       epoch: 0,
       metadataVersion,
       lastContainedLogTimestampMs: wallMs,
       endOffset: 0,
-      kraftVersion: { kind: 'KRaftVersion', kraftVersion: KRAFT_VERSION },
-      voters: { kind: 'Voters', voters, removed: [] },
+      ...firstVoters(voters),
     };
     disk.runSync(replaceFileOps(BOOTSTRAP_SNAPSHOT, snapshotBytes(head, [])));
   } else if (disk.size(BOOTSTRAP_SNAPSHOT) !== null) {
     // An earlier, interrupted format had voters; this one has none.
-    disk.runSync([
-      { kind: 'remove', path: BOOTSTRAP_SNAPSHOT },
-      { kind: 'flushDirectory', path: LOG_DIRECTORY },
-    ]);
+    disk.runSync([{ kind: 'remove', path: BOOTSTRAP_SNAPSHOT }, FLUSH_LOG_DIRECTORY]);
   }
   const ballot = { ...INITIAL_QUORUM_STATE, leaderEpoch: request.lastEpoch ?? INITIAL_QUORUM_STATE.leaderEpoch };
-  disk.runSync(replaceFileOps(QUORUM_STATE, new TextEncoder().encode(formatQuorumState(ballot))));
+  disk.runSync(replaceFileOps(QUORUM_STATE, formatQuorumState(ballot)));
   if (request.base !== undefined) writeBaseSnapshot(disk, { ...request.base, voters: voters ?? [] });
-  disk.runSync(replaceFileOps(META_PROPERTIES, new TextEncoder().encode(properties)));
+  disk.runSync(replaceFileOps(META_PROPERTIES, properties));
 }
 
 function readBootstrap(disk: Disk): ReturnType<typeof readSnapshotFile> {
@@ -139,15 +136,5 @@ export function readFormatted(disk: Disk): FormattedDirectory {
 }
 
 function snapshotBytes(head: SnapshotHeadToWrite, records: readonly MetadataRecord[]): Uint8Array {
-  const encoder = new SnapshotEncoder(head);
-  const pieces = [encoder.start()];
-  if (records.length > 0) pieces.push(encoder.add(records));
-  pieces.push(encoder.finish());
-  const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  return bytes;
+  return concatenated([...encodeSnapshot(head, [records])]);
 }

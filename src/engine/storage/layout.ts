@@ -1,5 +1,6 @@
 /** Names of the files in a node's directory, the same as in Kafka. Paths are relative to that directory. */
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { DiskOp } from './disk.ts';
 
 /** Contains the log, the snapshots and the quorum state. */
 export const LOG_DIRECTORY = '__cluster_metadata-0';
@@ -15,6 +16,9 @@ export const ELECTION_HISTORY = 'election-history';
 export const QUORUM_STATE: string = `${LOG_DIRECTORY}/quorum-state`;
 /** Exists from an orderly stop to the first write after it. */
 export const CLEAN_MARKER: string = `${LOG_DIRECTORY}/clean-shutdown`;
+
+/** Makes new, renamed and removed files of the log durable. */
+export const FLUSH_LOG_DIRECTORY: DiskOp = { kind: 'flushDirectory', path: LOG_DIRECTORY };
 
 /** Suffix of a snapshot that is being written or fetched. */
 export const PART_SUFFIX = '.part';

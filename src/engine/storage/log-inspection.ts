@@ -10,12 +10,11 @@
  * 4. After damage the walk goes on with the next complete batch of the file.
  */
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import { BATCH_HEADER_BYTES, type BatchHeader, bodyIsIntact, foreignFormat } from '../../schema/bytes/batch.ts';
 import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
-import { highestMark, intactHeaders, type Predecessor, scanBatch } from './batch-scan.ts';
+import { highestMark, intactHeaders, type Predecessor, readCleanMarker, scanBatch, startAt } from './batch-scan.ts';
 import { ChunkedFile } from './chunked-file.ts';
-import { readCleanMarker } from './clean-marker.ts';
 import type { DiskReader } from './disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, segmentPath } from './layout.ts';
 import { checkEnd } from './snapshot-files.ts';
@@ -77,14 +76,10 @@ export function listSegments(disk: DiskReader): Offset[] {
 export function* walkLog(disk: DiskReader, options: WalkOptions = {}): Generator<WalkItem, void> {
   const { fromOffset = 0, chunkBytes = CHUNK_BYTES } = options;
   const all = listSegments(disk);
-  const first = Math.max(
-    0,
-    all.findLastIndex((base) => base <= fromOffset),
-  );
-  const bases = all.slice(first);
+  const first = all.findLastIndex((base) => base <= fromOffset);
+  const bases = all.slice(Math.max(0, first));
   const markedEnd = readCleanMarker(disk);
   let before = startAt(bases[0] ?? (0 as Offset));
-  let size = 0;
   for (const [index, base] of bases.entries()) {
     const path = segmentPath(base);
     if (base !== before.endOffset) {
@@ -95,32 +90,21 @@ export function* walkLog(disk: DiskReader, options: WalkOptions = {}): Generator
     const isLast = index === bases.length - 1;
     const end = yield* walkSegment(disk, path, before, { isLast, wasClosed: markedEnd !== null, chunkBytes });
     before = end.before ?? { ...before, endOffset: bases[index + 1] ?? before.endOffset, bodyCrc: 0 };
-    size = end.position;
     if (isLast && end.before !== null && markedEnd !== null && markedEnd !== before.endOffset) {
       const what = `the log was closed at offset ${markedEnd}, but ends at ${before.endOffset}`;
-      yield damaged(path, size, before.endOffset, what);
+      yield damaged(path, end.position, before.endOffset, what);
     }
   }
 }
 
 /** Reads a single segment, which may be anywhere. Its name says at which offset it begins. */
-export function* walkSegmentFile(
-  disk: DiskReader,
-  path: string,
-  baseOffset: Offset,
-  chunkBytes: number = CHUNK_BYTES,
-): Generator<WalkItem, void> {
-  yield* walkSegment(disk, path, startAt(baseOffset), { isLast: true, wasClosed: false, chunkBytes });
+export function* walkSegmentFile(disk: DiskReader, path: string, baseOffset: Offset): Generator<WalkItem, void> {
+  yield* walkSegment(disk, path, startAt(baseOffset), { isLast: true, wasClosed: false, chunkBytes: CHUNK_BYTES });
 }
 
 /** Reads a snapshot file, whose offsets begin at 0. `id`: the id in its name, if any. */
-export function* walkSnapshot(
-  disk: DiskReader,
-  path: string,
-  id: OffsetAndEpoch | null,
-  chunkBytes: number = CHUNK_BYTES,
-): Generator<WalkItem, void> {
-  const file = new ChunkedFile(disk, path, chunkBytes);
+export function* walkSnapshot(disk: DiskReader, path: string, id: OffsetAndEpoch | null): Generator<WalkItem, void> {
+  const file = new ChunkedFile(disk, path, CHUNK_BYTES);
   const decoder = new SnapshotDecoder(id?.epoch ?? null, 'head');
   const take = (bytes: Uint8Array): void => {
     for (const part of decoder.push(bytes)) if (part.kind === 'head' && id !== null) checkEnd(id, part.head);
@@ -220,10 +204,6 @@ function nextWhole(
     if (bytes.length === found.header.length && bodyIsIntact(bytes, 0, found.header)) return found;
   }
   return null;
-}
-
-function startAt(endOffset: Offset): Predecessor {
-  return { endOffset, epoch: 0 as Epoch, bodyCrc: 0 };
 }
 
 function damaged(path: string, position: number, offset: number | null, what: string): WalkItem {

@@ -1,35 +1,31 @@
 /** Disk and memory settings of the log. */
 import { assert } from '../../base/assert.ts';
 
-/** Settings of the log. All are optional; sizes in bytes. */
-export interface LogOptions {
-  /** A new segment begins before the last one would exceed this. Default 64 MiB: old log is deleted in such pieces. */
-  readonly segmentBytes?: number;
-  /** Space is reserved in steps of this size. Default 4 MiB: about 2 ms of writing zeros. */
-  readonly preallocateBytes?: number;
-  /** Limit for durable batches that are kept in memory for followers, in addition to those that are not durable yet; 0: none. Default 32 MiB. */
-  readonly tailCacheBytes?: number;
-  /** There is one index entry for this many bytes of log. Default 32 KiB. A read may have to skip so much. */
-  readonly indexIntervalBytes?: number;
-  /** Recovery reads in pieces of this size, which limits its memory. Default 4 MiB. */
-  readonly recoveryChunkBytes?: number;
-}
+/** All options with their defaults, in bytes. */
+const DEFAULTS = {
+  /** A new segment begins before the last one would exceed this. Old log is deleted in such pieces. */
+  segmentBytes: 64 * 1024 * 1024,
+  /** Space is reserved in steps of this size. The default takes about 2 ms of writing zeros. */
+  preallocateBytes: 4 * 1024 * 1024,
+  /** Limit for durable batches that are kept in memory for followers, in addition to those that are not durable yet; 0: none. */
+  tailCacheBytes: 32 * 1024 * 1024,
+  /** There is one index entry for this many bytes of log. A read may have to skip so much. */
+  indexIntervalBytes: 32 * 1024,
+  /** Recovery reads in pieces of this size, which limits its memory. */
+  recoveryChunkBytes: 4 * 1024 * 1024,
+};
 
-/** {@link LogOptions} with every default filled in. */
-export type ResolvedLogOptions = Readonly<Required<LogOptions>>;
+export type ResolvedLogOptions = Readonly<typeof DEFAULTS>;
+export type LogOptions = Partial<ResolvedLogOptions>;
 
 /** Fills in the defaults and freezes. */
 export function resolveLogOptions(options: LogOptions): ResolvedLogOptions {
-  const resolved = {
-    segmentBytes: options.segmentBytes ?? 64 * 1024 * 1024,
-    preallocateBytes: options.preallocateBytes ?? 4 * 1024 * 1024,
-    tailCacheBytes: options.tailCacheBytes ?? 32 * 1024 * 1024,
-    indexIntervalBytes: options.indexIntervalBytes ?? 32 * 1024,
-    recoveryChunkBytes: options.recoveryChunkBytes ?? 4 * 1024 * 1024,
-  };
-  for (const [name, value] of Object.entries(resolved)) {
+  const resolved = { ...DEFAULTS };
+  for (const name of Object.keys(DEFAULTS) as (keyof LogOptions)[]) {
+    const value = options[name] ?? DEFAULTS[name];
     const min = name === 'tailCacheBytes' ? 0 : 1;
     assert(Number.isSafeInteger(value) && value >= min, `log option ${name} must be at least ${min}, not ${value}`);
+    resolved[name] = value;
   }
   return Object.freeze(resolved);
 }

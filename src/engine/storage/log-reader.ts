@@ -9,7 +9,7 @@
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { QuorateError } from '../../base/error.ts';
-import type { Epoch, Offset } from '../../base/ids.ts';
+import type { Offset } from '../../base/ids.ts';
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -17,7 +17,7 @@ import {
   readBatchHeader,
   tryReadBatchHeader,
 } from '../../schema/bytes/batch.ts';
-import { misfit, type Predecessor } from './batch-scan.ts';
+import { misfit, type Predecessor, startAt } from './batch-scan.ts';
 import type { Disk } from './disk.ts';
 import type { IndexedBatch, Segment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
@@ -74,7 +74,7 @@ function pick(
   const found: Uint8Array[] = [];
   let taken = 0;
   let at = 0;
-  let before = startAt(floor);
+  let before = startAt(floor.offset as Offset);
   // Nothing at or after the end is read: it may be being written.
   while (before.endOffset < endOffset) {
     const rest = bytes.length - at;
@@ -98,11 +98,6 @@ function pick(
   return found;
 }
 
-/** The position before the batch in the index entry. */
-function startAt(floor: IndexedBatch): Predecessor {
-  return { endOffset: floor.offset as Offset, epoch: 0 as Epoch, bodyCrc: 0 };
-}
-
 /** Why an intact header is not that of the batch that was written there (log-reader 1); null: it is. */
 function misplaced(header: BatchHeader, before: Predecessor, floor: IndexedBatch): string | null {
   const isIndexed = header.baseOffset === floor.offset && floor.bodyCrc !== 0;
@@ -123,7 +118,7 @@ export function locateEnd(
 ): { readonly position: number; readonly bodyCrc: number } {
   const floor = segment.floor(endOffset - 1);
   let { position } = floor;
-  let before = startAt(floor);
+  let before = startAt(floor.offset as Offset);
   while (before.endOffset < endOffset) {
     const cached = cache.find(before.endOffset);
     const header =

@@ -4,7 +4,7 @@ import type { MetadataRecord } from '../../metadata/records.ts';
 import { readBatchHeader, sealBatch } from '../../schema/bytes/batch.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
 import type { Disk } from './disk.ts';
-import { LOG_DIRECTORY, segmentPath } from './layout.ts';
+import { FLUSH_LOG_DIRECTORY, segmentPath } from './layout.ts';
 
 export interface TailRecord {
   readonly offset: number;
@@ -43,8 +43,5 @@ export function writeTail(disk: Disk, start: Offset, records: Iterable<TailRecor
   }
   if (waiting > 0) write();
   if (position === 0) return;
-  disk.runSync([
-    { kind: 'flush', path },
-    { kind: 'flushDirectory', path: LOG_DIRECTORY },
-  ]);
+  disk.runSync([{ kind: 'flush', path }, FLUSH_LOG_DIRECTORY]);
 }

@@ -18,15 +18,13 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Offset } from '../../base/ids.ts';
 import { stampDurableEnd } from '../../schema/bytes/batch.ts';
 import type { Disk, DiskError, DiskOp } from './disk.ts';
-import { CLEAN_MARKER, LOG_DIRECTORY, segmentPath } from './layout.ts';
+import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, segmentPath } from './layout.ts';
 import type { ResolvedLogOptions } from './log-options.ts';
 import { Segment } from './segment.ts';
 import type { CachedBatch } from './tail-cache.ts';
 
 /** Maximum size of a group, except for its last batch: it is copied into one buffer in one go. */
 const MAX_GROUP_BYTES = 2 * 1024 * 1024;
-
-const FLUSH_LOG_DIRECTORY: DiskOp = { kind: 'flushDirectory', path: LOG_DIRECTORY };
 
 /** What the log reports to its owner. Never called from within a call to the log. */
 export interface LogEvents {

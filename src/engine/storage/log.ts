@@ -15,32 +15,20 @@ import { sometimes } from '../../base/coverage.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BatchToAppend } from '../../raft/events.ts';
+import type { RestoredLog } from '../../raft/log-view.ts';
 import { type BatchHeader, chains, readBatchHeader, sealBatch, type UnsealedBatch } from '../../schema/bytes/batch.ts';
 import { encodeControlRecords } from '../../schema/bytes/control-records.ts';
 import type { Disk } from './disk.ts';
-import { type LogOptions, resolveLogOptions } from './log-options.ts';
+import { type LogOptions, type ResolvedLogOptions, resolveLogOptions } from './log-options.ts';
 import { locateEnd, type ReadResult, readBatches } from './log-reader.ts';
 import { type LogEvents, LogWriter } from './log-writer.ts';
-import { type EpochStart, type RecoveredLog, type RecoveryReport, recoverLog } from './recovery.ts';
-import type { PlacedControlRecord } from './snapshot-files.ts';
+import { type RecoveredLog, type RecoveryReport, recoverLog } from './recovery.ts';
 import type { TailCache } from './tail-cache.ts';
 
 export type { ReadResult } from './log-reader.ts';
-export type { LogEvents } from './log-writer.ts';
-export type { EpochStart, RecoveryReport } from './recovery.ts';
-export type { PlacedControlRecord } from './snapshot-files.ts';
 
 /** What consensus needs to know about the log to start. All of it is durable. */
-export interface LogState {
-  readonly logStartOffset: Offset;
-  readonly logEndOffset: Offset;
-  /** Every epoch in the log and its first offset, in order. */
-  readonly epochs: readonly EpochStart[];
-  /** The newest snapshot that can be sent to others; null: none. */
-  readonly latestSnapshotId: OffsetAndEpoch | null;
-  /** KRaftVersion and Voters records of the snapshot and the log, in log order; offset −1: from the bootstrap snapshot. */
-  readonly controlRecords: readonly PlacedControlRecord[];
-}
+type LogState = Omit<RestoredLog, 'quorumState' | 'committedOffset'>;
 
 /** The log of one node. */
 export class Log {
@@ -58,14 +46,14 @@ export class Log {
   /** Increases with every truncation and restart: a disk read that one of them overtook starts again. */
   #cuts = 0;
 
-  private constructor(disk: Disk, options: LogOptions, events: LogEvents, found: RecoveredLog) {
+  private constructor(disk: Disk, options: ResolvedLogOptions, events: LogEvents, found: RecoveredLog) {
     this.#disk = disk;
     this.#cache = found.cache;
     this.#startOffset = found.startOffset;
     this.#endOffset = found.endOffset;
     this.#lastEpoch = found.epochs.at(-1)?.epoch ?? found.snapshotId?.epoch ?? (0 as Epoch);
     this.#lastBodyCrc = found.lastBodyCrc;
-    this.#writer = new LogWriter(disk, resolveLogOptions(options), events, found);
+    this.#writer = new LogWriter(disk, options, events, found);
     this.recovered = {
       logStartOffset: found.startOffset,
       logEndOffset: found.endOffset,
@@ -77,8 +65,9 @@ export class Log {
 
   /** Reads the log from its disk, cuts off an incomplete end, and opens it. Throws CORRUPT with file and position. */
   static recover(disk: Disk, options: LogOptions & LogEvents): { readonly log: Log; readonly report: RecoveryReport } {
-    const found = recoverLog(disk, resolveLogOptions(options));
-    return { log: new Log(disk, options, options, found), report: found.report };
+    const resolved = resolveLogOptions(options);
+    const found = recoverLog(disk, resolved);
+    return { log: new Log(disk, resolved, options, found), report: found.report };
   }
 
   get startOffset(): Offset {

@@ -1,38 +1,14 @@
 /**
  * The disk of a real node, which uses Node's thread pool. Each lane does one operation at a time, and starts the next one
- * from the callback of the last. Nothing blocks the main thread except for the `…Sync` functions, which are for start-up.
+ * when the last has ended. Nothing blocks the main thread except for the `…Sync` functions, which are for start-up.
  *
  * Invariants:
  * 1. A path belongs to one lane, so a lane may close a file handle between two of its operations.
  * 2. A failed operation ends its run; the runs after it go on, as the Disk interface requires.
  */
-import {
-  closeSync,
-  constants,
-  fdatasync,
-  fdatasyncSync,
-  close as fsClose,
-  open as fsOpen,
-  read as fsRead,
-  readSync as fsReadSync,
-  rename as fsRename,
-  write as fsWrite,
-  fsync,
-  fsyncSync,
-  ftruncate,
-  ftruncateSync,
-  mkdir,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  type Stats,
-  statSync,
-  unlink,
-  writeSync,
-} from 'node:fs';
+import fs from 'node:fs';
 import { join } from 'node:path';
+import { callbackify, promisify } from 'node:util';
 import { assertNever } from '../../base/assert.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Disk, DiskDone, DiskError, DiskLane, DiskOp } from './disk.ts';
@@ -41,14 +17,20 @@ import type { Disk, DiskDone, DiskError, DiskLane, DiskOp } from './disk.ts';
 const ZEROS: Uint8Array = new Uint8Array(1024 * 1024);
 /** Number of files that a lane keeps open for writing. */
 const MAX_HANDLES = 6;
-const WRITE_FLAGS = constants.O_RDWR | constants.O_CREAT;
+const WRITE_FLAGS = fs.constants.O_RDWR | fs.constants.O_CREAT;
 /**
  * On Linux a write to such a file is durable when it returns, like a write and an fdatasync, with one trip through the
  * thread pool instead of two. Other systems may guarantee less than Node's fdatasync.
  */
-const DURABLE_FLAGS: number | null = process.platform === 'linux' ? WRITE_FLAGS | constants.O_DSYNC : null;
+const DURABLE_FLAGS: number | null = process.platform === 'linux' ? WRITE_FLAGS | fs.constants.O_DSYNC : null;
 
 type Failed = NodeJS.ErrnoException | null;
+
+const open = promisify(fs.open);
+const close = promisify(fs.close);
+const fdatasync = promisify(fs.fdatasync);
+const ftruncate = promisify(fs.ftruncate);
+const write = promisify(writeAll);
 
 /** The files under one directory. `flushed` gets the duration of each flush of a log file, for metrics. */
 export class NodeDisk implements Disk {
@@ -65,43 +47,13 @@ export class NodeDisk implements Disk {
   }
 
   read(path: string, position: number, length: number, done: (result: Uint8Array | DiskError) => void): void {
-    const fail = (error: NodeJS.ErrnoException): void => done(diskError('read', path, error));
-    fsOpen(join(this.#root, path), 'r', (notOpened, fd) => {
-      if (notOpened !== null) {
-        fail(notOpened);
-        return;
-      }
-      const buffer = new Uint8Array(length);
-      const finish = (failed: Failed, filled: number): void => {
-        fsClose(fd, (notClosed) => {
-          const error = failed ?? notClosed ?? null;
-          if (error !== null) fail(error);
-          else done(buffer.subarray(0, filled));
-        });
-      };
-      const readOn = (filled: number): void => {
-        if (filled === length) {
-          finish(null, filled);
-          return;
-        }
-        fsRead(fd, buffer, filled, length - filled, position + filled, (failed, count) => {
-          if (failed !== null || count === 0) finish(failed, filled);
-          else readOn(filled + count);
-        });
-      };
-      readOn(0);
-    });
+    readPiece(join(this.#root, path), position, length, (failed, bytes) =>
+      done(failed === null ? bytes : diskError('read', path, failed)),
+    );
   }
 
   list(directory: string): readonly string[] {
-    return this.#now('list', directory, () => {
-      try {
-        return readdirSync(join(this.#root, directory)).sort();
-      } catch (thrown) {
-        if (isMissing(thrown)) return [];
-        throw thrown;
-      }
-    });
+    return this.#now('list', directory, () => ifThere(() => fs.readdirSync(join(this.#root, directory)))?.sort() ?? []);
   }
 
   size(path: string): number | null {
@@ -113,7 +65,7 @@ export class NodeDisk implements Disk {
       const buffer = new Uint8Array(length);
       let filled = 0;
       for (let count = -1; count !== 0 && filled < length; filled += count) {
-        count = fsReadSync(fd, buffer, filled, length - filled, position + filled);
+        count = fs.readSync(fd, buffer, filled, length - filled, position + filled);
       }
       return buffer.subarray(0, filled);
     };
@@ -121,9 +73,7 @@ export class NodeDisk implements Disk {
   }
 
   runSync(ops: readonly DiskOp[]): void {
-    for (const op of ops) {
-      this.#now(op.kind, op.kind === 'rename' ? op.from : op.path, () => carryOutSync(this.#root, op));
-    }
+    for (const op of ops) this.#now(op.kind, pathOf(op), () => carryOutSync(this.#root, op));
   }
 
   /** Closes the files of lanes that have nothing to do. Call this when the process stops using the directory. */
@@ -155,6 +105,7 @@ class Lane {
   readonly #runs: Run[] = [];
   /** Open files by flags and path, in the order in which they were opened. */
   readonly #handles = new Map<string, number>();
+  readonly #carryOut = callbackify((op: DiskOp) => this.#perform(op));
 
   constructor(root: string, flushed?: (ms: number) => void) {
     this.#root = root;
@@ -163,16 +114,19 @@ class Lane {
 
   add(ops: readonly DiskOp[], done: DiskDone): void {
     this.#runs.push({ ops, done, next: 0 });
-    if (this.#runs.length > 1) return;
-    // A run without operations completes later, too.
-    if (ops.length === 0) setImmediate(() => this.#step());
-    else this.#step();
+    if (this.#runs.length === 1) this.#begin();
   }
 
   close(): void {
     if (this.#runs.length > 0) return;
-    for (const fd of this.#handles.values()) closeSync(fd);
+    for (const fd of this.#handles.values()) fs.closeSync(fd);
     this.#handles.clear();
+  }
+
+  #begin(): void {
+    // A run without operations completes later, too.
+    if (this.#runs[0]?.ops.length === 0) setImmediate(() => this.#step());
+    else this.#step();
   }
 
   #step(): void {
@@ -185,7 +139,7 @@ class Lane {
     }
     const after = run.ops[run.next + 1];
     const done = (failed: Failed): void => {
-      if (failed !== null) this.#complete(run, diskError(op.kind, op.kind === 'rename' ? op.from : op.path, failed));
+      if (failed !== null) this.#complete(run, diskError(op.kind, pathOf(op), failed));
       else this.#step();
     };
     if (DURABLE_FLAGS !== null && op.kind === 'write' && after?.kind === 'flush' && after.path === op.path) {
@@ -199,121 +153,99 @@ class Lane {
 
   #complete(run: Run, error: DiskError | null): void {
     this.#runs.shift();
-    const next = this.#runs[0];
     // The next run starts before this completion is reported, so that the disk does not wait for the work that follows from it.
-    if (next !== undefined) {
-      if (next.ops.length === 0) setImmediate(() => this.#step());
-      else this.#step();
-    }
+    this.#begin();
     run.done(error);
   }
 
-  #carryOut(op: DiskOp, done: (failed: Failed) => void): void {
-    switch (op.kind) {
-      case 'write':
-        this.#withHandle(op.path, done, (fd) => writeAll(fd, joined(op.chunks), op.position, done));
-        return;
-      case 'flush':
-        this.#withHandle(op.path, done, (fd) => this.#flush(fd, done));
-        return;
-      case 'preallocate':
-        this.#withHandle(op.path, done, (fd) => writeZeros(fd, op.from, op.to, done));
-        return;
-      case 'truncate':
-        this.#withHandle(op.path, done, (fd) => ftruncate(fd, op.size, done));
-        return;
-      case 'rename':
-        this.#forget(op.from, () => {
-          this.#forget(op.to, () => fsRename(this.#absolute(op.from), this.#absolute(op.to), done));
-        });
-        return;
-      case 'remove':
-        this.#forget(op.path, () =>
-          unlink(this.#absolute(op.path), (failed) => done(isMissing(failed) ? null : failed)),
-        );
-        return;
-      case 'makeDirectory':
-        mkdir(this.#absolute(op.path), { recursive: true }, (failed) => done(failed));
-        return;
-      case 'flushDirectory':
-        flushDirectory(this.#absolute(op.path), done);
-        return;
-      default:
-        assertNever(op);
-    }
-  }
-
-  #writeDurably(
-    { path, position, chunks }: DiskOp & { readonly kind: 'write' },
-    flags: number,
-    done: (failed: Failed) => void,
-  ): void {
-    const write = (fd: number): void => {
+  /** Every commit waits for this operation, so it uses no promises once the file is open. */
+  #writeDurably(op: DiskOp & { readonly kind: 'write' }, flags: number, done: (failed: Failed) => void): void {
+    const writeTo = (fd: number): void => {
       const startedMs = performance.now();
-      writeAll(fd, joined(chunks), position, (failed) => {
+      writeAll(fd, joined(op.chunks), op.position, (failed) => {
         this.#flushed?.(performance.now() - startedMs);
         done(failed);
       });
     };
-    this.#withHandle(path, done, write, flags);
+    const known = this.#handles.get(`${flags} ${op.path}`);
+    if (known !== undefined) writeTo(known);
+    else
+      callbackify(() => this.#handle(op.path, flags))((failed, fd) => (failed === null ? writeTo(fd) : done(failed)));
   }
 
-  #flush(fd: number, done: (failed: Failed) => void): void {
-    const startedMs = performance.now();
-    fdatasync(fd, (failed) => {
-      this.#flushed?.(performance.now() - startedMs);
-      done(failed);
-    });
-  }
-
-  #withHandle(
-    path: string,
-    failedToOpen: (failed: Failed) => void,
-    use: (fd: number) => void,
-    flags: number = WRITE_FLAGS,
-  ): void {
-    const key = `${flags} ${path}`;
-    const open = this.#handles.get(key);
-    if (open !== undefined) {
-      use(open);
-      return;
-    }
-    fsOpen(this.#absolute(path), flags, (failed, fd) => {
-      if (failed !== null) {
-        failedToOpen(failed);
-        return;
+  async #perform(op: DiskOp): Promise<unknown> {
+    const path = join(this.#root, pathOf(op));
+    switch (op.kind) {
+      case 'write':
+        return write(await this.#handle(op.path), joined(op.chunks), op.position);
+      case 'flush':
+        return this.#flush(await this.#handle(op.path));
+      case 'preallocate':
+        return writeZeros(await this.#handle(op.path), op.from, op.to);
+      case 'truncate':
+        return ftruncate(await this.#handle(op.path), op.size);
+      case 'rename':
+        await this.#forget(op.from);
+        await this.#forget(op.to);
+        return fs.promises.rename(path, join(this.#root, op.to));
+      case 'remove':
+        await this.#forget(op.path);
+        return fs.promises.unlink(path).catch((thrown) => (hasCode(thrown, 'ENOENT') ? null : Promise.reject(thrown)));
+      case 'makeDirectory':
+        return fs.promises.mkdir(path, { recursive: true });
+      case 'flushDirectory': {
+        const directory = await fs.promises.open(path, 'r');
+        return directory.sync().finally(() => directory.close());
       }
-      this.#handles.set(key, fd);
-      const oldest = this.#handles.keys().next().value;
-      if (this.#handles.size > MAX_HANDLES && oldest !== undefined) this.#close([oldest], () => use(fd));
-      else use(fd);
-    });
+      default:
+        return assertNever(op);
+    }
+  }
+
+  #flush(fd: number): Promise<void> {
+    const startedMs = performance.now();
+    return fdatasync(fd).finally(() => this.#flushed?.(performance.now() - startedMs));
+  }
+
+  /** Opens a file for writing, unless it is open already. */
+  async #handle(path: string, flags: number = WRITE_FLAGS): Promise<number> {
+    const key = `${flags} ${path}`;
+    const fd = this.#handles.get(key) ?? (await open(join(this.#root, path), flags));
+    this.#handles.set(key, fd);
+    const [oldest] = this.#handles.keys();
+    if (this.#handles.size > MAX_HANDLES && oldest !== undefined) await this.#close(oldest);
+    return fd;
   }
 
   /** Closes the handles of a file. */
-  #forget(path: string, then: () => void): void {
-    this.#close(
-      [WRITE_FLAGS, DURABLE_FLAGS].map((flags) => `${flags} ${path}`),
-      then,
-    );
+  async #forget(path: string): Promise<void> {
+    for (const flags of [WRITE_FLAGS, DURABLE_FLAGS]) await this.#close(`${flags} ${path}`);
   }
 
   /** A failed close is ignored: the flush before it would have failed too. */
-  #close([key, ...others]: readonly string[], then: () => void): void {
-    if (key === undefined) {
-      then();
-      return;
-    }
+  async #close(key: string): Promise<void> {
     const fd = this.#handles.get(key);
     this.#handles.delete(key);
-    const closeOthers = (): void => this.#close(others, then);
-    if (fd === undefined) closeOthers();
-    else fsClose(fd, closeOthers);
+    if (fd !== undefined) await close(fd).catch(() => {});
   }
+}
 
-  #absolute(path: string): string {
-    return join(this.#root, path);
+const readPiece = callbackify(async (path: string, position: number, length: number) => {
+  const file = await fs.promises.open(path, 'r');
+  try {
+    const buffer = new Uint8Array(length);
+    let filled = 0;
+    for (let count = -1; count !== 0 && filled < length; filled += count) {
+      count = (await file.read(buffer, filled, length - filled, position + filled)).bytesRead;
+    }
+    return buffer.subarray(0, filled);
+  } finally {
+    await file.close();
   }
+});
+
+function pathOf(op: DiskOp): string {
+  return op.kind === 'rename' ? op.from : op.path;
 }
 
 /** Joins the chunks for one system call: copying a group is cheaper than a vectored write of many small buffers. */
@@ -323,59 +255,42 @@ function joined(chunks: readonly Uint8Array[]): Uint8Array {
 }
 
 function writeAll(fd: number, bytes: Uint8Array, position: number, done: (failed: Failed) => void): void {
-  fsWrite(fd, bytes, 0, bytes.length, position, (failed, written) => {
+  fs.write(fd, bytes, 0, bytes.length, position, (failed, written) => {
     if (failed !== null || written === bytes.length) done(failed);
     else writeAll(fd, bytes.subarray(written), position + written, done);
   });
 }
 
-function writeZeros(fd: number, from: number, to: number, done: (failed: Failed) => void): void {
-  if (from >= to) {
-    done(null);
-    return;
-  }
-  const piece = ZEROS.subarray(0, Math.min(ZEROS.length, to - from));
-  writeAll(fd, piece, from, (failed) => {
-    if (failed !== null) done(failed);
-    else writeZeros(fd, from + piece.length, to, done);
-  });
-}
-
-function flushDirectory(path: string, done: (failed: Failed) => void): void {
-  fsOpen(path, 'r', (notOpened, fd) => {
-    if (notOpened !== null) {
-      done(notOpened);
-      return;
-    }
-    fsync(fd, (failed) => fsClose(fd, (notClosed) => done(failed ?? notClosed ?? null)));
-  });
+async function writeZeros(fd: number, from: number, to: number): Promise<void> {
+  for (let at = from; at < to; at += ZEROS.length) await write(fd, ZEROS.subarray(0, to - at), at);
 }
 
 function carryOutSync(root: string, op: DiskOp): void {
+  const path = join(root, pathOf(op));
   switch (op.kind) {
     case 'rename':
-      renameSync(join(root, op.from), join(root, op.to));
+      fs.renameSync(path, join(root, op.to));
       return;
     case 'remove':
-      rmSync(join(root, op.path), { force: true });
+      fs.rmSync(path, { force: true });
       return;
     case 'makeDirectory':
-      mkdirSync(join(root, op.path), { recursive: true });
+      fs.mkdirSync(path, { recursive: true });
       return;
     case 'flushDirectory':
-      withFile(join(root, op.path), 'r', fsyncSync);
+      withFile(path, 'r', fs.fsyncSync);
       return;
     case 'flush':
-      withFile(join(root, op.path), WRITE_FLAGS, fdatasyncSync);
+      withFile(path, WRITE_FLAGS, fs.fdatasyncSync);
       return;
     case 'truncate':
-      withFile(join(root, op.path), WRITE_FLAGS, (fd) => ftruncateSync(fd, op.size));
+      withFile(path, WRITE_FLAGS, (fd) => fs.ftruncateSync(fd, op.size));
       return;
     case 'write':
-      withFile(join(root, op.path), WRITE_FLAGS, (fd) => writeAllSync(fd, joined(op.chunks), op.position));
+      withFile(path, WRITE_FLAGS, (fd) => writeAllSync(fd, joined(op.chunks), op.position));
       return;
     case 'preallocate':
-      withFile(join(root, op.path), WRITE_FLAGS, (fd) => writeAllSync(fd, new Uint8Array(op.to - op.from), op.from));
+      withFile(path, WRITE_FLAGS, (fd) => writeAllSync(fd, new Uint8Array(op.to - op.from), op.from));
       return;
     default:
       assertNever(op);
@@ -383,17 +298,17 @@ function carryOutSync(root: string, op: DiskOp): void {
 }
 
 function withFile<T>(path: string, flags: string | number, use: (fd: number) => T): T {
-  const fd = openSync(path, flags);
+  const fd = fs.openSync(path, flags);
   try {
     return use(fd);
   } finally {
-    closeSync(fd);
+    fs.closeSync(fd);
   }
 }
 
 function writeAllSync(fd: number, bytes: Uint8Array, position: number): void {
   for (let written = 0; written < bytes.length; ) {
-    written += writeSync(fd, bytes, written, bytes.length - written, position + written);
+    written += fs.writeSync(fd, bytes, written, bytes.length - written, position + written);
   }
 }
 
@@ -401,7 +316,7 @@ function diskError(what: string, path: string, error: NodeJS.ErrnoException): Di
   return { code: isNoSpace(error) ? 'NO_SPACE' : 'IO', message: `${what} ${path}: ${error.message}` };
 }
 
-function isNoSpace(thrown: unknown): boolean {
+export function isNoSpace(thrown: unknown): boolean {
   return hasCode(thrown, 'ENOSPC') || hasCode(thrown, 'EDQUOT');
 }
 
@@ -409,19 +324,21 @@ function isNoSpace(thrown: unknown): boolean {
  * The file at a path; null: there is none. Throws for a path that leads through a file or in a circle. With Node's
  * `throwIfNoEntry` it depends on the release whether the first of these is an error.
  */
-export function statIfThere(path: string): Stats | null {
+export function statIfThere(path: string): fs.Stats | null {
+  return ifThere(() => fs.statSync(path));
+}
+
+/** null: the file or directory does not exist. */
+function ifThere<T>(read: () => T): T | null {
   try {
-    return statSync(path);
+    return read();
   } catch (thrown) {
-    if (isMissing(thrown)) return null;
+    if (hasCode(thrown, 'ENOENT')) return null;
     throw thrown;
   }
 }
 
-function isMissing(thrown: unknown): boolean {
-  return hasCode(thrown, 'ENOENT');
-}
-
-function hasCode(thrown: unknown, code: string): boolean {
+/** Whether a system call has failed with this error. */
+export function hasCode(thrown: unknown, code: string): boolean {
   return thrown instanceof Error && 'code' in thrown && thrown.code === code;
 }

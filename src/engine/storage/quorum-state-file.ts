@@ -12,7 +12,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { crc32c } from '../../base/crc32c.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch } from '../../base/ids.ts';
-import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
+import { parseUuid, ZERO_UUID } from '../../base/uuid.ts';
 import type { QuorumState } from '../../raft/events.ts';
 import { replaceFileOps } from './atomic-file.ts';
 import type { Disk, DiskError, DiskReader } from './disk.ts';
@@ -77,27 +77,23 @@ export class QuorumStateFile {
     if (next === null) return;
     this.#waiting = null;
     this.#busy = true;
-    this.#disk.run(
-      'state',
-      replaceFileOps(QUORUM_STATE, new TextEncoder().encode(formatQuorumState(next.state))),
-      (error) => {
-        if (error !== null && error.code !== 'NO_SPACE') {
-          this.#events.onError(error);
-          return;
-        }
-        this.#busy = false;
-        this.#hasSpace = error === null;
-        if (error !== null) {
-          // A later state replaces this one.
-          sometimes('storage: no space for the ballot');
-          this.#waiting ??= next;
-          this.#events.onNoSpace();
-          return;
-        }
-        this.#events.onSaved(next.version);
-        if (!this.#busy) this.#next();
-      },
-    );
+    this.#disk.run('state', replaceFileOps(QUORUM_STATE, formatQuorumState(next.state)), (error) => {
+      if (error !== null && error.code !== 'NO_SPACE') {
+        this.#events.onError(error);
+        return;
+      }
+      this.#busy = false;
+      this.#hasSpace = error === null;
+      if (error !== null) {
+        // A later state replaces this one.
+        sometimes('storage: no space for the ballot');
+        this.#waiting ??= next;
+        this.#events.onNoSpace();
+        return;
+      }
+      this.#events.onSaved(next.version);
+      if (!this.#busy) this.#next();
+    });
   }
 }
 
@@ -174,7 +170,7 @@ export function parseQuorumState(text: string): QuorumState {
     leaderId: leaderId === -1 ? null : leaderId,
     leaderEpoch,
     votedId: votedId === -1 ? null : votedId,
-    votedDirectoryId: directoryOrNull(votedDirectoryId),
+    votedDirectoryId: votedDirectoryId === ZERO_UUID ? null : votedDirectoryId,
   };
   if (isChecked && text !== formatQuorumState(state)) {
     fail(
@@ -182,10 +178,6 @@ export function parseQuorumState(text: string): QuorumState {
     );
   }
   return state;
-}
-
-function directoryOrNull(id: Uuid): Uuid | null {
-  return id === ZERO_UUID ? null : id;
 }
 
 function fieldsOf(text: string): Readonly<Record<string, unknown>> {

@@ -13,7 +13,7 @@ import { replaceFileOps } from './atomic-file.ts';
 import { baseSnapshotId, writeBaseSnapshot } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
 import type { FoldedDirectory } from './folded-directory.ts';
-import { CLEAN_MARKER, LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf } from './layout.ts';
+import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf } from './layout.ts';
 
 const MARKER = CLEAN_MARKER.slice(LOG_DIRECTORY.length + 1);
 
@@ -48,7 +48,7 @@ export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number): v
   const names = disk.list(LOG_DIRECTORY);
   // The marker of a clean stop is moved first: with it, a shorter log would count as damaged.
   const old = [...names.filter((name) => name === MARKER), ...names.filter(isOfTheOldLog).reverse()];
-  disk.runSync(replaceFileOps(plan.auditFile, new TextEncoder().encode(audit(plan, old, wallMs))));
+  disk.runSync(replaceFileOps(plan.auditFile, audit(plan, old, wallMs)));
   disk.runSync([
     { kind: 'makeDirectory', path: asideDirectory },
     { kind: 'flushDirectory', path: '' },
@@ -64,7 +64,7 @@ export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number): v
     disk.runSync([
       { kind: 'rename', from: `${LOG_DIRECTORY}/${name}`, to: `${asideDirectory}/${name}` },
       { kind: 'flushDirectory', path: asideDirectory },
-      { kind: 'flushDirectory', path: LOG_DIRECTORY },
+      FLUSH_LOG_DIRECTORY,
     ]);
   }
 }

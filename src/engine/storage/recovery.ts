@@ -18,22 +18,18 @@
 import { sometimes } from '../../base/coverage.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
-import { BATCH_HEADER_BYTES, type BatchHeader, decodeBatch, foreignFormat } from '../../schema/bytes/batch.ts';
-import { highestMark, scanBatch } from './batch-scan.ts';
+import type { EpochStart } from '../../raft/epoch-history.ts';
+import type { PlacedControlRecord } from '../../raft/voter-history.ts';
+import { BATCH_HEADER_BYTES, decodeBatch, foreignFormat } from '../../schema/bytes/batch.ts';
+import { highestMark, readCleanMarker, scanBatch } from './batch-scan.ts';
 import { ChunkedFile } from './chunked-file.ts';
-import { readCleanMarker } from './clean-marker.ts';
 import type { Disk } from './disk.ts';
 import { fromLaterRelease, laterLevel } from './later-release.ts';
-import { CLEAN_MARKER, LOG_DIRECTORY, segmentBaseOffset, segmentPath } from './layout.ts';
+import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, LOG_DIRECTORY, segmentPath } from './layout.ts';
+import { listSegments } from './log-inspection.ts';
 import type { ResolvedLogOptions } from './log-options.ts';
 import { Segment } from './segment.ts';
-import {
-  type BadSnapshot,
-  controlRecordsOf,
-  findNewestSnapshot,
-  type PlacedControlRecord,
-  removeSnapshotLeftovers,
-} from './snapshot-files.ts';
+import { type BadSnapshot, controlRecordsOf, findNewestSnapshot, removeSnapshotLeftovers } from './snapshot-files.ts';
 import { TailCache } from './tail-cache.ts';
 import { UnprovenTail } from './unproven-tail.ts';
 
@@ -55,12 +51,6 @@ export interface RecoveryReport {
   readonly logReplaced: boolean;
   /** Snapshot files that cannot be read, each with the reason. Their records are in the log. */
   readonly badSnapshots: readonly string[];
-}
-
-/** The first offset of an epoch. */
-export interface EpochStart {
-  readonly epoch: Epoch;
-  readonly startOffset: Offset;
 }
 
 /** The log as found on disk. */
@@ -112,7 +102,7 @@ export function recoverLog(disk: Disk, options: ResolvedLogOptions): RecoveredLo
     snapshotId,
     controlRecords: [
       ...(newest === null ? [] : controlRecordsOf(newest)),
-      ...(restart ? [] : recordsFrom(scan.controlRecords, snapshotId)),
+      ...(restart ? [] : scan.controlRecords.filter(({ offset }) => offset >= (snapshotId?.offset ?? 0))),
     ],
     cleanMarker,
     report: {
@@ -156,7 +146,7 @@ function makeDurable(disk: Disk, scan: Scan): void {
   // A clean stop writes its marker after the last flush: then everything is durable.
   if (scan.markedEnd === null) disk.runSync(scan.unproven.writeAgain());
   if (last !== undefined) disk.runSync([{ kind: 'flush', path: last.path }]);
-  disk.runSync([{ kind: 'flushDirectory', path: LOG_DIRECTORY }]);
+  disk.runSync([FLUSH_LOG_DIRECTORY]);
 }
 
 function isReplaced(scan: Scan, snapshotId: OffsetAndEpoch): boolean {
@@ -171,18 +161,8 @@ function isReplaced(scan: Scan, snapshotId: OffsetAndEpoch): boolean {
  */
 function removeSegments(disk: Disk, scan: Scan): void {
   for (const path of [CLEAN_MARKER, ...scan.segments.map((segment) => segment.path).reverse()]) {
-    disk.runSync([
-      { kind: 'remove', path },
-      { kind: 'flushDirectory', path: LOG_DIRECTORY },
-    ]);
+    disk.runSync([{ kind: 'remove', path }, FLUSH_LOG_DIRECTORY]);
   }
-}
-
-function recordsFrom(
-  records: readonly PlacedControlRecord[],
-  snapshotId: OffsetAndEpoch | null,
-): PlacedControlRecord[] {
-  return records.filter(({ offset }) => offset >= (snapshotId?.offset ?? 0));
 }
 
 /** One pass over all segments. */
@@ -191,7 +171,7 @@ class Scan {
   readonly epochs: EpochStart[] = [];
   readonly controlRecords: PlacedControlRecord[] = [];
   readonly cache: TailCache;
-  readonly unproven: UnprovenTail = new UnprovenTail();
+  readonly unproven = new UnprovenTail();
   endOffset = 0 as Offset;
   lastBodyCrc = 0;
   batches = 0;
@@ -210,8 +190,7 @@ class Scan {
   }
 
   run(): void {
-    const bases = this.#disk.list(LOG_DIRECTORY).flatMap((name) => segmentBaseOffset(name) ?? []);
-    bases.sort((a, b) => a - b);
+    const bases = listSegments(this.#disk);
     for (const [index, base] of bases.entries()) {
       if (index === 0) this.endOffset = base;
       else if (base !== this.endOffset) {
@@ -219,10 +198,13 @@ class Scan {
       }
       this.#segment(base, index === bases.length - 1);
     }
-    if (this.markedEnd !== null && bases.length > 0 && this.markedEnd !== this.endOffset) {
-      const path = segmentPath(bases.at(-1) ?? (0 as Offset));
-      const { size } = this.segments.at(-1) ?? { size: 0 };
-      throw corrupt(path, size, `the log was closed at offset ${this.markedEnd}, but ends at ${this.endOffset}`);
+    const last = this.segments.at(-1);
+    if (this.markedEnd !== null && last !== undefined && this.markedEnd !== this.endOffset) {
+      throw corrupt(
+        last.path,
+        last.size,
+        `the log was closed at offset ${this.markedEnd}, but ends at ${this.endOffset}`,
+      );
     }
   }
 
@@ -254,11 +236,7 @@ class Scan {
       bodyCrc: this.lastBodyCrc,
     });
     if (typeof found === 'string') return found;
-    this.#take(found.bytes, found.header, segment, isLast);
-    return null;
-  }
-
-  #take(bytes: Uint8Array, header: BatchHeader, segment: Segment, isLast: boolean): void {
+    const { bytes, header } = found;
     const { baseOffset, endOffset, epoch, bodyCrc } = header;
     const level = laterLevel(header);
     if (level !== null) throw fromLaterRelease(segment.path, segment.size, level);
@@ -269,11 +247,12 @@ class Scan {
     this.lastBodyCrc = bodyCrc;
     this.batches++;
     // All earlier segments were flushed before the last one was begun.
-    if (!isLast) return;
+    if (!isLast) return null;
     const kept = bytes.slice();
     this.unproven.add(segment.path, position, header, kept);
     this.cache.add({ baseOffset, endOffset, bodyCrc, bytes: kept });
     this.cache.trim(endOffset);
+    return null;
   }
 
   #control(bytes: Uint8Array, segment: Segment, baseOffset: Offset): void {

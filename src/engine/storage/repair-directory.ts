@@ -100,7 +100,7 @@ export function repairDirectory(
   if (!plan.isResumed) {
     const account = { repairedAt: new Date(wallMs).toISOString(), ...identity, newDirectoryId };
     const text = `${JSON.stringify({ ...account, moved: { to: asideDirectory, files: plan.files } }, null, 2)}\n`;
-    disk.runSync(replaceFileOps(plan.auditFile, new TextEncoder().encode(text)));
+    disk.runSync(replaceFileOps(plan.auditFile, text));
   }
   const inside = `${asideDirectory}/${LOG_DIRECTORY}`;
   disk.runSync([

@@ -4,8 +4,7 @@ import { type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
 import type { VoterSet } from '../../raft/voters.ts';
-import type { BaseSnapshot } from './base-snapshot.ts';
-import { baseSnapshotId } from './base-snapshot.ts';
+import { type BaseSnapshot, baseSnapshotId } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
 import { readSnapshotAt } from './snapshot-files.ts';
 

@@ -26,7 +26,8 @@ export class Segment {
   #size = 0;
   /** Size of the file, including reserved zeros. Writes must stay below it. */
   allocated: number;
-  readonly #interval: number;
+  /** The approximate number of bytes between two entries of the index. */
+  readonly indexInterval: number;
   #offsets: number[] = [];
   #positions: number[] = [];
   #bodyCrcs: number[] = [];
@@ -36,16 +37,11 @@ export class Segment {
     this.baseOffset = baseOffset;
     this.#endOffset = baseOffset;
     this.allocated = allocated;
-    this.#interval = indexIntervalBytes;
+    this.indexInterval = indexIntervalBytes;
   }
 
   get endOffset(): Offset {
     return this.#endOffset;
-  }
-
-  /** The approximate number of bytes between two entries of the index. */
-  get indexInterval(): number {
-    return this.#interval;
   }
 
   /** Size of all batches. */
@@ -59,7 +55,7 @@ export class Segment {
       broken(`segment 1: a batch at ${baseOffset} does not follow ${this.#endOffset}`);
     const position = this.#size;
     const lastIndexed = this.#positions.at(-1);
-    if (lastIndexed === undefined || position - lastIndexed >= this.#interval) {
+    if (lastIndexed === undefined || position - lastIndexed >= this.indexInterval) {
       this.#offsets.push(baseOffset);
       this.#positions.push(position);
       this.#bodyCrcs.push(bodyCrc);

@@ -7,10 +7,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
-import { compareOffsetAndEpoch } from '../../base/ids.ts';
+import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
-import type { KRaftVersionRecord, VotersRecord } from '../../raft/records.ts';
+import type { PlacedControlRecord } from '../../raft/voter-history.ts';
 import {
   SnapshotDecoder,
   SnapshotEncoder,
@@ -18,11 +17,17 @@ import {
   type SnapshotHeadToWrite,
   type SnapshotPart,
 } from '../../schema/bytes/snapshot.ts';
-import type { Disk, DiskError, DiskOp, DiskReader } from './disk.ts';
+import type { Disk, DiskDone, DiskError, DiskOp, DiskReader } from './disk.ts';
 import { refuseLaterRelease } from './later-release.ts';
-import { LOG_DIRECTORY, PART_SUFFIX, snapshotIdOf, snapshotPath, TEMPORARY_SUFFIX } from './layout.ts';
+import {
+  FLUSH_LOG_DIRECTORY,
+  LOG_DIRECTORY,
+  PART_SUFFIX,
+  snapshotIdOf,
+  snapshotPath,
+  TEMPORARY_SUFFIX,
+} from './layout.ts';
 
-const FLUSH_LOG_DIRECTORY: DiskOp = { kind: 'flushDirectory', path: LOG_DIRECTORY };
 /** Number of bytes that are written or read at once. */
 const PIECE_BYTES = 1024 * 1024;
 
@@ -43,13 +48,7 @@ export interface BadSnapshot {
   readonly why: string;
 }
 
-/** A control record about the voters, and its offset. Records from a snapshot count as just before its end. */
-export interface PlacedControlRecord {
-  readonly offset: number;
-  readonly record: KRaftVersionRecord | VotersRecord;
-}
-
-/** The control records in a snapshot. */
+/** The control records in a snapshot. They count as just before its end. */
 export function controlRecordsOf({ id, head }: FoundSnapshot): PlacedControlRecord[] {
   const records = [head.kraftVersion, head.voters];
   return records.flatMap((record) => (record === null ? [] : [{ offset: id.offset - 1, record }]));
@@ -83,10 +82,8 @@ export function findNewestSnapshot(
 export function checkSnapshot(disk: DiskReader, id: OffsetAndEpoch, chunkBytes: number): SnapshotHead {
   const path = snapshotPath(id);
   const head = decodeFile(disk, path, new SnapshotDecoder(id.epoch, 'head'), chunkBytes, () => undefined);
-  return asCorrupt(path, () => {
-    checkEnd(id, head);
-    return head;
-  });
+  asCorrupt(path, () => checkEnd(id, head));
+  return head;
 }
 
 /** Reads a snapshot file from start to end in pieces; throws CORRUPT with its name. For start-up. */
@@ -132,11 +129,7 @@ function decodeFile(
   for (let position = 0; ; ) {
     const bytes = disk.readSync(path, position, chunkBytes);
     position += bytes.length;
-    const parts = asCorrupt(path, () => {
-      if (bytes.length > 0) return decoder.push(bytes);
-      decoder.end();
-      return null;
-    });
+    const parts = partsOf(path, decoder, bytes);
     if (parts === null) break;
     for (const part of parts) {
       if (part.kind === 'head') head = part.head;
@@ -145,6 +138,13 @@ function decodeFile(
   }
   assert(head !== null, 'a snapshot that ends has begun');
   return head;
+}
+
+/** The parts that the next bytes of a file complete; null: there are no more bytes, and the file is valid. Throws CORRUPT. */
+function partsOf(path: string, decoder: SnapshotDecoder, bytes: Uint8Array): SnapshotPart[] | null {
+  if (bytes.length > 0) return asCorrupt(path, () => decoder.push(bytes));
+  asCorrupt(path, () => decoder.end());
+  return null;
 }
 
 /** All records of a file in snapshot format; throws CORRUPT with its name. For small files (bootstrap). */
@@ -168,11 +168,7 @@ export function removeSnapshotLeftovers(disk: Disk): void {
 }
 
 /** Removes snapshots; calls back when that is durable. */
-export function removeSnapshots(
-  disk: Disk,
-  ids: readonly OffsetAndEpoch[],
-  done: (error: DiskError | null) => void,
-): void {
+export function removeSnapshots(disk: Disk, ids: readonly OffsetAndEpoch[], done: DiskDone): void {
   const removals = ids.map((id): DiskOp => ({ kind: 'remove', path: snapshotPath(id) }));
   disk.run('snapshot', [...removals, FLUSH_LOG_DIRECTORY], done);
 }
@@ -199,25 +195,20 @@ export class SnapshotReader {
    */
   next(done: (parts: readonly SnapshotPart[] | null | QuorateError) => void): void {
     assert(!this.#ended, 'nothing is read after the end');
-    this.#disk.read(this.#path, this.#position, this.#chunkBytes, (result) => done(this.#take(result)));
+    this.#disk.read(this.#path, this.#position, this.#chunkBytes, (result) => {
+      const parts = this.#take(result);
+      this.#ended = parts === null || parts instanceof QuorateError;
+      done(parts);
+    });
   }
 
   #take(result: Uint8Array | DiskError): readonly SnapshotPart[] | null | QuorateError {
-    if (!(result instanceof Uint8Array)) {
-      this.#ended = true;
-      return new QuorateError('KAFKA_STORAGE_ERROR', result.message);
-    }
+    if (!(result instanceof Uint8Array)) return new QuorateError('KAFKA_STORAGE_ERROR', result.message);
+    this.#position += result.length;
     try {
-      return asCorrupt(this.#path, () => {
-        this.#position += result.length;
-        if (result.length > 0) return this.#decoder.push(result);
-        this.#ended = true;
-        this.#decoder.end();
-        return null;
-      });
+      return partsOf(this.#path, this.#decoder, result);
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
-      this.#ended = true;
       return thrown;
     }
   }
@@ -243,35 +234,38 @@ class PartFile {
     this.#run([{ kind: 'remove', path: this.#path }], 0);
   }
 
-  /** Number of bytes that have not reached the file. */
+  /** Number of bytes that have not reached the file yet: pause if there are too many. */
   get waitingBytes(): number {
     return this.#waitingBytes + this.#gathered;
   }
 
+  /** Size of the file so far: the position of the next bytes. */
   get size(): number {
     return this.#position + this.#gathered;
   }
 
-  write(bytes: Uint8Array): void {
+  protected write(bytes: Uint8Array): void {
     this.#chunks.push(bytes);
     this.#gathered += bytes.length;
     if (this.#gathered >= PIECE_BYTES) this.#flushChunks();
   }
 
   /** Makes everything durable under the temporary name. */
-  seal(done: (error: DiskError | null) => void): void {
+  seal(done: DiskDone): void {
     this.#flushChunks();
     this.#disk.run('snapshot', [{ kind: 'flush', path: this.#path }], (error) => done(this.#error ?? error));
   }
 
-  publish(done: (error: DiskError | null) => void): void {
+  /** Gives the sealed file its name, durably. */
+  publish(done: DiskDone): void {
     const rename: DiskOp = { kind: 'rename', from: this.#path, to: snapshotPath(this.id) };
     this.#disk.run('snapshot', [rename, FLUSH_LOG_DIRECTORY], done);
   }
 
-  abandon(done: (error: DiskError | null) => void): void {
+  /** Drops the file. If that fails, the next start removes it. */
+  abandon(): void {
     this.#chunks = [];
-    this.#disk.run('snapshot', [{ kind: 'remove', path: this.#path }, FLUSH_LOG_DIRECTORY], done);
+    this.#disk.run('snapshot', [{ kind: 'remove', path: this.#path }, FLUSH_LOG_DIRECTORY], () => {});
   }
 
   #flushChunks(): void {
@@ -297,81 +291,41 @@ class PartFile {
  * Writes this node's own snapshot: call `add` in canonical order, then `seal`, and `publish` once the stable offset has
  * reached its end. Errors are reported by `seal` or `publish`; then call `abandon`.
  */
-export class SnapshotWriter {
-  readonly #file: PartFile;
+export class SnapshotWriter extends PartFile {
   readonly #encoder: SnapshotEncoder;
 
   constructor(disk: Disk, id: OffsetAndEpoch, head: Omit<SnapshotHeadToWrite, 'epoch' | 'endOffset'>) {
-    this.#file = new PartFile(disk, id);
+    super(disk, id);
     this.#encoder = new SnapshotEncoder({ ...head, epoch: id.epoch, endOffset: id.offset });
-    this.#file.write(this.#encoder.start());
-  }
-
-  get id(): OffsetAndEpoch {
-    return this.#file.id;
-  }
-
-  /** Number of bytes that have not reached the file yet: wait if there are too many. */
-  get waitingBytes(): number {
-    return this.#file.waitingBytes;
-  }
-
-  /** Size of the file so far. */
-  get size(): number {
-    return this.#file.size;
+    this.write(this.#encoder.start());
   }
 
   /** Adds one batch of records. */
   add(records: readonly MetadataRecord[]): void {
-    this.#file.write(this.#encoder.add(records));
+    this.write(this.#encoder.add(records));
   }
 
   /** Ends the content and makes it durable under the temporary name. */
-  seal(done: (error: DiskError | null) => void): void {
-    this.#file.write(this.#encoder.finish());
-    this.#file.seal(done);
-  }
-
-  /** Gives the sealed file its name, durably. */
-  publish(done: (error: DiskError | null) => void): void {
-    this.#file.publish(done);
-  }
-
-  /** Drops the file. */
-  abandon(done: (error: DiskError | null) => void): void {
-    this.#file.abandon(done);
+  override seal(done: DiskDone): void {
+    this.write(this.#encoder.finish());
+    super.seal(done);
   }
 }
 
 /** Receives a snapshot from another node, checks it on the way, and gives it its name. */
-export class SnapshotReceiver {
-  readonly #file: PartFile;
+export class SnapshotReceiver extends PartFile {
   readonly #decoder: SnapshotDecoder;
   #head: SnapshotHead | null = null;
 
   constructor(disk: Disk, id: OffsetAndEpoch) {
-    this.#file = new PartFile(disk, id);
+    super(disk, id);
     this.#decoder = new SnapshotDecoder(id.epoch, 'head');
-  }
-
-  get id(): OffsetAndEpoch {
-    return this.#file.id;
-  }
-
-  /** Number of bytes received: the position of the next chunk. */
-  get size(): number {
-    return this.#file.size;
-  }
-
-  /** Number of bytes that have not reached the file yet: request no more if there are too many. */
-  get waitingBytes(): number {
-    return this.#file.waitingBytes;
   }
 
   /** Adds the next bytes of the file; throws MALFORMED_MESSAGE. */
   add(bytes: Uint8Array): void {
     for (const part of this.#decoder.push(bytes)) if (part.kind === 'head') this.#head = part.head;
-    this.#file.write(bytes.slice());
+    this.write(bytes.slice());
   }
 
   /** Call this when all bytes are here: checks that the file is complete (throws MALFORMED_MESSAGE), makes it durable, and names it. */
@@ -380,15 +334,10 @@ export class SnapshotReceiver {
     const head = this.#head;
     assert(head !== null, 'a snapshot that ends has begun');
     checkEnd(this.id, head);
-    this.#file.seal((error) => {
+    this.seal((error) => {
       if (error !== null) done(error);
-      else this.#file.publish((failed) => done(failed ?? head));
+      else this.publish((failed) => done(failed ?? head));
     });
-  }
-
-  /** Drops the file. */
-  abandon(done: (error: DiskError | null) => void): void {
-    this.#file.abandon(done);
   }
 }
 

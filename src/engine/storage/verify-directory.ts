@@ -10,7 +10,7 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { QuorumState } from '../../raft/events.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
-import { readCleanMarker } from './clean-marker.ts';
+import { readCleanMarker } from './batch-scan.ts';
 import type { DiskReader } from './disk.ts';
 import { laterLevel } from './later-release.ts';
 import {

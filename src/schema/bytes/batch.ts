@@ -112,8 +112,7 @@ export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
 /** Reads and checks the header at `at`; throws MALFORMED_MESSAGE. The payload need not be there yet. */
 export function readBatchHeader(bytes: Uint8Array, at = 0): BatchHeader {
   const header = tryReadBatchHeader(bytes, at);
-  if (typeof header === 'string')
-    throw new QuorateError('MALFORMED_MESSAGE', `${header} (byte ${at} of ${bytes.length})`);
+  if (typeof header === 'string') throw malformed(header, at, bytes);
   return header;
 }
 
@@ -224,13 +223,6 @@ export function stampDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): vo
   setUint32(bytes, 0, crc32c(bytes, 4, BATCH_HEADER_BYTES));
 }
 
-/** A copy of the batch with another durable end offset. */
-export function withDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): Uint8Array {
-  const copy = bytes.slice();
-  stampDurableEnd(copy, durableEndOffset);
-  return copy;
-}
-
 /**
  * Decodes a whole batch whose checksums have been checked. The result does not refer to `bytes`. Throws
  * MALFORMED_MESSAGE if the records do not match the header.
@@ -246,6 +238,14 @@ export function decodeBatch(bytes: Uint8Array): DecodedBatch {
   }
   const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = header;
   return { kind: 'records', batch: { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records }, header };
+}
+
+/** Like {@link decodeBatch}, for readers of metadata: a control batch has no records, but keeps its offsets. */
+export function decodeMetadataBatch(bytes: Uint8Array): RecordBatch {
+  const decoded = decodeBatch(bytes);
+  if (decoded.kind === 'records') return decoded.batch;
+  const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = decoded.header;
+  return { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records: [] };
 }
 
 function decodeControl(bytes: Uint8Array, header: BatchHeader): AnyControlRecord[] {

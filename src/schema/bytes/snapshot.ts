@@ -103,6 +103,17 @@ export class SnapshotEncoder {
   }
 }
 
+/** The pieces of a whole snapshot file, with one batch for each list of records that is not empty. */
+export function* encodeSnapshot(
+  head: SnapshotHeadToWrite,
+  content: Iterable<readonly MetadataRecord[]>,
+): Generator<Uint8Array, void> {
+  const encoder = new SnapshotEncoder(head);
+  yield encoder.start();
+  for (const records of content) if (records.length > 0) yield encoder.add(records);
+  yield encoder.finish();
+}
+
 /** A decoded part of a snapshot file. */
 export type SnapshotPart =
   | { readonly kind: 'head'; readonly head: SnapshotHead }

@@ -9,8 +9,8 @@ import {
   readBatchHeader,
   sealBatch,
   splitBatches,
+  stampDurableEnd,
   type UnsealedBatch,
-  withDurableEnd,
 } from '../../../src/schema/bytes/batch.ts';
 import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
@@ -92,7 +92,8 @@ describe('batch', () => {
 
   it('durable end: written anew: only the local part changes', () => {
     const bytes = sealed([NO_OP]);
-    const stamped = withDurableEnd(bytes, 9 as never);
+    const stamped = bytes.slice();
+    stampDurableEnd(stamped, 9 as never);
     expect(checkBatch(stamped)).toEqual({ ...checkBatch(bytes), durableEndOffset: 9 });
     expect(stamped.subarray(16)).toEqual(bytes.subarray(16));
     expect(readBatchHeader(bytes).durableEndOffset).toBe(7);
