@@ -12,12 +12,16 @@ import { type FramedStreamName, type FrameKind, PeerFrames } from './peer-frames
 
 const NOTHING = new Uint8Array(0);
 
-export interface FramedConnectionEvents {
+/** What a connection reports to its owner. */
+export interface PeerConnectionEvents {
   ready(): void;
   /** Throws if the frame is invalid: the connection ends. */
   frame(stream: FramedStreamName, bytes: Buffer): void;
-  /** The connection failed or broke. `wasAccepted`: the other side had answered the greeting, and has not refused this node since. */
+  /** The connection failed or broke. `wasAccepted`: the other side had accepted this node, and has not refused it since. */
   ended(wasAccepted: boolean, reason: string): void;
+}
+
+export interface FramedConnectionEvents extends PeerConnectionEvents {
   /** The other side supports only gRPC. */
   unknown(): void;
 }

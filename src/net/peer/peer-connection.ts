@@ -4,24 +4,17 @@
  * `ended` exactly once unless its owner closes it.
  */
 import { type ChannelOptions, type ClientDuplexStream, connectivityState, type ServiceError } from '@grpc/grpc-js';
+import { messageOf } from '../../base/error.ts';
 import type { ChannelTls } from '../channel/channel-tls.ts';
 import { ClientChannel } from '../channel/client-channel.ts';
 import { MAX_PEER_MESSAGE_BYTES, type PeerOptions } from '../channel/options.ts';
 import { type BytesMethod, RAFT_SERVICE } from '../channel/service-definitions.ts';
 import { wordsOf } from '../channel/status.ts';
 import { asBuffer } from '../channel/stream-writer.ts';
+import type { PeerConnectionEvents } from './framed-connection.ts';
 import type { RaftStreamName } from './raft-messages.ts';
 
 const METHODS: Readonly<Record<RaftStreamName, BytesMethod>> = { fetch: RAFT_SERVICE.Fetch, epoch: RAFT_SERVICE.Epoch };
-
-/** What a connection reports to its owner. */
-export interface PeerConnectionEvents {
-  ready(): void;
-  /** A response frame. Throws if it is invalid: the connection ends. */
-  frame(stream: RaftStreamName, bytes: Uint8Array): void;
-  /** The connection failed or broke. `wasAccepted`: the other side had accepted at least one stream. */
-  ended(wasAccepted: boolean, reason: string): void;
-}
 
 type RaftCall = ClientDuplexStream<Buffer, Buffer>;
 
@@ -58,7 +51,8 @@ export class PeerConnection {
     if (this.#closed) return;
     const state = this.#channel.state(true);
     if (state === connectivityState.READY) {
-      this.#watchForBreak();
+      // Notices a broken connection even while no stream is open.
+      this.#channel.onceNot(state, Number.POSITIVE_INFINITY, () => this.#end('connection lost'));
       this.#events.ready();
     } else if (state === connectivityState.TRANSIENT_FAILURE || state === connectivityState.SHUTDOWN) {
       // Only a call gets the error of a failed TLS handshake. It fails at once.
@@ -70,11 +64,6 @@ export class PeerConnection {
         else this.#awaitReady(deadline);
       });
     }
-  }
-
-  /** Notices a broken connection even while no stream is open. */
-  #watchForBreak(): void {
-    this.#channel.onceNot(connectivityState.READY, Number.POSITIVE_INFINITY, () => this.#end('connection lost'));
   }
 
   #open(stream: RaftStreamName, deadline?: Date): RaftCall {
@@ -96,7 +85,7 @@ export class PeerConnection {
     } catch (error) {
       // After an invalid frame there is a pause, as if the other side could not be reached.
       this.#accepted = false;
-      this.#end(error instanceof Error ? error.message : String(error));
+      this.#end(messageOf(error));
     }
   }
 

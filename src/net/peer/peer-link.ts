@@ -7,15 +7,14 @@
  * 3. After other failures there is a short, growing pause. Requests wait for its end.
  * 4. A controller of an earlier release may answer that it does not know a request. That request fails, and the connection stays.
  */
-import { assertNever } from '../../base/assert.ts';
 import type { Bound } from '../../base/bound.ts';
 import type { CorrelationId } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
 import type { ChannelTls } from '../channel/channel-tls.ts';
 import type { PeerOptions } from '../channel/options.ts';
 import { GREETINGS } from '../port/first-words.ts';
-import { FramedConnection } from './framed-connection.ts';
-import { PeerConnection, type PeerConnectionEvents } from './peer-connection.ts';
+import { FramedConnection, type PeerConnectionEvents } from './framed-connection.ts';
+import { PeerConnection } from './peer-connection.ts';
 import { decodeResponseFrame, encodeRequestFrame, raftStreamOf } from './raft-messages.ts';
 
 /** What a link reports to its owner, never from within a call of the link. */
@@ -57,7 +56,7 @@ export class PeerLink {
   /** Requests in flight, by their number on the wire. */
   readonly #outstanding = new Map<number, Outgoing & { readonly sentMs: number }>();
   /** Requests that wait for a connection. */
-  #waiting: Outgoing[] = [];
+  readonly #waiting: Outgoing[] = [];
 
   /** `bound` limits the requests that wait or are in flight. */
   constructor(address: string, tls: ChannelTls, options: PeerOptions, bound: Bound, events: PeerLinkEvents) {
@@ -90,29 +89,14 @@ export class PeerLink {
   close(): void {
     this.#leaveState();
     this.#state = { kind: 'closed' };
-    this.#outstanding.clear();
-    this.#waiting = [];
+    this.#takeAll();
   }
 
   #deliver(outgoing: Outgoing): void {
     const state = this.#state;
-    switch (state.kind) {
-      case 'ready':
-        this.#send(state.connection, outgoing);
-        return;
-      case 'idle':
-        this.#waiting.push(outgoing);
-        this.#connect(false);
-        return;
-      case 'connecting':
-      case 'pausing':
-        this.#waiting.push(outgoing);
-        return;
-      case 'closed':
-        return;
-      default:
-        assertNever(state);
-    }
+    if (state.kind === 'ready') this.#send(state.connection, outgoing);
+    else this.#waiting.push(outgoing);
+    if (state.kind === 'idle') this.#connect(false);
   }
 
   #send(connection: Connection, { correlationId, request }: Outgoing): void {
@@ -164,9 +148,7 @@ export class PeerLink {
 
   #ready(connection: Connection): void {
     this.#state = { kind: 'ready', connection };
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const outgoing of waiting) this.#send(connection, outgoing);
+    for (const outgoing of this.#waiting.splice(0)) this.#send(connection, outgoing);
   }
 
   #receive(bytes: Uint8Array): void {
@@ -203,9 +185,8 @@ export class PeerLink {
   }
 
   #takeAll(): Outgoing[] {
-    const all = [...this.#outstanding.values(), ...this.#waiting];
+    const all = [...this.#outstanding.values(), ...this.#waiting.splice(0)];
     this.#outstanding.clear();
-    this.#waiting = [];
     return all;
   }
 }

@@ -9,7 +9,7 @@
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
-import { failure } from '../../base/error.ts';
+import { type Failure, failure } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { RaftInbox } from '../../engine/driver/ports.ts';
 import type { ReplyTo } from '../../raft/events.ts';
@@ -54,8 +54,20 @@ export interface RaftCall {
   getPeer(): string;
 }
 
+/** One stream of one other controller. */
+interface Stream {
+  readonly name: RaftStreamName;
+  readonly call: RaftCall;
+  readonly inbox: RaftInbox;
+  readonly bound: Bound;
+  readonly unanswered: Set<ReplyTo>;
+  /** Number of responses that are being sent. */
+  unsent: number;
+  isClosed: boolean;
+}
+
 interface Waiting {
-  readonly stream: RaftStream;
+  readonly stream: Stream;
   readonly correlationId: number;
 }
 
@@ -67,7 +79,7 @@ export class RaftStreams {
   #inbox: RaftInbox | null = null;
   #nextReplyTo = 1;
   readonly #waiting = new Map<ReplyTo, Waiting>();
-  readonly #open = new Set<RaftStream>();
+  readonly #open = new Set<Stream>();
   #isCutOff = false;
 
   constructor(log: GrpcLog) {
@@ -82,170 +94,110 @@ export class RaftStreams {
   /** Serves one call of `Fetch` or `Epoch`. */
   serve(name: RaftStreamName, call: RaftCall, bounds: RaftStreamBounds): void {
     const inbox = this.#inbox;
-    if (inbox === null) {
-      call.emit('error', failedCall(failure('SHUTTING_DOWN', 'this controller does not take part in the quorum now')));
-      return;
-    }
-    if (this.#isCutOff) {
-      call.emit('error', failedCall(CUT_OFF));
-      return;
-    }
-    if (!bounds.streams.admits(this.#open.size)) {
-      const message = `${bounds.streams.limit} streams of controllers are served already`;
-      call.emit('error', failedCall(failure('OVERLOADED', message)));
-      return;
-    }
-    this.#open.add(new RaftStream(name, call, inbox, bounds.requests, this.#log, this));
+    const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
+    if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller does not take part in the quorum now'));
+    else if (this.#isCutOff) refuse(CUT_OFF);
+    else if (!bounds.streams.admits(this.#open.size))
+      refuse(failure('OVERLOADED', `${bounds.streams.limit} streams of controllers are served already`));
+    else this.#accept({ name, call, inbox, bound: bounds.requests, unanswered: new Set(), unsent: 0, isClosed: false });
   }
 
   /** Ends all streams and refuses new ones, or accepts them again. */
   cutOff(isCutOff: boolean): void {
     this.#isCutOff = isCutOff;
-    if (isCutOff) for (const stream of this.#open) stream.end(CUT_OFF);
+    if (isCutOff) for (const stream of this.#open) this.#fail(stream, CUT_OFF);
   }
 
   use({ streams, requests }: RaftStreamBounds): readonly BoundUse[] {
-    let most = 0;
-    for (const stream of this.#open) most = Math.max(most, stream.requests);
-    return [streams.use(this.#open.size), requests.use(most)];
-  }
-
-  /** Called by {@link RaftStream} when it has ended. */
-  closed(stream: RaftStream): void {
-    this.#open.delete(stream);
+    return [streams.use(this.#open.size), requests.use(Math.max(0, ...[...this.#open].map(requestsOf)))];
   }
 
   /** Sends a response; it is dropped if its stream has ended. */
   respond(replyTo: ReplyTo, response: RaftResponse, batches: readonly Uint8Array[]): void {
     const waiting = this.#waiting.get(replyTo);
     if (waiting === undefined) return;
+    const { stream, correlationId } = waiting;
     this.#waiting.delete(replyTo);
-    waiting.stream.respond(replyTo, waiting.correlationId, response, batches);
+    stream.unanswered.delete(replyTo);
+    if (!stream.isClosed) write(stream, encodeResponseFrame(correlationId, response, batches));
   }
 
-  /** Called by {@link RaftStream}: creates the ReplyTo of a new request. */
-  register(stream: RaftStream, correlationId: number): ReplyTo {
-    const replyTo = this.#nextReplyTo++ as ReplyTo;
-    assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo is given out once');
-    this.#waiting.set(replyTo, { stream, correlationId });
-    return replyTo;
-  }
-
-  /** Called by {@link RaftStream}: removes a request. */
-  forget(replyTo: ReplyTo): void {
-    this.#waiting.delete(replyTo);
-  }
-}
-
-/** One stream of one other controller. */
-class RaftStream {
-  readonly #name: RaftStreamName;
-  readonly #call: RaftCall;
-  readonly #inbox: RaftInbox;
-  readonly #bound: Bound;
-  readonly #log: GrpcLog;
-  readonly #streams: RaftStreams;
-  readonly #unanswered = new Set<ReplyTo>();
-  /** Number of responses that are being sent. */
-  #unsent = 0;
-  #closed = false;
-
-  constructor(
-    name: RaftStreamName,
-    call: RaftCall,
-    inbox: RaftInbox,
-    bound: Bound,
-    log: GrpcLog,
-    streams: RaftStreams,
-  ) {
-    this.#name = name;
-    this.#call = call;
-    this.#inbox = inbox;
-    this.#bound = bound;
-    this.#log = log;
-    this.#streams = streams;
-    call.on('data', (bytes: Buffer) => this.#receive(bytes));
-    call.on('end', () => this.#end());
-    call.on('cancelled', () => this.#close());
-    call.on('close', () => this.#close());
+  #accept(stream: Stream): void {
+    const { call } = stream;
+    this.#open.add(stream);
+    call.on('data', (bytes: Buffer) => this.#receive(stream, bytes));
+    call.on('end', () => {
+      this.#close(stream);
+      call.end();
+    });
+    call.on('cancelled', () => this.#close(stream));
+    call.on('close', () => this.#close(stream));
     // Sends headers at once, so that the other side knows that its stream is accepted before the first response.
     call.sendMetadata(new Metadata());
   }
 
-  respond(replyTo: ReplyTo, correlationId: number, response: RaftResponse, batches: readonly Uint8Array[]): void {
-    this.#unanswered.delete(replyTo);
-    if (!this.#closed) this.#write(encodeResponseFrame(correlationId, response, batches));
-  }
-
-  /** Number of requests that count against the limit (3). */
-  get requests(): number {
-    return this.#unanswered.size + this.#unsent;
-  }
-
-  /** Ends the stream with an error. */
-  end(problem: ReturnType<typeof failure>): void {
-    this.#close();
-    this.#call.emit('error', failedCall(problem));
-  }
-
-  #receive(bytes: Buffer): void {
-    if (this.#closed) return;
-    const numbered = this.#decoded(bytes);
+  #receive(stream: Stream, bytes: Buffer): void {
+    if (stream.isClosed) return;
+    const numbered = this.#decoded(stream, bytes);
     if (numbered === null) return;
-    if (!this.#bound.admits(this.requests)) {
-      this.#refuse(failure('OVERLOADED', `${this.#bound.limit} requests are unanswered on this stream already`));
-      return;
-    }
     const { correlationId, message } = numbered;
-    if (message === null) {
-      this.#write(encodeUnknownRequestFrame(correlationId));
-      return;
+    if (!stream.bound.admits(requestsOf(stream))) {
+      this.#refuse(
+        stream,
+        failure('OVERLOADED', `${stream.bound.limit} requests are unanswered on this stream already`),
+      );
+    } else if (message === null) {
+      write(stream, encodeUnknownRequestFrame(correlationId));
+    } else {
+      const replyTo = this.#nextReplyTo++ as ReplyTo;
+      assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo is given out once');
+      this.#waiting.set(replyTo, { stream, correlationId });
+      stream.unanswered.add(replyTo);
+      stream.inbox.request(replyTo, message);
     }
-    const replyTo = this.#streams.register(this, correlationId);
-    this.#unanswered.add(replyTo);
-    this.#inbox.request(replyTo, message);
   }
 
-  #write(frame: Uint8Array): void {
-    this.#unsent++;
-    this.#call.write(asBuffer(frame), () => {
-      this.#unsent--;
-    });
-  }
-
-  #decoded(bytes: Buffer): Numbered<RaftRequest | null> | null {
+  #decoded(stream: Stream, bytes: Buffer): Numbered<RaftRequest | null> | null {
     try {
-      return decodeRequestFrame(this.#name, bytes);
+      return decodeRequestFrame(stream.name, bytes);
     } catch (error) {
-      this.#refuse(failureOf(error));
+      this.#refuse(stream, failureOf(error));
       return null;
     }
   }
 
-  #refuse(problem: ReturnType<typeof failure>): void {
-    const peer = this.#call.getPeer();
-    this.#log('warn', 'raft-stream-refused', {
-      peer,
-      stream: this.#name,
-      code: problem.code,
-      message: problem.message,
-    });
-    this.end(problem);
+  #refuse(stream: Stream, problem: Failure): void {
+    const { code, message } = problem;
+    this.#log('warn', 'raft-stream-refused', { peer: stream.call.getPeer(), stream: stream.name, code, message });
+    this.#fail(stream, problem);
   }
 
-  #end(): void {
-    this.#close();
-    this.#call.end();
+  /** Ends the stream with an error. */
+  #fail(stream: Stream, problem: Failure): void {
+    this.#close(stream);
+    stream.call.emit('error', failedCall(problem));
   }
 
-  #close(): void {
-    if (this.#closed) return;
-    this.#closed = true;
-    this.#streams.closed(this);
-    for (const replyTo of this.#unanswered) {
-      this.#streams.forget(replyTo);
-      this.#inbox.requestCancelled(replyTo);
+  #close(stream: Stream): void {
+    if (stream.isClosed) return;
+    stream.isClosed = true;
+    this.#open.delete(stream);
+    for (const replyTo of stream.unanswered) {
+      this.#waiting.delete(replyTo);
+      stream.inbox.requestCancelled(replyTo);
     }
-    this.#unanswered.clear();
+    stream.unanswered.clear();
   }
+}
+
+/** Number of requests that count against the limit (3). */
+function requestsOf({ unanswered, unsent }: Stream): number {
+  return unanswered.size + unsent;
+}
+
+function write(stream: Stream, frame: Uint8Array): void {
+  stream.unsent++;
+  stream.call.write(asBuffer(frame), () => {
+    stream.unsent--;
+  });
 }
