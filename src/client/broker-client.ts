@@ -270,6 +270,7 @@ export class BrokerClient {
   }
 
   #run(effect: BrokerEffect): void {
+    const options = this.#options;
     switch (effect.kind) {
       case 'openLink':
         this.#open(effect.link, effect.address);
@@ -309,14 +310,6 @@ export class BrokerClient {
         this.#stopped.resolve({ clean: false });
         this.#tellFatal(errorOf(effect.failure));
         break;
-      default:
-        this.#notify(effect);
-    }
-  }
-
-  #notify(effect: Exclude<BrokerEffect, { readonly kind: InternalKind }>): void {
-    const options = this.#options;
-    switch (effect.kind) {
       case 'becomeLeader':
         this.#tell(options.onBecomeLeader, effect);
         break;
@@ -383,11 +376,7 @@ export class BrokerClient {
   }
 
   #tellFatal(error: QuorateError): void {
-    if (this.#options.onFatal === undefined && this.#waiting === 0) {
-      queueMicrotask(() => {
-        throw error;
-      });
-    }
+    if (this.#options.onFatal === undefined && this.#waiting === 0) throwUncaught(error);
     this.#tell(this.#options.onFatal, error);
   }
 
@@ -395,23 +384,16 @@ export class BrokerClient {
     try {
       handler?.(value);
     } catch (thrown) {
-      queueMicrotask(() => {
-        throw thrown;
-      });
+      throwUncaught(thrown);
     }
   }
 }
 
-type InternalKind =
-  | 'openLink'
-  | 'closeLink'
-  | 'send'
-  | 'follow'
-  | 'stopFollow'
-  | 'isrAltered'
-  | 'registered'
-  | 'stopped'
-  | 'fatal';
+function throwUncaught(thrown: unknown): void {
+  queueMicrotask(() => {
+    throw thrown;
+  });
+}
 
 function closedError(): QuorateError {
   return new QuorateError('SHUTTING_DOWN', 'the broker client has stopped');

@@ -22,14 +22,9 @@ export async function isServing({ address, timeoutMs, tls }: ServingQuestion): P
     const answer = await new Promise<Buffer>((resolve, reject) => {
       const question = Buffer.from(healthCheckRequest.encode({ service: '' }));
       channel.unary(HEALTH_SERVICE.Check, question, Date.now() + timeoutMs, (error, bytes) => {
+        const why = error === null ? 'nothing came' : wordsOf(error);
         if (error === null && bytes !== undefined) resolve(bytes);
-        else
-          reject(
-            new QuorateError(
-              'UNREACHABLE',
-              `${address} does not answer: ${error === null ? 'nothing came' : wordsOf(error)}`,
-            ),
-          );
+        else reject(new QuorateError('UNREACHABLE', `${address} does not answer: ${why}`));
       });
     });
     return healthCheckResponse.decode(answer).status === 'SERVING';

@@ -22,6 +22,7 @@ import { ControllerLink, type LinkNumber } from './controller-link.ts';
 import { hasEffects, isIdempotent, isQuestion, unknownOutcome } from './request-effects.ts';
 
 interface Outstanding {
+  readonly number: number;
   readonly request: AdminRequest;
   readonly timeoutMs: number;
   readonly deadlineMs: number;
@@ -39,7 +40,8 @@ export class AdminCore {
   readonly #bound: Bound;
   /** In the order of submission, which a Map keeps. */
   readonly #outstanding = new Map<number, Outstanding>();
-  readonly #waiting = new Set<number>();
+  /** Those that are not in flight, in the same order. */
+  #waiting = new Set<Outstanding>();
   /** The link's connection is established. */
   #connected = false;
   #linkSinceMs = 0;
@@ -115,10 +117,7 @@ export class AdminCore {
   }
 
   #nextMayGo(): boolean {
-    for (const number of this.#waiting) {
-      const command = this.#outstanding.get(number);
-      return command !== undefined && this.#mayGo(command.request);
-    }
+    for (const command of this.#waiting) return this.#mayGo(command.request);
     return false;
   }
 
@@ -165,8 +164,9 @@ export class AdminCore {
       out.push({ kind: 'settle', number, result: failure('OVERLOADED', text) });
     } else {
       const deadlineMs = nowMs + timeoutMs;
-      this.#outstanding.set(number, { request, timeoutMs, deadlineMs, sent: false, inDoubt: false });
-      this.#waiting.add(number);
+      const command = { number, request, timeoutMs, deadlineMs, sent: false, inDoubt: false };
+      this.#outstanding.set(number, command);
+      this.#waiting.add(command);
       this.#nextDeadlineMs = Math.min(this.#nextDeadlineMs, deadlineMs);
     }
   }
@@ -193,13 +193,11 @@ export class AdminCore {
     const link = this.#link.open;
     if (link === null || !this.#connected || nowMs < this.#notBeforeMs) return;
     if (this.#inFlight() === 0) this.#heardMs = nowMs;
-    for (const number of this.#waiting) {
-      const command = this.#outstanding.get(number);
-      if (command === undefined) continue;
+    for (const command of this.#waiting) {
       if (!this.#mayGo(command.request)) break;
-      this.#waiting.delete(number);
+      this.#waiting.delete(command);
       command.sent = true;
-      out.push({ kind: 'send', link, number, request: command.request });
+      out.push({ kind: 'send', link, number: command.number, request: command.request });
     }
   }
 
@@ -212,25 +210,25 @@ export class AdminCore {
     if (result.kind === 'reply') {
       if ('readFrom' in result.reply) this.#answersQuestions = true;
       else this.#link.confirm(link);
-      this.#settle(number, result.reply, out);
+      this.#settle(command, result.reply, out);
       return;
     }
     const { failure: why, leader } = result;
     this.#lastTrouble = `${this.#link.address}: ${why.code}: ${why.message}`;
     if (why.code === 'NOT_CONTROLLER' && leader === null && this.#stays(link, nowMs)) {
-      this.#putBack([number]);
+      this.#putBack([command]);
     } else if (why.code === 'NOT_CONTROLLER' || why.code === 'SHUTTING_DOWN') {
       this.#leaving = { leader: leader ?? this.#leaving?.leader ?? null, untilMs: nowMs + DRAIN_MS };
-      this.#putBack([number]);
+      this.#putBack([command]);
     } else if (why.code === 'OUTCOME_UNKNOWN' && isIdempotent(command.request)) {
       this.#notBeforeMs = nowMs + this.#options.retryBackoffMs;
       command.inDoubt = true;
-      this.#putBack([number]);
+      this.#putBack([command]);
     } else {
       if (why.code !== 'OUTCOME_UNKNOWN' && !isQuestion(command.request)) this.#link.confirm(link);
       const isOpen = command.inDoubt && hasEffects(command.request);
       const again = `an answer was lost, and sent again it was refused: ${why.code}: ${why.message}`;
-      this.#settle(number, isOpen ? unknownOutcome(command.request, again) : why, out);
+      this.#settle(command, isOpen ? unknownOutcome(command.request, again) : why, out);
     }
   }
 
@@ -264,7 +262,7 @@ export class AdminCore {
   #linkForeign(link: LinkNumber, why: Failure, nowMs: number, out: AdminEffect[]): void {
     this.#foreign.set(this.#link.address ?? '', why);
     // The controller has read none of them.
-    this.#putBack([...this.#outstanding.keys()].filter((number) => !this.#waiting.has(number)));
+    this.#putBack([...this.#outstanding.values()].filter(({ sent }) => sent));
     this.#linkLost(link, why.message, nowMs, out);
     if (!this.#link.addresses.every((address) => this.#foreign.has(address))) return;
     this.#giveUp(this.#whyForeign(), out);
@@ -272,9 +270,9 @@ export class AdminCore {
 
   /** All controllers have the same rules, so the next one would refuse this client too: all commands fail now. */
   #linkRefused(why: Failure, out: AdminEffect[]): void {
-    for (const [number, command] of this.#outstanding) {
+    for (const command of this.#outstanding.values()) {
       const isOpen = command.inDoubt && hasEffects(command.request);
-      this.#settle(number, isOpen ? unknownOutcome(command.request, why.message) : why, out);
+      this.#settle(command, isOpen ? unknownOutcome(command.request, why.message) : why, out);
     }
     this.#rest(out);
   }
@@ -285,27 +283,21 @@ export class AdminCore {
     this.#connected = false;
     this.#answersQuestions = false;
     this.#notBeforeMs = 0;
-    const again: number[] = [];
-    for (const [number, command] of this.#outstanding) {
+    const again: Outstanding[] = [];
+    for (const command of this.#outstanding.values()) {
       if (!command.sent) continue;
       command.inDoubt = true;
-      if (isIdempotent(command.request)) again.push(number);
-      else this.#settle(number, unknownOutcome(command.request, reason), out);
+      if (isIdempotent(command.request)) again.push(command);
+      else this.#settle(command, unknownOutcome(command.request, reason), out);
     }
     this.#putBack(again);
   }
 
   /** Lets commands wait again, in the order in which they were submitted (A4). */
-  #putBack(numbers: readonly number[]): void {
-    if (numbers.length === 0) return;
-    for (const number of numbers) {
-      const command = this.#outstanding.get(number);
-      if (command !== undefined) command.sent = false;
-      this.#waiting.add(number);
-    }
-    const inOrder = [...this.#waiting].sort((a, b) => a - b);
-    this.#waiting.clear();
-    for (const number of inOrder) this.#waiting.add(number);
+  #putBack(commands: readonly Outstanding[]): void {
+    if (commands.length === 0) return;
+    for (const command of commands) command.sent = false;
+    this.#waiting = new Set([...this.#waiting, ...commands].sort((a, b) => a.number - b.number));
   }
 
   #dropDeadLink(nowMs: number, out: AdminEffect[]): void {
@@ -328,31 +320,24 @@ export class AdminCore {
 
   /** Fails the waiting commands, because no controller can be reached. */
   #giveUp(why: Failure, out: AdminEffect[]): void {
-    for (const number of [...this.#waiting]) {
-      const command = this.#outstanding.get(number);
-      this.#settle(
-        number,
-        command !== undefined && mayBeApplied(command) ? unknownOutcome(command.request, why.message) : why,
-        out,
-      );
-    }
+    for (const command of this.#waiting) this.#fail(command, why, out);
     this.#rest(out);
   }
 
   #expire(nowMs: number, out: AdminEffect[]): void {
     let next = Number.POSITIVE_INFINITY;
-    for (const [number, command] of this.#outstanding) {
+    for (const command of this.#outstanding.values()) {
       const { request, deadlineMs, timeoutMs } = command;
       if (deadlineMs > nowMs) {
         next = Math.min(next, deadlineMs);
       } else if (mayBeApplied(command)) {
-        this.#settle(number, unknownOutcome(request, `no answer within ${timeoutMs} ms`), out);
+        this.#settle(command, unknownOutcome(request, `no answer within ${timeoutMs} ms`), out);
       } else if (!this.#connected && this.#contactMs < deadlineMs - timeoutMs) {
-        this.#settle(number, this.#unreachable(), out);
+        this.#settle(command, this.#unreachable(), out);
       } else {
         const last = this.#lastTrouble === '' ? '' : ` (last: ${this.#lastTrouble})`;
         const text = `${request.kind}: no active controller answered within ${timeoutMs} ms${last}; nothing was changed`;
-        this.#settle(number, failure('REQUEST_TIMED_OUT', text), out);
+        this.#settle(command, failure('REQUEST_TIMED_OUT', text), out);
       }
     }
     this.#nextDeadlineMs = next;
@@ -375,9 +360,15 @@ export class AdminCore {
     return failure('UNREACHABLE', `no controller answers at ${tried}${last}; is the cluster running there?`);
   }
 
-  #settle(number: number, result: AdminReply | Failure, out: AdminEffect[]): void {
+  /** Ends a command with `why`, unless it may have been applied (A5). */
+  #fail(command: Outstanding, why: Failure, out: AdminEffect[]): void {
+    this.#settle(command, mayBeApplied(command) ? unknownOutcome(command.request, why.message) : why, out);
+  }
+
+  #settle(command: Outstanding, result: AdminReply | Failure, out: AdminEffect[]): void {
+    const { number } = command;
     this.#outstanding.delete(number);
-    this.#waiting.delete(number);
+    this.#waiting.delete(command);
     out.push({ kind: 'settle', number, result });
   }
 
@@ -393,11 +384,8 @@ export class AdminCore {
 
   #close(out: AdminEffect[]): void {
     this.#closed = true;
-    const why = 'this client was closed';
-    for (const [number, command] of this.#outstanding) {
-      const failed = mayBeApplied(command) ? unknownOutcome(command.request, why) : failure('SHUTTING_DOWN', why);
-      this.#settle(number, failed, out);
-    }
+    const why = failure('SHUTTING_DOWN', 'this client was closed');
+    for (const command of this.#outstanding.values()) this.#fail(command, why, out);
     this.#rest(out);
   }
 }
