@@ -106,6 +106,7 @@ class Lane {
   /** Open files by flags and path, in the order in which they were opened. */
   readonly #handles = new Map<string, number>();
   readonly #carryOut = callbackify((op: DiskOp) => this.#perform(op));
+  readonly #open = callbackify((path: string, flags: number) => this.#handle(path, flags));
 
   constructor(root: string, flushed?: (ms: number) => void) {
     this.#root = root;
@@ -169,8 +170,7 @@ class Lane {
     };
     const known = this.#handles.get(`${flags} ${op.path}`);
     if (known !== undefined) writeTo(known);
-    else
-      callbackify(() => this.#handle(op.path, flags))((failed, fd) => (failed === null ? writeTo(fd) : done(failed)));
+    else this.#open(op.path, flags, (failed, fd) => (failed === null ? writeTo(fd) : done(failed)));
   }
 
   async #perform(op: DiskOp): Promise<unknown> {
