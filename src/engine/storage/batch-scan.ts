@@ -4,27 +4,18 @@
  */
 
 import { sometimes } from '../../base/coverage.ts';
-import { type Epoch, type Offset, ZERO_EPOCH } from '../../base/ids.ts';
+import { type Offset, ZERO_EPOCH } from '../../base/ids.ts';
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   bodyIsIntact,
-  chains,
+  misfit,
+  type Predecessor,
   tryReadBatchHeader,
 } from '../../schema/bytes/batch.ts';
 import type { ChunkedFile } from './chunked-file.ts';
 import type { DiskReader } from './disk.ts';
 import { CLEAN_MARKER } from './layout.ts';
-
-/** What is known about the batch before a position in the log. */
-export interface Predecessor {
-  /** The offset at which the next batch must begin. */
-  readonly endOffset: Offset;
-  /** 0: there is none. */
-  readonly epoch: Epoch;
-  /** 0: not known. */
-  readonly bodyCrc: number;
-}
 
 /** The predecessor of a batch at `endOffset` when nothing is known about the batches before it. */
 export function startAt(endOffset: Offset): Predecessor {
@@ -48,17 +39,31 @@ export function scanBatch(file: ChunkedFile, position: number, before: Predecess
   return misfit(header, before) ?? { header, bytes };
 }
 
-/** Why a batch cannot follow `before`; null: it can. */
-export function misfit(header: BatchHeader, before: Predecessor): string | null {
-  if (header.baseOffset !== before.endOffset)
-    return `a batch of offset ${header.baseOffset} where ${before.endOffset} belongs`;
-  if (header.epoch < before.epoch) return `epoch ${header.epoch} follows a later one`;
-  if (!chains(before.bodyCrc, header)) return 'a batch does not follow the one before it';
-  return null;
+/** What is known about a segment besides its bytes. */
+export interface SegmentFacts {
+  readonly isLast: boolean;
+  /** The log was closed by an orderly stop. */
+  readonly wasClosed: boolean;
+}
+
+/**
+ * The proof that bad bytes are not just an incomplete end, as the end of a sentence; null: there is none. The batches
+ * before them end at `endOffset`.
+ */
+export function proofOfDamage(
+  file: ChunkedFile,
+  position: number,
+  endOffset: Offset,
+  facts: SegmentFacts,
+): string | null {
+  if (!facts.isLast) return ', and another segment follows';
+  if (facts.wasClosed) return ', although the log was closed in good order';
+  const mark = highestMark(file, position, endOffset);
+  return mark > endOffset ? `, although the log was durable up to offset ${mark}` : null;
 }
 
 /** The highest `durableEndOffset` in the intact headers from `position` on. Headers of batches below `endOffset` do not count. */
-export function highestMark(file: ChunkedFile, position: number, endOffset: Offset): number {
+function highestMark(file: ChunkedFile, position: number, endOffset: Offset): number {
   let highest = 0;
   for (const { header } of intactHeaders(file, position)) {
     if (header.baseOffset >= endOffset) highest = Math.max(highest, header.durableEndOffset);

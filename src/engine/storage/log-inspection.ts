@@ -11,9 +11,15 @@
  */
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
-import { BATCH_HEADER_BYTES, type BatchHeader, bodyIsIntact, foreignFormat } from '../../schema/bytes/batch.ts';
+import {
+  BATCH_HEADER_BYTES,
+  type BatchHeader,
+  bodyIsIntact,
+  foreignFormat,
+  type Predecessor,
+} from '../../schema/bytes/batch.ts';
 import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
-import { highestMark, intactHeaders, type Predecessor, readCleanMarker, scanBatch, startAt } from './batch-scan.ts';
+import { intactHeaders, proofOfDamage, readCleanMarker, type SegmentFacts, scanBatch, startAt } from './batch-scan.ts';
 import { ChunkedFile } from './chunked-file.ts';
 import type { DiskReader } from './disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, segmentPath } from './layout.ts';
@@ -127,10 +133,7 @@ export function* walkSnapshot(disk: DiskReader, path: string, id: OffsetAndEpoch
   if (problem !== null) yield damaged(path, position, null, problem);
 }
 
-interface SegmentRules {
-  readonly isLast: boolean;
-  /** The log was closed by an orderly stop. */
-  readonly wasClosed: boolean;
+interface SegmentRules extends SegmentFacts {
   readonly chunkBytes: number;
 }
 
@@ -154,7 +157,10 @@ function* walkSegment(
     let found = scanBatch(file, position, before);
     if (typeof found === 'string') {
       if (file.nextNonZero(position) === null) return { before, position };
-      const against = proofOfDamage(file, position, before, rules);
+      const isLater = foreignFormat(file.at(position, BATCH_HEADER_BYTES)) !== null;
+      const against = isLater
+        ? ': it was written by a later release'
+        : proofOfDamage(file, position, before.endOffset, rules);
       file = new ChunkedFile(disk, path, rules.chunkBytes);
       const offset = before.endOffset;
       const problem: string = found;
@@ -176,20 +182,6 @@ function* walkSegment(
     position += found.header.length;
     before = found.header;
   }
-}
-
-/** The proof that bad bytes are not just an incomplete end; null: there is none. */
-function proofOfDamage(
-  file: ChunkedFile,
-  position: number,
-  before: Predecessor,
-  { isLast, wasClosed }: SegmentRules,
-): string | null {
-  if (foreignFormat(file.at(position, BATCH_HEADER_BYTES)) !== null) return ': it was written by a later release';
-  if (!isLast) return ', and another segment follows';
-  if (wasClosed) return ', although the log was closed in good order';
-  const mark = highestMark(file, position, before.endOffset);
-  return mark > before.endOffset ? `, although the log was durable up to offset ${mark}` : null;
 }
 
 /** The next complete batch at or after an offset. */

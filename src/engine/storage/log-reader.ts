@@ -14,10 +14,12 @@ import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   bodyIsIntact,
+  misfit,
+  type Predecessor,
   readBatchHeader,
   tryReadBatchHeader,
 } from '../../schema/bytes/batch.ts';
-import { misfit, type Predecessor, startAt } from './batch-scan.ts';
+import { startAt } from './batch-scan.ts';
 import type { Disk } from './disk.ts';
 import type { IndexedBatch, Segment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';

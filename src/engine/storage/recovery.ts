@@ -21,7 +21,7 @@ import type { Epoch, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { EpochStart } from '../../raft/epoch-history.ts';
 import type { PlacedControlRecord } from '../../raft/voter-history.ts';
 import { BATCH_HEADER_BYTES, decodeBatch, foreignFormat } from '../../schema/bytes/batch.ts';
-import { highestMark, readCleanMarker, scanBatch } from './batch-scan.ts';
+import { proofOfDamage, readCleanMarker, scanBatch } from './batch-scan.ts';
 import { ChunkedFile } from './chunked-file.ts';
 import type { Disk } from './disk.ts';
 import { fromLaterRelease, laterLevel } from './later-release.ts';
@@ -272,17 +272,9 @@ class Scan {
     const format = foreignFormat(file.at(position, BATCH_HEADER_BYTES));
     // Data in an unknown format is not an incomplete end.
     if (format !== null) throw fromLaterRelease(file.path, position, format);
-    if (!isLast) throw corrupt(file.path, position, `${problem}, and another segment follows`);
-    if (this.markedEnd !== null)
-      throw corrupt(file.path, position, `${problem}, although the log was closed in good order`);
-    const mark = highestMark(file, position, this.endOffset);
-    if (mark > this.endOffset) {
-      throw corrupt(
-        file.path,
-        position,
-        `${problem}; the log is intact up to offset ${this.endOffset}, but was durable up to ${mark}`,
-      );
-    }
+    const proof = proofOfDamage(file, position, this.endOffset, { isLast, wasClosed: this.markedEnd !== null });
+    if (proof === null) return;
+    throw corrupt(file.path, position, `${problem}${proof}; the log is intact up to offset ${this.endOffset}`);
   }
 }
 

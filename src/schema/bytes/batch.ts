@@ -62,6 +62,16 @@ export interface BatchHeader {
   readonly transactional: boolean;
 }
 
+/** What is known about the batch before a position in the log. */
+export interface Predecessor {
+  /** The offset at which the next batch must begin. */
+  readonly endOffset: Offset;
+  /** 0: there is none. */
+  readonly epoch: Epoch;
+  /** 0: not known. */
+  readonly bodyCrc: number;
+}
+
 /** The content of a batch without its checksums and length, which are computed. */
 export interface UnsealedBatch {
   readonly baseOffset: number;
@@ -185,6 +195,15 @@ export function chains(bodyCrc: number, next: BatchHeader): boolean {
   return next.prevBodyCrc === bodyCrc || next.prevBodyCrc === 0 || bodyCrc === 0;
 }
 
+/** Why a batch cannot follow `before`; null: it can. */
+export function misfit(header: BatchHeader, before: Predecessor): string | null {
+  if (header.baseOffset !== before.endOffset)
+    return `a batch of offset ${header.baseOffset} where ${before.endOffset} belongs`;
+  if (header.epoch < before.epoch) return `epoch ${header.epoch} follows a later one`;
+  if (!chains(before.bodyCrc, header)) return 'a batch does not follow the one before it';
+  return null;
+}
+
 /**
  * Checks and splits batches that came over the network: checksums, contiguity, epochs, chain; control records are
  * decoded, metadata records are not. The results are views of `bytes`. Throws MALFORMED_MESSAGE.
@@ -194,7 +213,8 @@ export function splitBatches(bytes: Uint8Array): StoredBatch[] {
   let before: BatchHeader | null = null;
   for (let at = 0; at < bytes.length; ) {
     const header = checkBatch(bytes, at);
-    if (before !== null) checkFollows(before, header, at, bytes);
+    const problem = before === null ? null : misfit(header, before);
+    if (problem !== null) throw malformed(problem, at, bytes);
     const whole = bytes.subarray(at, at + header.length);
     batches.push({
       baseOffset: header.baseOffset,
@@ -207,14 +227,6 @@ export function splitBatches(bytes: Uint8Array): StoredBatch[] {
     at += header.length;
   }
   return batches;
-}
-
-function checkFollows(before: BatchHeader, header: BatchHeader, at: number, bytes: Uint8Array): void {
-  if (header.baseOffset !== before.endOffset) {
-    throw malformed(`a batch at offset ${header.baseOffset} follows one that ends at ${before.endOffset}`, at, bytes);
-  }
-  if (header.epoch < before.epoch) throw malformed(`epoch ${header.epoch} follows ${before.epoch}`, at, bytes);
-  if (!chains(before.bodyCrc, header)) throw malformed('a batch does not follow the one before it', at, bytes);
 }
 
 /** Writes the local part of a header again, in place. The caller must own `bytes`. */
