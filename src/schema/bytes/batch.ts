@@ -62,6 +62,16 @@ export interface BatchHeader {
   readonly transactional: boolean;
 }
 
+/** What is known about the batch before a position in the log. */
+export interface Predecessor {
+  /** The offset at which the next batch must begin. */
+  readonly endOffset: Offset;
+  /** 0: there is none. */
+  readonly epoch: Epoch;
+  /** 0: not known. */
+  readonly bodyCrc: number;
+}
+
 /** The content of a batch without its checksums and length, which are computed. */
 export interface UnsealedBatch {
   readonly baseOffset: number;
@@ -112,8 +122,7 @@ export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
 /** Reads and checks the header at `at`; throws MALFORMED_MESSAGE. The payload need not be there yet. */
 export function readBatchHeader(bytes: Uint8Array, at = 0): BatchHeader {
   const header = tryReadBatchHeader(bytes, at);
-  if (typeof header === 'string')
-    throw new QuorateError('MALFORMED_MESSAGE', `${header} (byte ${at} of ${bytes.length})`);
+  if (typeof header === 'string') throw malformed(header, at, bytes);
   return header;
 }
 
@@ -186,6 +195,15 @@ export function chains(bodyCrc: number, next: BatchHeader): boolean {
   return next.prevBodyCrc === bodyCrc || next.prevBodyCrc === 0 || bodyCrc === 0;
 }
 
+/** Why a batch cannot follow `before`; null: it can. */
+export function misfit(header: BatchHeader, before: Predecessor): string | null {
+  if (header.baseOffset !== before.endOffset)
+    return `a batch of offset ${header.baseOffset} where ${before.endOffset} belongs`;
+  if (header.epoch < before.epoch) return `epoch ${header.epoch} follows a later one`;
+  if (!chains(before.bodyCrc, header)) return 'a batch does not follow the one before it';
+  return null;
+}
+
 /**
  * Checks and splits batches that came over the network: checksums, contiguity, epochs, chain; control records are
  * decoded, metadata records are not. The results are views of `bytes`. Throws MALFORMED_MESSAGE.
@@ -195,7 +213,8 @@ export function splitBatches(bytes: Uint8Array): StoredBatch[] {
   let before: BatchHeader | null = null;
   for (let at = 0; at < bytes.length; ) {
     const header = checkBatch(bytes, at);
-    if (before !== null) checkFollows(before, header, at, bytes);
+    const problem = before === null ? null : misfit(header, before);
+    if (problem !== null) throw malformed(problem, at, bytes);
     const whole = bytes.subarray(at, at + header.length);
     batches.push({
       baseOffset: header.baseOffset,
@@ -210,25 +229,10 @@ export function splitBatches(bytes: Uint8Array): StoredBatch[] {
   return batches;
 }
 
-function checkFollows(before: BatchHeader, header: BatchHeader, at: number, bytes: Uint8Array): void {
-  if (header.baseOffset !== before.endOffset) {
-    throw malformed(`a batch at offset ${header.baseOffset} follows one that ends at ${before.endOffset}`, at, bytes);
-  }
-  if (header.epoch < before.epoch) throw malformed(`epoch ${header.epoch} follows ${before.epoch}`, at, bytes);
-  if (!chains(before.bodyCrc, header)) throw malformed('a batch does not follow the one before it', at, bytes);
-}
-
 /** Writes the local part of a header again, in place. The caller must own `bytes`. */
 export function stampDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): void {
   setSafe(bytes, 8, durableEndOffset);
   setUint32(bytes, 0, crc32c(bytes, 4, BATCH_HEADER_BYTES));
-}
-
-/** A copy of the batch with another durable end offset. */
-export function withDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): Uint8Array {
-  const copy = bytes.slice();
-  stampDurableEnd(copy, durableEndOffset);
-  return copy;
 }
 
 /**
@@ -246,6 +250,14 @@ export function decodeBatch(bytes: Uint8Array): DecodedBatch {
   }
   const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = header;
   return { kind: 'records', batch: { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records }, header };
+}
+
+/** Like {@link decodeBatch}, for readers of metadata: a control batch has no records, but keeps its offsets. */
+export function decodeMetadataBatch(bytes: Uint8Array): RecordBatch {
+  const decoded = decodeBatch(bytes);
+  if (decoded.kind === 'records') return decoded.batch;
+  const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = decoded.header;
+  return { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records: [] };
 }
 
 function decodeControl(bytes: Uint8Array, header: BatchHeader): AnyControlRecord[] {
