@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
-import { SILENT_MS } from '../../client/health/voter-states.ts';
+import { lagOf, msSince, SILENT_MS } from '../../client/health/voter-states.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
@@ -13,6 +13,9 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
+
+/** How long a replacement waits for the new controller to catch up, and how often it looks. */
+const CATCH_UP = { waitMs: 10_000, everyMs: 100 };
 
 const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
 const CONTROLLER = option('--controller-id <id>', 'the controller', idNumber).makeOptionMandatory();
@@ -80,6 +83,7 @@ async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>):
     refuseIfGone(voter, observer);
     if (options.dryRun !== true)
       await confirm(context.io, options, `${nameOf(observer)} will take the place of ${nameOf(voter)}`, true);
+    await untilCaughtUp(context, admin, observer);
     const [added, removed] = [addition(observer), removal(voter)];
     const [first, second] = newControllerId === controllerId ? [removed, added] : [added, removed];
     await admin.changeVoters(first, { dryRun: options.dryRun === true });
@@ -102,6 +106,20 @@ function refuseIfGone(voter: ReplicaDescription, observer: ReplicaDescription): 
     'UNSAFE_VOTER_CHANGE',
     `${what}: either this was done already, or you must start the new one first. Nothing was changed`,
   );
+}
+
+/** The leader adds only an observer that has caught up. Without this wait, it would say so after the old voter is gone. */
+async function untilCaughtUp({ io }: CliContext, admin: Admin, { id, directoryId }: ReplicaDescription): Promise<void> {
+  for (let waitedMs = 0; ; waitedMs += CATCH_UP.everyMs) {
+    const quorum = await admin.describeQuorum();
+    const observer = observerNamed(quorum, id, directoryId ?? undefined);
+    if ((msSince(observer.lastCaughtUpTimestampMs, quorum) ?? Number.POSITIVE_INFINITY) <= SILENT_MS) return;
+    if (waitedMs >= CATCH_UP.waitMs) {
+      const what = `${nameOf(observer)} is ${lagOf(observer, quorum)} records behind`;
+      throw new QuorateError('REQUEST_TIMED_OUT', `${what}; try again once it has caught up. Nothing was changed`);
+    }
+    await io.pause(CATCH_UP.everyMs);
+  }
 }
 
 /** Makes the second change of a replacement. If that fails, the error says what was done, and how to continue. */

@@ -55,6 +55,32 @@ test('replace-controller: of two directories the one that follows, not the one t
   expect(admin.changes).toMatchObject([{ kind: 'remove' }, { kind: 'add', voter: { directoryId: NEW_DIRECTORY } }]);
 });
 
+test.each([
+  [3, 0, ['remove', 'add']],
+  [Number.POSITIVE_INFINITY, 124, []],
+])(
+  'replace-controller: the new one is behind for %d looks: the old one stays until then',
+  async (looks, code, kinds) => {
+    const admin = adminWithObservers();
+    const { quorum } = admin;
+    const observers = quorum.observers.map((one) => ({
+      ...one,
+      logEndOffset: offset(9),
+      lastCaughtUpTimestampMs: null,
+    }));
+    let asked = 0;
+    admin.describeQuorum = async () => {
+      expect(admin.changes).toEqual([]);
+      return asked++ < looks ? { ...quorum, observers } : quorum;
+    };
+    const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3');
+    expect([exitCode, admin.changes.map(({ kind }) => kind), asked > 3]).toEqual([code, kinds, true]);
+    expect(err.includes('is 111 records behind; try again once it has caught up. Nothing was changed')).toBe(
+      code !== 0,
+    );
+  },
+);
+
 test('replace-controller: the second step fails: what has been done is said', async () => {
   const admin = adminWithObservers();
   admin.changeVoters = async (change: VoterChange) => {
