@@ -4,7 +4,7 @@
  * Needs Go, which builds etcd the first time (some minutes).
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,6 +21,8 @@ const WIDTH = 64;
 const IDLE_MS = 5_000;
 /** If other processes use more processors than this, the figures are not reliable. */
 const BUSY = 0.2;
+/** Nor are they if the host of a virtual machine takes away more than this share of the processor time. */
+const STOLEN = 0.05;
 /** The first write is a quota, because topics need brokers. */
 const FIRST_QUOTA = { key: 'producer_byte_rate', value: 1024 };
 const ETCD = resolve('dist-test', 'etcd-peer');
@@ -71,6 +73,15 @@ async function othersLoad(): Promise<number> {
   const before = usedMs();
   await sleep(1_000);
   return (usedMs() - before) / 1_000;
+}
+
+/** Processor time of this machine since its start, in ticks: what it has used, and what its host has given to other virtual machines. */
+function ticks(): { readonly used: number; readonly stolen: number } {
+  const [user = 0, nice = 0, system = 0, , , , , stolen = 0] = readFileSync('/proc/stat', 'utf8')
+    .split(/\s+/)
+    .slice(1)
+    .map(Number);
+  return { used: user + nice + system, stolen };
 }
 
 async function quorate(): Promise<Measured> {
@@ -139,6 +150,7 @@ async function etcd(): Promise<Measured> {
 
 if (!existsSync(ETCD)) execFileSync('go', ['build', '-o', ETCD, '.'], { cwd: join('bench', 'etcd'), stdio: 'inherit' });
 let busiest = 0;
+const atStart = ticks();
 const rounds: { readonly quorate: Measured; readonly etcd: Measured }[] = [];
 for (let round = 1; round <= ROUNDS; round++) {
   busiest = Math.max(busiest, await othersLoad());
@@ -159,3 +171,6 @@ for (const [name, what] of Object.entries(MEASURES) as [keyof Measured, string][
 }
 if (busiest > BUSY)
   console.log(`\nOther programs used ${busiest.toFixed(1)} processors: run this again when the machine is quiet.`);
+const stolenShare = (ticks().stolen - atStart.stolen) / (ticks().used - atStart.used);
+if (stolenShare > STOLEN)
+  console.log(`\nThe host took away ${Math.round(100 * stolenShare)} % of the processor time: run this again later.`);
