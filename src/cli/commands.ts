@@ -102,7 +102,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   snapshot: {
     what: 'save, restore, import and export metadata snapshots',
-    load: async () => (await import('./storage/snapshot-commands.ts')).SNAPSHOT_COMMANDS,
+    load: async () => (await import('./snapshot/snapshot-commands.ts')).SNAPSHOT_COMMANDS,
   },
   log: {
     what: "print and verify a controller's files, even while it runs",

@@ -1,0 +1,56 @@
+import { basename, resolve } from 'node:path';
+import { shellWord } from '../../base/shell-word.ts';
+import { timeText } from '../../base/time-text.ts';
+import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
+import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
+import { summaryOf } from '../../metadata/state-summary.ts';
+import type { CliContext } from '../cli-context.ts';
+import type { OptionsOf } from '../command.ts';
+import { stateError } from '../errors.ts';
+import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { checkDirectory, checkNewFile, writeNewLargeFile } from '../new-file.ts';
+import { argument, option } from '../options.ts';
+import { inDirectory } from '../storage/format-node.ts';
+import { contentText } from '../storage/state-text.ts';
+
+export const IMPORT = [
+  argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs"),
+  argument('<file>', 'must not exist yet; snapshot restore takes it'),
+  option('--dry-run', 'read and check everything, write nothing'),
+] as const;
+
+export function importKafka(
+  { io, print }: CliContext,
+  options: OptionsOf<typeof IMPORT>,
+  from: string,
+  file: string,
+): void {
+  const [directory, path] = [resolve(from), resolve(file)];
+  checkNewFile(path);
+  checkDirectory(directory);
+  const holder = javaHolderOf(directory);
+  if (holder !== null) {
+    const what = `process ${holder} still uses ${directory}`;
+    throw stateError(`${what}: stop all of Kafka's controllers first; brokers may keep running`);
+  }
+  const found = inDirectory(directory, readKafkaMetadata);
+  checkLevel(found);
+  const { clusterId, nodeId, end, state, lastAppendMs } = found;
+  const isDry = options.dryRun === true;
+  const head = { endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
+  const sizeBytes = isDry ? null : writeNewLargeFile(path, savedSnapshotBytes(state, head), io.random);
+  const lastAppend = timeText(lastAppendMs);
+  const data = { file: path, clusterId, nodeId, endOffset: end.offset, epoch: end.epoch, lastAppend, sizeBytes };
+  print({ ...data, ...summaryOf(state), dryRun: isDry }, () => [
+    `Controller ${nodeId} of cluster ${clusterId} has ${contentText(state)}.`,
+    `Its log ends at offset ${end.offset}, epoch ${end.epoch}; last append: ${lastAppend}.`,
+    ...(isDry
+      ? [
+          'Run this for each controller. Import from the one with the highest epoch; if several have it, from the one with the highest offset.',
+        ]
+      : [
+          `Saved to ${path}, ${sizeBytes} bytes. On each controller's machine, with an empty directory:`,
+          `    quorate snapshot restore ${shellWord(basename(path))} -t ${shellWord(clusterId)} -c controller.properties`,
+        ]),
+  ]);
+}
