@@ -10,12 +10,14 @@ const LONG = 'test/**/*.long.test.ts';
 const KAFKA = 'test/kafka/real/**/*.test.ts';
 /** Damages files byte by byte: some bytes with every change, all of them in the long run. */
 const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
+/** Gives the property tests the same seed in every run. */
+const SEED = 'test/seed.ts';
 
 /**
  * Each process takes one file after the other: to load everything anew for each took as long as the tests.
  * test/leaves-nothing.ts sees that they do not disturb each other.
  */
-const shared = { isolate: false, setupFiles: ['test/leaves-nothing.ts'] };
+const shared = { isolate: false, setupFiles: [SEED, 'test/leaves-nothing.ts'] };
 
 /** Tests on real processes mostly wait: two files at once, on ports of their own (test/e2e/cluster.ts). */
 const onProcesses = { ...shared, maxWorkers: 2, testTimeout: 400_000, hookTimeout: 180_000 };
@@ -63,6 +65,7 @@ export default defineConfig({
         test: {
           name: 'kafka',
           include: [KAFKA],
+          setupFiles: [SEED],
           testTimeout: 300_000,
           hookTimeout: 60_000,
           fileParallelism: false,

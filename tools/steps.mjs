@@ -1,6 +1,7 @@
 // The steps of `npm run check` and `npm test`.
-import { execFileSync } from 'node:child_process';
 
+/** Every commit is tested with the same seeds, so that no run fails by chance. `npm run sim:nightly` tries fresh ones. */
+const FIRST_SEED = 1;
 /** Every change is tested with the first seeds, the long tests use the others. */
 const FIRST_SEEDS = { lite: 300, swarm: 3 };
 const FURTHER_SEEDS = { lite: setting('QUORATE_SIM_SEEDS', 2700), swarm: setting('QUORATE_SIM_SWARM', 27) };
@@ -41,7 +42,7 @@ export const SHORT = [
   ['build', BUILD],
   [
     ['end to end', 'npx vitest run --project e2e'],
-    ['simulator', simulator(FIRST_SEEDS, seedOfCommit())],
+    ['simulator', simulator(FIRST_SEEDS, FIRST_SEED)],
   ],
 ];
 
@@ -53,7 +54,7 @@ export const LONG = [
     ['real processes: pauses', `${program('faults')} pauses`],
     [
       'simulator: further seeds, planted bugs',
-      `${simulator(half(FURTHER_SEEDS), seedOfCommit() + FIRST_SEEDS.lite)} && ${IN_THE_GAPS} ${program('sim/mutants')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
+      `${simulator(half(FURTHER_SEEDS), FIRST_SEED + FIRST_SEEDS.lite)} && ${IN_THE_GAPS} ${program('sim/mutants')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
     ],
   ],
   [
@@ -63,19 +64,10 @@ export const LONG = [
     ],
     [
       'simulator: the last seeds',
-      simulator(half(FURTHER_SEEDS), seedOfCommit() + FIRST_SEEDS.lite + half(FURTHER_SEEDS).lite),
+      simulator(half(FURTHER_SEEDS), FIRST_SEED + FIRST_SEEDS.lite + half(FURTHER_SEEDS).lite),
     ],
   ],
 ];
-
-/** The seeds depend on the commit: a repeated run uses the same ones, and each commit others. */
-function seedOfCommit() {
-  try {
-    return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 8), 16);
-  } catch {
-    return 1;
-  }
-}
 
 /** @param {{ readonly lite: number, readonly swarm: number }} count */
 function half({ lite, swarm }) {

@@ -1,8 +1,8 @@
-import { randomBytes, randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { Client, type ClientReadableStream, credentials, type ServiceError, status } from '@grpc/grpc-js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { SeededRandom } from '../../src/base/random.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import {
   ADMIN_SERVICE,
@@ -11,6 +11,7 @@ import {
   RAFT_SERVICE,
 } from '../../src/net/channel/service-definitions.ts';
 import { followRequest } from '../../src/schema/follow-messages.ts';
+import { TEST_SEED } from '../seed.ts';
 import type { Cluster } from './cluster.ts';
 import { createTopic } from './paper-broker.ts';
 import { startCluster } from './start-cluster.ts';
@@ -79,9 +80,10 @@ function refusalOf(client: Client, { path }: BytesMethod, request: Buffer): Prom
 test('random bytes on the port: connections are dropped, the others go on', async () => {
   const finish = goOn('t');
   const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+  const random = new SeededRandom(TEST_SEED, 'port');
   let closed = 0;
   for (let i = 0; i < 60; i++) {
-    const bytes = randomBytes(1 + randomInt(5_000));
+    const bytes = random.bytes(1 + random.nextInt(5_000));
     const socket = connect(cluster.ports[0] ?? 0, '127.0.0.1');
     sockets.push(socket);
     socket.on('error', () => undefined).on('close', () => closed++);
@@ -99,10 +101,11 @@ test('random messages to every method: each is answered, the others go on', asyn
   const methods = [ADMIN_SERVICE, BROKER_SERVICE, RAFT_SERVICE].flatMap((service) =>
     Object.values<BytesMethod>(service),
   );
+  const random = new SeededRandom(TEST_SEED, 'methods');
   for (let i = 0; i < 10; i++) {
     await Promise.all(
       methods.map(async (method) => {
-        const bytes = randomBytes(300);
+        const bytes = random.bytes(300);
         const refusal = await refusalOf(client, method, Buffer.concat([Buffer.from([0xff]), bytes]));
         // Some requests have no fields, so nothing in them can be wrong.
         const code = refusal?.code ?? status.OK;

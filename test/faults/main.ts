@@ -14,7 +14,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = { brokers: BROKERS, quorum
 const USAGE = `usage: main.js ${Object.keys(SCENARIOS).join('|')} [options]
   --runs N         how many runs (default: brokers 1, quorum 6, pauses 5 side by side)
   --minutes M      how long faults go on in each run (default: brokers 5, pauses 2; quorum: always three windows)
-  --seed N         the first seed; each run has the next one (default: from the commit)
+  --seed N         the first seed; each run has the next one (default: 1)
   --build DIR      run the programs of this build (default: this checkout)
   --keep           leave data and logs, whatever the verdict
   --planted PATCH  build a copy with this bug in it first, and succeed only if a run breaks a law of what is kept`;
@@ -28,7 +28,7 @@ function readArguments(argv: readonly string[]) {
     options: {
       runs: { type: 'string' },
       minutes: { type: 'string' },
-      seed: { type: 'string', default: `${seedOfCommit()}` },
+      seed: { type: 'string', default: '1' },
       build: { type: 'string', default: '.' },
       planted: { type: 'string' },
       keep: { type: 'boolean', default: false },
@@ -44,15 +44,6 @@ function readArguments(argv: readonly string[]) {
   if (!Number.isSafeInteger(seed) || seed < 0) throw new TypeError(`--seed needs a whole number, not ${values.seed}`);
   const { build, planted = null, keep } = values;
   return { name, scenario, runs, minutes, seed, build: resolve(build), planted, keep };
-}
-
-/** The seed depends on the commit: a repeated run gives the same faults, and each commit tries other ones. */
-function seedOfCommit(): number {
-  try {
-    return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 8), 16);
-  } catch {
-    return 1;
-  }
 }
 
 function print(line: string): void {

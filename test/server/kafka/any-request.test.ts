@@ -1,7 +1,4 @@
-/**
- * Requests of every API with any content, and bytes that are none, at a real state machine. `QUORATE_FUZZ_RUNS` says how many;
- * `QUORATE_FUZZ_SEED` where to begin.
- */
+/** Requests of every API with any content, and random bytes, at a real state machine. `QUORATE_FUZZ_RUNS` says how many. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { APIS, type ApiName } from '../../../src/net/kafka/wire/apis.ts';
@@ -12,7 +9,6 @@ import { anyStruct } from '../../net/kafka/wire/any-message.ts';
 import { FollowingBroker, TestConnection } from './following-broker.ts';
 
 const RUNS = Number(process.env.QUORATE_FUZZ_RUNS ?? 600);
-const SEED = Number(process.env.QUORATE_FUZZ_SEED ?? 1);
 /** More than any question may wait. */
 const PATIENCE_MS = 31_000;
 
@@ -38,10 +34,7 @@ test('any request: it is answered or its connection ended, the node lives, and a
   const cluster = new SmallCluster([1], []);
   const broker = new FollowingBroker(cluster);
   broker.catchUp();
-  const wishes = fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), {
-    seed: SEED,
-    numRuns: RUNS,
-  });
+  const wishes = fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), RUNS);
   const open: { readonly what: string; answers: number }[] = [];
   for (const { what, frame } of wishes) {
     const connection = new TestConnection(cluster, 1);

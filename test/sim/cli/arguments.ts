@@ -25,7 +25,9 @@ one run; WHAT is a token, a scenario file or a seed
   --within S           stop shrinking after so many seconds (default 60)
   --out FILE           where to write it (default sim-failures/<law>-<profile>-<seed>.json)
 
-  --nightly            fresh seeds in large numbers, goes on where it was interrupted; --share F: part of them
+  --nightly            fresh seeds in large numbers; continues where the last run for this commit stopped
+  --minutes M          with --nightly: begin no more seeds after so many minutes
+  --share F            with --nightly: run only this part of the seeds
   --corpus             run all scenarios of test/sim/corpus
   --bench              measure the speed`;
 
@@ -56,6 +58,7 @@ export function readArguments(argv: readonly string[]) {
       bench: { type: 'boolean', default: false },
       jobs: { type: 'string' },
       nightly: { type: 'boolean', default: false },
+      minutes: { type: 'string' },
       share: { type: 'string', default: '1' },
       batches: { type: 'boolean', default: false },
       canary: { type: 'boolean', default: false },
@@ -85,6 +88,7 @@ export function readArguments(argv: readonly string[]) {
     bench: values.bench,
     jobs: Math.max(1, wholeNumber('--jobs', values.jobs ?? String(availableParallelism()))),
     nightly: values.nightly,
+    minutes: values.minutes === undefined ? Number.POSITIVE_INFINITY : positiveNumber('--minutes', values.minutes),
     share: fraction('--share', values.share),
     /** For internal use: this is a process of the pool, see seed-pool.ts. */
     batches: values.batches,
@@ -98,6 +102,12 @@ export function readArguments(argv: readonly string[]) {
 export function wholeNumber(name: string, text: string): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < 0) throw new TypeError(`${name} needs a whole number, not ${text}`);
+  return value;
+}
+
+function positiveNumber(name: string, text: string): number {
+  const value = Number(text);
+  if (!(value > 0)) throw new TypeError(`${name} needs a number above 0, not ${text}`);
   return value;
 }
 

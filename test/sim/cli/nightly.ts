@@ -8,38 +8,53 @@ import type { Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
 import { tellTotals } from './run-seeds.ts';
-import { type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
+import { type Batch, type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 import { commit } from './subject.ts';
 
+/** A batch takes some seconds, so that a run ends soon after its time is up. */
 const PARTS = [
-  { profile: 'lite', seeds: 20_000, batch: 500 },
-  { profile: 'swarm', seeds: 1_000, batch: 20 },
+  { profile: 'lite', seeds: 20_000, batch: 100 },
+  { profile: 'swarm', seeds: 1_000, batch: 5 },
 ] as const;
 
-interface Progress {
+export interface Progress {
   /** The first seed. It is chosen at random once for each commit. */
   readonly first: number;
   readonly done: Readonly<Record<Profile, BatchResult>>;
 }
 
-/** Returns whether all seeds passed and, at the end, whether all floors were reached. `share` is the part of the whole run to do. */
-export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share'>): Promise<boolean> {
+/** Returns whether all seeds passed and all floors were reached. `share` is the part of the whole run to do. */
+export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share' | 'minutes'>): Promise<boolean> {
   const file = `sim-failures/nightly-${commit()}.json`;
   let progress = load(file);
-  for (const { profile, seeds, batch } of PARTS) {
+  for (const { profile, seeds } of PARTS) {
     const wanted = Math.ceil(seeds * args.share);
-    const from = progress.done[profile].seeds;
-    print(`${profile}: ${from} of ${wanted} seeds done, the first is ${progress.first}`);
-    const options = { keepGoing: true, shrinkFailures: true, checkDeterminism: false, canary: false };
-    // A batch counts when it is done. Batches may end out of order, so after an interruption at most a few are repeated.
-    const batches = batchesOf(profile, progress.first + from, Math.max(0, wanted - from), batch);
-    await runBatches(batches, { ...options, jobs: args.jobs, withinMs: args.withinMs }, (result) => {
-      progress = { ...progress, done: { ...progress.done, [profile]: merged(progress.done[profile], result) } };
-      save(file, progress);
-    });
+    print(`${profile}: ${progress.done[profile].seeds} of ${wanted} seeds done, the first is ${progress.first}`);
   }
+  const deadlineMs = performance.now() + args.minutes * 60_000;
+  const batches = remainingBatches(progress, args.share, () => performance.now() < deadlineMs);
+  const options = { keepGoing: true, shrinkFailures: true, checkDeterminism: false, canary: false };
+  // A batch counts when it is done. Batches may end out of order, so after an interruption at most a few are repeated.
+  await runBatches(batches, { ...options, jobs: args.jobs, withinMs: args.withinMs }, (result, profile) => {
+    progress = { ...progress, done: { ...progress.done, [profile]: merged(progress.done[profile], result) } };
+    save(file, progress);
+  });
   return PARTS.map(({ profile }) => verdict(profile, progress.done[profile])).every(Boolean);
+}
+
+/** The batches that are still to run, while there is time. The profiles alternate, so that a short run has both. */
+export function* remainingBatches({ first, done }: Progress, share: number, hasTime: () => boolean): Generator<Batch> {
+  const queues = PARTS.map(({ profile, seeds, batch }) => {
+    const from = done[profile].seeds;
+    return [...batchesOf(profile, first + from, Math.ceil(seeds * share) - from, batch)];
+  });
+  for (let queue = queues.shift(); queue !== undefined && hasTime(); queue = queues.shift()) {
+    const batch = queue.shift();
+    if (batch === undefined) continue;
+    queues.push(queue);
+    yield batch;
+  }
 }
 
 function verdict(profile: Profile, done: BatchResult): boolean {

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { type Progress, remainingBatches } from './nightly.ts';
+import { NO_SEEDS } from './seed-batch.ts';
+
+const PROGRESS: Progress = { first: 5000, done: { lite: { ...NO_SEEDS, seeds: 100 }, swarm: NO_SEEDS } };
+
+function outline(share: number, hasTime: () => boolean): string[] {
+  const batches = [...remainingBatches(PROGRESS, share, hasTime)];
+  return batches.map(({ profile, seeds }) => `${profile} ${seeds[0]}-${seeds.at(-1)}`);
+}
+
+test('a nightly run continues after the seeds that are done and alternates between the profiles', () => {
+  expect(outline(0.01, () => true)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'swarm 5005-5009']);
+});
+
+test('a nightly run begins no batch after its time is up', () => {
+  let batchesLeft = 3;
+  expect(outline(1, () => batchesLeft-- > 0)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'lite 5200-5299']);
+});
