@@ -21,7 +21,7 @@ import type { FetchRequest } from './messages.ts';
 import { ParkedRequests } from './parked-requests.ts';
 import { ReadRounds } from './read-rounds.ts';
 import type { ControlRecord } from './records.ts';
-import { ReplicaTable } from './replica-progress.ts';
+import { type ReplicaProgress, ReplicaTable } from './replica-progress.ts';
 import { because } from './role-change-reason.ts';
 import type { Candidate, Leader } from './roles.ts';
 import { enterLeader } from './transitions.ts';
@@ -59,6 +59,7 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
     heardOf: new Set(),
     checkQuorumDeadlineMs: nowMs + options.checkQuorumTimeoutMs,
     announceAtMs: nowMs,
+    hasMoved: core.log.history.hasMoved(options.self.id, options.endpoints),
     handOver: null,
   };
   const voters = core.voters.map(keyOf);
@@ -255,22 +256,41 @@ function isBehind(core: Core, leader: Leader, successor: NodeId | null): boolean
 export function deadlineOfLeader(core: Core, leader: Leader): number {
   const handOverMs = leader.handOver?.deadlineMs ?? Number.POSITIVE_INFINITY;
   const parkedMs = Math.min(leader.parked.earliestDeadlineMs(), leader.readOffsets.earliestDeadlineMs());
-  if (!core.hasOtherVoters) return Math.min(handOverMs, parkedMs);
+  if (!core.hasOtherVoters) {
+    const announceAtMs = leader.hasMoved ? leader.announceAtMs : Number.POSITIVE_INFINITY;
+    return Math.min(handOverMs, parkedMs, announceAtMs);
+  }
   return Math.min(handOverMs, parkedMs, leader.checkQuorumDeadlineMs, leader.announceAtMs);
 }
 
 /** Announces the leader to voters that did not fetch recently. */
 function announce(core: Core, leader: Leader): void {
   leader.announceAtMs = core.nowMs + core.options.beginQuorumEpochIntervalMs;
-  for (const voter of core.otherVoters) {
-    const lastFetchMs = leader.replicas.ofVoter(voter)?.lastFetchMs ?? Number.NEGATIVE_INFINITY;
-    const isFetching = core.nowMs - lastFetchMs < core.options.fetchTimeoutMs;
-    if (isFetching || core.pending.isWaitingFor(voter.id)) continue;
-    core.send(voter.id, {
-      ...core.requestHead(),
-      kind: 'BeginQuorumEpoch',
-      voter: keyOf(voter),
-      leaderEndpoints: core.options.endpoints,
-    });
+  for (const voter of core.otherVoters) announceTo(core, keyOf(voter), leader.replicas.ofVoter(voter));
+  if (leader.hasMoved && !core.hasOtherVoters) announceToObservers(core, leader);
+}
+
+/**
+ * Observers learn the leader's address from other voters. A sole voter that has moved must tell them itself, so it
+ * announces itself to the controllers of its configuration. KRaft does not do this.
+ */
+function announceToObservers(core: Core, leader: Leader): void {
+  const observers = leader.replicas.observers(core.voters, core.nowMs);
+  for (const { id } of core.options.bootstrapPeers) {
+    // A bootstrap server has a negative id in place of its own, and would reject a request that names it so.
+    if (id < 0 || id === core.options.self.id) continue;
+    const progress = observers.findLast((observer) => observer.id === id);
+    announceTo(core, { id, directoryId: null }, progress);
   }
+}
+
+function announceTo(core: Core, replica: ReplicaKey, progress: ReplicaProgress | undefined): void {
+  const isFetching = progress !== undefined && core.nowMs - progress.lastFetchMs < core.options.fetchTimeoutMs;
+  if (isFetching || core.pending.isWaitingFor(replica.id)) return;
+  core.send(replica.id, {
+    ...core.requestHead(),
+    kind: 'BeginQuorumEpoch',
+    voter: replica,
+    leaderEndpoints: core.options.endpoints,
+  });
 }

@@ -97,6 +97,8 @@ export interface Leader {
   readonly heardOf: Set<NodeId>;
   checkQuorumDeadlineMs: number;
   announceAtMs: number;
+  /** The log has a former address of this node, which others may still use. */
+  readonly hasMoved: boolean;
   /** Leadership is being handed over, so new records are rejected. null: it is not. */
   handOver: HandOver | null;
 }

@@ -5,8 +5,9 @@
  * 1. Entries are in log order. Those from the bootstrap snapshot have offset -1.
  */
 import { assert } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { ControlRecord, KRaftVersionRecord, VotersRecord } from './records.ts';
-import type { ReplicaKey, VoterSet } from './voters.ts';
+import { type Endpoint, type ReplicaKey, sameEndpoints, type VoterSet, voterWithId } from './voters.ts';
 
 /** A control record about voters or kraft.version, with its offset; -1: from the bootstrap snapshot. */
 export interface PlacedControlRecord {
@@ -58,6 +59,14 @@ export class VoterHistory {
     for (const { offset: at, record } of this.#entries.toReversed())
       if (at >= 0 && at < offset && record.kind === 'Voters') return record.voters;
     return NO_VOTERS;
+  }
+
+  /** Whether a record names an endpoint of this voter that is not among its present `endpoints`. */
+  hasMoved(id: NodeId, endpoints: readonly Endpoint[]): boolean {
+    const isGone = (old: Endpoint): boolean => !endpoints.some((present) => sameEndpoints([old], [present]));
+    return this.#entries.some(
+      ({ record }) => record.kind === 'Voters' && voterWithId(record.voters, id)?.endpoints.some(isGone) === true,
+    );
   }
 
   /** Whether a leader wrote the voters here, after its LeaderChange. Those of a snapshot all have the offset before its end. */
