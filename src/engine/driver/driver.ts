@@ -309,7 +309,7 @@ export class Driver implements ControllerService {
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
     if (this.#stateWatch.run(clock.monotonicMs() + STEP_MS, this.#stableOffset())) more = true;
-    this.#quorum.expire();
+    this.#quorum.release();
     this.#raft.step({ kind: 'turnEnd' }, clock.monotonicMs());
     this.#runEffects();
     this.#flush();
@@ -392,6 +392,7 @@ export class Driver implements ControllerService {
         return;
       case 'readsConfirmed':
         this.#machine.active.confirmReads(effect.round);
+        this.#quorum.confirmReads(effect.round);
         return;
       case 'readOffset':
         this.#stateReads.told(effect.offset);

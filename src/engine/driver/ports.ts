@@ -66,7 +66,10 @@ export interface ControllerService {
    * the log. `parts`: takes the parts of a long answer; without it, the reply has all of it.
    */
   submit(command: Command, done: (result: CommandResult) => void, origin?: Origin, parts?: AnswerParts): void;
-  /** The quorum as the leader sees it. Other nodes answer NOT_CONTROLLER, or (`local`) what they know themselves. */
+  /**
+   * The quorum as the leader sees it, confirmed by a majority like every read. Other nodes answer NOT_CONTROLLER. With
+   * `local`, any node answers at once with what it knows.
+   */
   describeQuorum(done: DescribeQuorumDone, consistency?: Consistency): void;
   /**
    * Adds or removes a voter, at the active controller. Calls back once that is committed, or (`dryRun`) if it would be

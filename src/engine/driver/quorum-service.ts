@@ -5,14 +5,16 @@
  * Invariants
  *   Q1  each request is answered once, never from within the call
  *   Q2  success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the log
+ *   Q3  a description, a dry run's result and a rejection are confirmed like reads, unless the client asks for `local`
  */
-import { type Failure, failure } from '../../base/error.ts';
+import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
 import type { NodeId, Offset } from '../../base/ids.ts';
 import type { ReplicaDescription as RaftReplica } from '../../raft/status.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import type { Consistency } from '../../schema/commands/commands.ts';
 import type { FailureHere, LeaderAddress, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { notController } from './command-queue.ts';
+import { ConfirmedReads } from './confirmed-reads.ts';
 import type { DriverContext } from './context.ts';
 import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
 import type { StateWatch } from './state-watch.ts';
@@ -24,25 +26,35 @@ interface Waiting {
   readonly done: QuorumChangeDone;
 }
 
+/** Rejections that only tell the client to try again, here or elsewhere. They say nothing about the voters. */
+const RETRIABLE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_CONTROLLER', 'SHUTTING_DOWN', 'REQUEST_TIMED_OUT']);
+
 export class QuorumService {
   readonly #context: DriverContext;
   readonly #stateWatch: StateWatch;
+  readonly #reads: ConfirmedReads;
   #waiting: Waiting[] = [];
 
   constructor(context: DriverContext, stateWatch: StateWatch) {
     this.#context = context;
     this.#stateWatch = stateWatch;
+    this.#reads = new ConfirmedReads(context);
   }
 
   get nextDeadlineMs(): number {
-    return Math.min(Number.POSITIVE_INFINITY, ...this.#waiting.map(({ deadlineMs }) => deadlineMs));
+    return Math.min(this.#reads.nextDeadlineMs, ...this.#waiting.map(({ deadlineMs }) => deadlineMs));
   }
 
   describe(done: DescribeQuorumDone, consistency: Consistency = 'linearizable'): void {
     const { raft, leader } = this.#context;
     this.#withinTurn(done, () => {
-      if (consistency === 'local' || raft.ledEpoch !== null) done(this.#description());
-      else done({ ...notController(leader()), leader: leader() });
+      if (consistency === 'local') done(this.#description());
+      else if (raft.ledEpoch === null) done({ ...notController(leader()), leader: leader() });
+      else
+        this.#reads.add((problem) => {
+          const description = this.#description();
+          this.#answer((leader) => done(problem === null ? description : { ...problem, leader }));
+        });
     });
   }
 
@@ -54,7 +66,10 @@ export class QuorumService {
       if (result.kind === 'appended') {
         const deadlineMs = clock.monotonicMs() + options.timers.commandTimeoutMs;
         this.#waiting.push({ endOffset: result.endOffset, deadlineMs, done });
-      } else this.#answerChange(done, result.kind === 'refused' ? result.failure : null);
+      } else {
+        const rejection = result.kind === 'refused' ? result.failure : null;
+        this.#confirm(rejection, (problem) => this.#answerChange(done, problem));
+      }
       // Appended records must be flushed and fetched.
       wake();
     });
@@ -65,7 +80,14 @@ export class QuorumService {
     this.#withinTurn(done, () => {
       const result = raft.transferLeadership(to, dryRun, clock.monotonicMs());
       runEffects();
-      this.#answer((leader) => done(result.kind === 'refused' ? { ...result.failure, leader } : { to: result.to }));
+      const fail = (problem: Failure): void => this.#answer((leader) => done({ ...problem, leader }));
+      if (result.kind === 'refused') {
+        this.#confirm(result.failure, (problem) => fail(problem ?? result.failure));
+        return;
+      }
+      const succeed = (): void => this.#answer(() => done({ to: result.to }));
+      if (dryRun) this.#reads.add((problem) => (problem === null ? succeed() : fail(problem)));
+      else succeed();
     });
   }
 
@@ -73,12 +95,19 @@ export class QuorumService {
     this.#settle(({ endOffset }) => endOffset <= highWatermark, null);
   }
 
+  confirmReads(round: number): void {
+    this.#reads.confirm(round);
+  }
+
   /** Uncommitted changes may still be committed, under another leader. */
   leadershipEnded(): void {
     this.#settle(() => true, unknown('leadership ended before it was committed'));
+    this.#reads.failAll();
   }
 
-  expire(): void {
+  /** Sends the responses that are confirmed, and fails the requests that have timed out. */
+  release(): void {
+    this.#reads.release();
     const { clock, options } = this.#context;
     const nowMs = clock.monotonicMs();
     const why = `not committed within ${options.timers.commandTimeoutMs} ms`;
@@ -98,6 +127,12 @@ export class QuorumService {
       observers: observers.map((replica) => describeReplica(replica, wallMs)),
       stateAlarm: this.#stateWatch.alarm,
     };
+  }
+
+  /** Calls back with `rejection` (null: none) once it is confirmed, or with the reason why it cannot be (Q3). */
+  #confirm(rejection: Failure | null, respond: (problem: Failure | null) => void): void {
+    if (rejection !== null && RETRIABLE.has(rejection.code)) respond(rejection);
+    else this.#reads.add((problem) => respond(problem ?? rejection));
   }
 
   #withinTurn(done: (problem: FailureHere) => void, work: () => void): void {
