@@ -5,6 +5,8 @@
  * Invariants:
  * 1. A path belongs to one lane, so a lane may close a file handle between two of its operations.
  * 2. A failed operation ends its run; the runs after it go on, as the Disk interface requires.
+ * 3. A synchronous write makes only its own bytes durable. So it replaces a write and a flush only in a file that has no
+ *    other unflushed changes.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -19,8 +21,8 @@ const ZEROS: Uint8Array = new Uint8Array(1024 * 1024);
 const MAX_HANDLES = 6;
 const WRITE_FLAGS = fs.constants.O_RDWR | fs.constants.O_CREAT;
 /**
- * On Linux a write to such a file is durable when it returns, like a write and an fdatasync, with one trip through the
- * thread pool instead of two. Other systems may guarantee less than Node's fdatasync.
+ * On Linux a write to such a file is durable when it returns. That takes one trip through the thread pool, where a write
+ * and an fdatasync take two. Other systems may guarantee less than Node's fdatasync.
  */
 const DURABLE_FLAGS: number | null = process.platform === 'linux' ? WRITE_FLAGS | fs.constants.O_DSYNC : null;
 
@@ -29,6 +31,7 @@ type Failed = NodeJS.ErrnoException | null;
 const open = promisify(fs.open);
 const close = promisify(fs.close);
 const fdatasync = promisify(fs.fdatasync);
+const fstat = promisify(fs.fstat);
 const ftruncate = promisify(fs.ftruncate);
 const write = promisify(writeAll);
 
@@ -73,6 +76,7 @@ export class NodeDisk implements Disk {
   }
 
   runSync(ops: readonly DiskOp[]): void {
+    for (const lane of Object.values(this.#lanes)) lane.forgetCleanFile();
     for (const op of ops) this.#now(op.kind, pathOf(op), () => carryOutSync(this.#root, op));
   }
 
@@ -105,6 +109,8 @@ class Lane {
   readonly #runs: Run[] = [];
   /** Open files by flags and path, in the order in which they were opened. */
   readonly #handles = new Map<string, number>();
+  /** A file that is known to have no unflushed changes. One is enough, because a lane appends to one file at a time. */
+  #cleanPath: string | null = null;
   readonly #carryOut = callbackify((op: DiskOp) => this.#perform(op));
   readonly #open = callbackify((path: string, flags: number) => this.#handle(path, flags));
 
@@ -118,8 +124,14 @@ class Lane {
     if (this.#runs.length === 1) this.#begin();
   }
 
+  /** Call this when files are changed outside of the lane. */
+  forgetCleanFile(): void {
+    this.#cleanPath = null;
+  }
+
   close(): void {
     if (this.#runs.length > 0) return;
+    this.#cleanPath = null;
     for (const fd of this.#handles.values()) fs.closeSync(fd);
     this.#handles.clear();
   }
@@ -140,10 +152,14 @@ class Lane {
     }
     const after = run.ops[run.next + 1];
     const done = (failed: Failed): void => {
-      if (failed !== null) this.#complete(run, diskError(op.kind, pathOf(op), failed));
-      else this.#step();
+      if (failed === null) this.#step();
+      else {
+        this.#cleanPath = null;
+        this.#complete(run, diskError(op.kind, pathOf(op), failed));
+      }
     };
-    if (DURABLE_FLAGS !== null && op.kind === 'write' && after?.kind === 'flush' && after.path === op.path) {
+    const isFlushedWrite = op.kind === 'write' && after?.kind === 'flush' && after.path === op.path;
+    if (DURABLE_FLAGS !== null && isFlushedWrite && op.path === this.#cleanPath) {
       run.next += 2;
       this.#writeDurably(op, DURABLE_FLAGS, done);
     } else {
@@ -175,13 +191,15 @@ class Lane {
 
   async #perform(op: DiskOp): Promise<unknown> {
     const path = join(this.#root, pathOf(op));
+    const wasClean = pathOf(op) === this.#cleanPath;
+    if (wasClean || (op.kind === 'rename' && op.to === this.#cleanPath)) this.#cleanPath = null;
     switch (op.kind) {
       case 'write':
         return write(await this.#handle(op.path), joined(op.chunks), op.position);
       case 'flush':
-        return this.#flush(await this.#handle(op.path));
+        return this.#flush(op.path);
       case 'preallocate':
-        return writeZeros(await this.#handle(op.path), op.from, op.to);
+        return this.#preallocate(op, wasClean);
       case 'truncate':
         return ftruncate(await this.#handle(op.path), op.size);
       case 'rename':
@@ -202,9 +220,25 @@ class Lane {
     }
   }
 
-  #flush(fd: number): Promise<void> {
+  async #flush(path: string): Promise<void> {
+    const fd = await this.#handle(path);
     const startedMs = performance.now();
-    return fdatasync(fd).finally(() => this.#flushed?.(performance.now() - startedMs));
+    await fdatasync(fd).finally(() => this.#flushed?.(performance.now() - startedMs));
+    this.#cleanPath = path;
+  }
+
+  /**
+   * Keeps a clean file clean, so that the next commit does not have to flush megabytes of zeros. Zeros after the end of a
+   * file need no flush once its new size is durable, because a hole reads as zeros too. A synchronous write of the last
+   * byte makes the size durable.
+   */
+  async #preallocate({ path, from, to }: DiskOp & { readonly kind: 'preallocate' }, wasClean: boolean): Promise<void> {
+    const fd = await this.#handle(path);
+    const staysClean = wasClean && from < to && (await fstat(fd)).size <= from;
+    if (DURABLE_FLAGS === null || !staysClean) return writeZeros(fd, from, to);
+    await writeZeros(fd, from, to - 1);
+    await writeZeros(await this.#handle(path, DURABLE_FLAGS), to - 1, to);
+    this.#cleanPath = path;
   }
 
   /** Opens a file for writing, unless it is open already. */

@@ -18,7 +18,7 @@ export interface PowerLoss {
 }
 
 interface Change {
-  readonly kind: 'write' | 'resize';
+  readonly kind: 'write' | 'durable write' | 'resize';
   readonly offset: number;
   readonly oldSize: number;
   readonly old: Buffer;
@@ -26,6 +26,8 @@ interface Change {
 }
 
 const HEADER_BYTES = 48;
+/** The kinds of notes in shim.c. */
+const [WRITE, DURABLE] = [1, 3];
 
 /** Applies a power loss. Afterwards, everything counts as flushed. The process must not run. */
 export function losePower({ root, dir }: ShimSide, mode: CrashMode, random: Random): PowerLoss {
@@ -59,7 +61,8 @@ function crashed(
   file.flushed(file.mark());
   for (const change of changes) {
     if (change.kind === 'resize') file.truncate(change.offset);
-    else file.write(change.offset, change.now);
+    else if (change.kind === 'write') file.write(change.offset, change.now);
+    else file.writeDurably(change.offset, change.now);
   }
   const { lost, torn } = file.crash(random, mode);
   return { content: file.durable.read(0, file.durable.size), lost, torn };
@@ -67,14 +70,10 @@ function crashed(
 
 /** The content before the first change. */
 function before(now: Buffer, changes: readonly Change[]): Buffer {
-  let content = now;
-  for (const { offset, oldSize, old } of changes.toReversed()) {
-    const undone = Buffer.alloc(oldSize);
-    content.copy(undone);
-    old.copy(undone, offset);
-    content = undone;
-  }
-  return content;
+  const content = Buffer.alloc(changes.reduce((size, { oldSize }) => Math.max(size, oldSize), now.length));
+  now.copy(content);
+  for (const { offset, old } of changes.toReversed()) old.copy(content, offset);
+  return content.subarray(0, changes[0]?.oldSize ?? now.length);
 }
 
 function readChanges(notes: Buffer): readonly Change[] {
@@ -89,7 +88,9 @@ function readChanges(notes: Buffer): readonly Change[] {
     if (end > notes.length) break;
     const now = zeros === 1 ? Buffer.alloc(newBytes) : notes.subarray(oldEnd, end);
     const old = notes.subarray(at + HEADER_BYTES, oldEnd);
-    changes.push({ kind: kind === 1 ? 'write' : 'resize', offset, oldSize, old, now });
+    const written = kind === DURABLE ? changes.pop() : undefined;
+    if (written !== undefined) changes.push({ ...written, kind: 'durable write' });
+    else changes.push({ kind: kind === WRITE ? 'write' : 'resize', offset, oldSize, old, now });
     at = end;
   }
   return changes;

@@ -31,7 +31,7 @@
 #include <unistd.h>
 
 struct change {
-  uint64_t kind; /* 1 write, 2 resize */
+  uint64_t kind; /* 1 write, 2 resize, 3 the write before this note is durable */
   uint64_t offset; /* of a write; the new size of a resize */
   uint64_t old_size;
   uint64_t old_bytes;
@@ -144,25 +144,28 @@ static int before_write(int fd, const void *bytes, size_t size, int64_t at) {
   return 0;
 }
 
+/* Counts a flush of a file. Returns -1 if it is the one that has to fail. */
+static int count_flush(void) {
+  char path[4096], text[32] = {0};
+  snprintf(path, sizeof path, "%s/fail-flush", side());
+  int control = raw_open(path, O_RDONLY | O_CLOEXEC, 0);
+  if (control < 0) {
+    flushes_left = -1;
+    return 0;
+  }
+  if (flushes_left < 0 && syscall(SYS_read, control, text, sizeof text - 1) > 0) flushes_left = atol(text);
+  syscall(SYS_close, control);
+  if (flushes_left <= 0 || --flushes_left > 0) return 0;
+  flushes_left = -1;
+  syscall(SYS_unlinkat, AT_FDCWD, path, 0);
+  errno = EIO;
+  return -1;
+}
+
 static int flush(int fd, long call) {
   struct stat found;
   int is_file = is_watched(fd, S_IFREG, &found);
-  if (is_file) {
-    char path[4096], text[32] = {0};
-    snprintf(path, sizeof path, "%s/fail-flush", side());
-    int control = raw_open(path, O_RDONLY | O_CLOEXEC, 0);
-    if (control < 0) flushes_left = -1;
-    else {
-      if (flushes_left < 0 && syscall(SYS_read, control, text, sizeof text - 1) > 0) flushes_left = atol(text);
-      syscall(SYS_close, control);
-      if (flushes_left > 0 && --flushes_left == 0) {
-        flushes_left = -1;
-        syscall(SYS_unlinkat, AT_FDCWD, path, 0);
-        errno = EIO;
-        return -1;
-      }
-    }
-  }
+  if (is_file && count_flush() != 0) return -1;
   int result = syscall(call, fd);
   if (result != 0) return result;
   if (is_file) forget_changes(found.st_ino);
@@ -255,21 +258,22 @@ static int any_open(const char *path, int flags, int mode) {
 OPEN(open)
 OPEN(open64)
 
-ssize_t write(int fd, const void *bytes, size_t size) {
-  LOCKED(ssize_t, before_write(fd, bytes, size, -1) != 0 ? -1 : raw_write(fd, bytes, size));
-}
-
-/* With O_DSYNC, a write also flushes. */
-static ssize_t write_and_flush(int fd, const void *bytes, size_t size, int64_t at) {
+/* With O_DSYNC, a write makes its own bytes durable, but no earlier change. `at` is -1 for the current position. */
+static ssize_t write_and_note(int fd, const void *bytes, size_t size, int64_t at) {
   if (before_write(fd, bytes, size, at) != 0) return -1;
-  ssize_t written = syscall(SYS_pwrite64, fd, bytes, size, at);
-  if (written <= 0 || (fcntl(fd, F_GETFL) & O_DSYNC) == 0) return written;
-  return flush(fd, SYS_fdatasync) == 0 ? written : -1;
+  ssize_t written = at < 0 ? raw_write(fd, bytes, size) : syscall(SYS_pwrite64, fd, bytes, size, at);
+  struct stat found;
+  if (written <= 0 || (fcntl(fd, F_GETFL) & O_DSYNC) == 0 || !is_watched(fd, S_IFREG, &found)) return written;
+  if (count_flush() != 0) return -1;
+  struct change durable = {3, 0, 0, 0, 0, 0};
+  note_change(fd, &found, durable, 0, "");
+  return written;
 }
 
 static ssize_t write_at(int fd, const void *bytes, size_t size, int64_t at) {
-  LOCKED(ssize_t, write_and_flush(fd, bytes, size, at));
+  LOCKED(ssize_t, write_and_note(fd, bytes, size, at));
 }
+ssize_t write(int fd, const void *bytes, size_t size) { return write_at(fd, bytes, size, -1); }
 ssize_t pwrite(int fd, const void *bytes, size_t size, off_t at) { return write_at(fd, bytes, size, at); }
 ssize_t pwrite64(int fd, const void *bytes, size_t size, off64_t at) { return write_at(fd, bytes, size, at); }
 
@@ -277,7 +281,7 @@ ssize_t pwrite64(int fd, const void *bytes, size_t size, off64_t at) { return wr
 static ssize_t write_vector(int fd, const struct iovec *pieces, int count, int64_t at) {
   struct stat found;
   if (count > 0 && is_watched(fd, S_IFREG, &found)) {
-    return at < 0 ? write(fd, pieces[0].iov_base, pieces[0].iov_len) : write_at(fd, pieces[0].iov_base, pieces[0].iov_len, at);
+    return write_at(fd, pieces[0].iov_base, pieces[0].iov_len, at);
   }
   return at < 0 ? syscall(SYS_writev, fd, pieces, count) : syscall(SYS_pwritev, fd, pieces, count, at, 0);
 }

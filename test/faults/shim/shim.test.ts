@@ -67,6 +67,15 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('ab');
   });
 
+  test('makes only the written bytes durable on a write with O_DSYNC', () => {
+    run(`const plain = await open(at('f'), flags), sync = await open(at('f'), flags | fs.constants.O_DSYNC); flushNames();
+      await write(plain, Buffer.from('aaaa'), 0, 4, 0); await write(sync, Buffer.from('BBB'), 0, 3, 3);
+      await write(plain, Buffer.from('cc'), 0, 2, 5); die();`);
+    expect(read('f')).toBe('aaaBBcc');
+    expect(lose()).toMatchObject({ lost: 2 });
+    expect(read('f')).toBe('\0\0\0BBB');
+  });
+
   test('bytes over reserved zeros: the zeros come back, and an overwrite gives back what was there', () => {
     run(`const fd = await open(at('f'), flags); flushNames();
       await write(fd, Buffer.alloc(8), 0, 8, 0); await write(fd, Buffer.from('ab'), 0, 2, 0); await fsync(fd);

@@ -1,8 +1,8 @@
 /**
  * A file as the process sees it (volatile) and as it would be after a power loss (durable), with the changes between the two. Invariants:
  * 1. volatile = durable with all pending changes applied in order (until a flush has failed).
- * 2. Only a flush, or chance in a crash, makes a change durable.
- * 3. After a lost truncation, a crash keeps no later change: journaling file systems order changes of the size, and the truncation was to
+ * 2. Only a flush, a synchronous write, or chance in a crash, makes a change durable.
+ * 3. After a lost truncation, a crash keeps no later change by chance: journaling file systems order changes of the size, and the truncation was to
  *    remove the bytes after it.
  */
 import type { Random } from '../../../src/base/random.ts';
@@ -10,7 +10,7 @@ import { ByteImage } from './byte-image.ts';
 import { chance } from './random-streams.ts';
 
 type Change =
-  | { readonly kind: 'write'; readonly position: number; readonly bytes: Uint8Array }
+  | { readonly kind: 'write'; readonly position: number; readonly bytes: Uint8Array; readonly isDurable?: true }
   | { readonly kind: 'zero'; readonly from: number; readonly to: number }
   | { readonly kind: 'resize'; readonly size: number };
 
@@ -57,6 +57,11 @@ export class SimFile {
     this.#change({ kind: 'write', position, bytes });
   }
 
+  /** A write with O_DSYNC: it survives every crash, but does not make earlier changes durable. */
+  writeDurably(position: number, bytes: Uint8Array): void {
+    this.#change({ kind: 'write', position, bytes, isDurable: true });
+  }
+
   zero(from: number, to: number): void {
     this.#change({ kind: 'zero', from, to });
   }
@@ -93,13 +98,15 @@ export class SimFile {
   crash(random: Random, mode: CrashMode): { readonly lost: number; readonly torn: number } {
     let lost = 0;
     let torn = 0;
-    const keep = mode === 'prefix' ? random.nextInt(this.#pending.length + 1) : 0;
-    for (const [index, change] of this.#pending.entries()) {
-      const fate = fateOf(random, mode, index, keep);
+    const keep = mode === 'prefix' ? random.nextInt(this.#pending.filter((one) => !isDurable(one)).length + 1) : 0;
+    let index = 0;
+    let isTruncationLost = false;
+    for (const change of this.#pending) {
+      const fate = isDurable(change) ? 'kept' : isTruncationLost ? 'lost' : fateOf(random, mode, index++, keep);
       if (fate === 'kept') apply(this.#durable, change);
       else if (change.kind === 'resize') {
-        lost += this.#pending.length - index; // invariant 3
-        break;
+        lost++;
+        isTruncationLost = true; // invariant 3
       } else if (fate === 'torn') {
         torn++;
         tear(this.#durable, change, random, mode);
@@ -115,6 +122,10 @@ export class SimFile {
     this.#pending.push(change);
     apply(this.#volatile, change);
   }
+}
+
+function isDurable(change: Change): boolean {
+  return change.kind === 'write' && change.isDurable === true;
 }
 
 function fateOf(random: Random, mode: CrashMode, index: number, keep: number): 'kept' | 'lost' | 'torn' {
