@@ -65,6 +65,8 @@ timers:
   brokerSessionTimeoutMs: 9000 # default
   # How often brokers send heartbeats: at most half of brokerSessionTimeoutMs. [broker.heartbeat.interval.ms]
   brokerHeartbeatIntervalMs: 2000 # default: 2000, or a third of brokerSessionTimeoutMs if that is less
+  # A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides.
+  fastFencing: true # default
   # How often partitions get their preferred leaders back. 0: never. [leader.imbalance.check.interval.seconds]
   leaderImbalanceCheckIntervalMs: 300000 # default
   # Length of a window for the quota controller_mutation_rate. See limits.quotaWindows. [controller.quota.window.size.seconds]

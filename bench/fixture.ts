@@ -39,7 +39,7 @@ export async function registerPaperBrokers(
       clusterId: cluster.clusterId,
       brokerId: id,
       incarnationId: uuid(),
-      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: id, securityProtocol: 'PLAINTEXT' }],
+      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
       features: [
         { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
         { name: 'quorate.native', minVersion: 1, maxVersion: 1 },

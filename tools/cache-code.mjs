@@ -45,7 +45,7 @@ const stops = new Map(controllers.map(({ id }) => [id, start(id)]));
 
 const admin = AdminClient.connect({ bootstrap, timeoutMs: PATIENCE_MS, unreachableAfterMs: PATIENCE_MS });
 const { leaderId } = await admin.describeQuorum();
-const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 'PLAINTEXT' }];
+const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }];
 const broker = new BrokerClient({ brokerId: 101, bootstrap, listeners });
 await broker.start();
 await broker.ready();

@@ -124,6 +124,9 @@ const timers = {
     kafka: { key: 'broker.heartbeat.interval.ms' },
     follows: { name: 'brokerSessionTimeoutMs', dividedBy: 3 },
   }),
+  fastFencing: trueOrFalse(true, {
+    what: 'A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides.',
+  }),
   leaderImbalanceCheckIntervalMs: milliseconds(300_000, 0, 24 * HOUR_MS, {
     what: 'How often partitions get their preferred leaders back. 0: never.',
     kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, least: 1 },

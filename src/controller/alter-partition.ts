@@ -176,7 +176,7 @@ function ineligibleBecause(context: ControllerContext, brokerId: number, brokerE
   if (broker === undefined) return 'it is not registered';
   if (broker.inControlledShutdown) return 'it is shutting down';
   if (broker.fenced)
-    return `it is fenced (${context.sessions.get(brokerId)?.fencedBecause ?? 'not unfenced since it registered'})`;
+    return `it is fenced (${context.sessions.get(brokerId)?.fencing?.reason ?? 'not unfenced since it registered'})`;
   if (brokerEpoch === -1 || brokerEpoch === broker.brokerEpoch) return null;
   return `its broker epoch is ${broker.brokerEpoch}, the leader knows ${brokerEpoch}; it has restarted meanwhile`;
 }

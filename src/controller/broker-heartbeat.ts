@@ -14,6 +14,7 @@ import { arrivalSteps, departureSteps, directoryLossSteps } from './broker-moves
 import type { BrokerSession } from './broker-sessions.ts';
 import { type BrokerState, type NextBrokerState, nextBrokerState } from './broker-state.ts';
 import type { ControllerContext, Decision } from './context.ts';
+import { WAS_SHUT_DOWN } from './explain-broker.ts';
 import { findSender } from './lookups.ts';
 import { answer, failed, type Outcome, type Steps, unit } from './outcome.ts';
 
@@ -22,6 +23,7 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   const broker = findSender(decision.state, command);
   if ('code' in broker) return failed(broker);
   const session = decision.sessions.touch(command.brokerId, decision.now.monotonicMs);
+  decision.crashes.noteHeartbeat(command.brokerId, decision.now.monotonicMs);
   session.metadataEndOffset = Math.max(session.metadataEndOffset, command.metadataEndOffset);
   session.wantFence = command.wantFence;
 
@@ -107,10 +109,11 @@ function noteMove(
 ): void {
   session.ended = next === 'SHUTDOWN_NOW';
   if (state !== 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset = null;
-  if (next === 'SHUTDOWN_NOW') session.fencedBecause = 'it was shut down';
+  const sinceMs = decision.now.monotonicMs;
+  if (next === 'SHUTDOWN_NOW') session.fencing = { cause: 'requested', reason: WAS_SHUT_DOWN, sinceMs };
   else if (next === 'FENCED' && state !== 'FENCED') {
     const why = hasDirectory ? 'it asked to be fenced' : 'all of its log directories are offline';
-    session.fencedBecause = `${why} at ${timeText(decision.now.wallMs)}`;
+    session.fencing = { cause: 'requested', reason: `${why} at ${timeText(decision.now.wallMs)}`, sinceMs };
   }
 }
 

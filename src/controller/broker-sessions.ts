@@ -5,6 +5,19 @@
  * Invariants: (1) The map is in the order of contact times, oldest first. (2) A session does not say whether its broker is
  * registered or fenced; the metadata does.
  */
+import type { CrashCause } from './crash-detector.ts';
+
+/** `requested`: the broker asked for it, is shutting down, or has lost all its directories. */
+export type FencingCause = CrashCause | 'session-expired' | 'requested';
+
+/** Why a broker was fenced. */
+export interface FencingDecision {
+  readonly cause: FencingCause;
+  /** Part of a sentence. */
+  readonly reason: string;
+  /** The first sign of the failure, or else the broker's last heartbeat, on the monotonic clock. */
+  readonly sinceMs: number;
+}
 
 /** One broker's heartbeats. */
 export interface BrokerSession {
@@ -21,8 +34,8 @@ export interface BrokerSession {
   begunOver: number | null;
   /** The offset that the other brokers must have applied before it may shut down; null: not known yet. */
   shutdownEndOffset: number | null;
-  /** Why it was last fenced, as text. */
-  fencedBecause: string | null;
+  /** Why it was last fenced. */
+  fencing: FencingDecision | null;
   /** Do not fence it before this time, so that a rejected write is not repeated endlessly. */
   notBeforeMs: number;
 }
@@ -99,10 +112,10 @@ export class BrokerSessions {
   }
 
   /** Notes the decision to fence a broker. */
-  noteFencing(brokerId: number, because: string, nowMs: number): void {
+  noteFencing(brokerId: number, fencing: FencingDecision, nowMs: number): void {
     const session = this.#sessions.get(brokerId);
     if (session === undefined) return;
-    session.fencedBecause = because;
+    session.fencing = fencing;
     session.notBeforeMs = nowMs + RETRY_MS;
   }
 
@@ -121,7 +134,7 @@ function newSession(nowMs: number): BrokerSession {
     ended: false,
     begunOver: null,
     shutdownEndOffset: null,
-    fencedBecause: null,
+    fencing: null,
     notBeforeMs: 0,
   };
 }

@@ -3,6 +3,7 @@ import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
+import type { CrashDetector } from './crash-detector.ts';
 import type { MutationQuotas } from './mutation-quotas.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
@@ -15,6 +16,7 @@ export interface ControllerContext {
   readonly options: ControllerOptions;
   readonly random: Random;
   readonly sessions: BrokerSessions;
+  readonly crashes: CrashDetector;
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   /** Asks consensus. Useful only while this controller is active. */

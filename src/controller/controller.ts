@@ -24,9 +24,10 @@ import { alterScramCredentials } from './alter-scram-credentials.ts';
 import { type Answer, type AnswerSteps, inOnePart, wholeAnswer } from './answer-steps.ts';
 import { assignReplicasToDirs } from './assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './broker-heartbeat.ts';
-import { BrokerSessions } from './broker-sessions.ts';
+import { BrokerSessions, type FencingDecision } from './broker-sessions.ts';
 import { checkHealth } from './check-health.ts';
 import type { ControllerContext, Decision, Inquiry } from './context.ts';
+import { CrashDetector } from './crash-detector.ts';
 import { createPartitions } from './create-partitions.ts';
 import { createTopics } from './create-topics.ts';
 import {
@@ -42,7 +43,6 @@ import { describeTopics, listTopics } from './describe-topics.ts';
 import { describeClientQuotas, describeScramCredentials } from './describe-users.ts';
 import { electLeaders } from './elect-leaders.ts';
 import { explain } from './explain.ts';
-import { fencingOf } from './explain-broker.ts';
 import { listPartitionReassignments } from './list-partition-reassignments.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
 import type { ControllerOptions } from './options.ts';
@@ -93,10 +93,11 @@ export class Controller {
     random: Random,
     otherControllers: ControllerContext['otherControllers'] = () => [],
     isController: ControllerContext['isController'] = () => false,
+    crashes: CrashDetector = new CrashDetector(options),
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
-    const parts = { sessions, mutations, tokenHmacs: new TokenHmacs() };
+    const parts = { sessions, crashes, mutations, tokenHmacs: new TokenHmacs() };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
   }
 
@@ -112,6 +113,7 @@ export class Controller {
       alive.map((broker) => broker.brokerId),
       now.monotonicMs,
     );
+    this.#context.crashes.activate(state.brokers, now.monotonicMs);
     this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
     const batches: (readonly MetadataRecord[])[] = [];
     if (openTransaction) {
@@ -128,16 +130,16 @@ export class Controller {
     return batches;
   }
 
-  /** Why a broker is fenced, as text; null: it is not fenced, or not registered. */
-  whyFenced(brokerId: number, now: Now): string | null {
-    const broker = this.#context.state.brokers.get(brokerId);
-    return broker === undefined ? null : (fencingOf({ ...this.#context, now, isActive: true }, broker)?.why ?? null);
+  /** Why this controller has just fenced a broker. */
+  whyFenced(brokerId: number): FencingDecision | null {
+    return this.#context.sessions.get(brokerId)?.fencing ?? null;
   }
 
   /** Another node is the active controller: discards what was known from heartbeats. */
   deactivate(): void {
     this.#periodic = null;
     this.#context.sessions.clear();
+    this.#context.crashes.deactivate();
     this.#context.mutations.clear();
   }
 
@@ -222,7 +224,20 @@ export class Controller {
   }
 
   #decision(now: Now, nextOffset: number): Decision {
-    const { state, options, random, sessions, mutations, tokenHmacs, otherControllers, isController } = this.#context;
-    return { state, options, random, sessions, mutations, tokenHmacs, otherControllers, isController, now, nextOffset };
+    const { state, options, random, sessions, crashes, mutations, tokenHmacs, otherControllers, isController } =
+      this.#context;
+    return {
+      state,
+      options,
+      random,
+      sessions,
+      crashes,
+      mutations,
+      tokenHmacs,
+      otherControllers,
+      isController,
+      now,
+      nextOffset,
+    };
   }
 }

@@ -26,15 +26,20 @@ export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing
   if (!broker.fenced) return null;
   if (!context.isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
+  const crash = context.crashes.crashOf(broker);
+  if (crash !== null && session?.ended !== true) {
+    const fencing = session?.fencing ?? null;
+    return { why: fencing?.cause === crash.cause ? fencing.reason : crash.evidence, remedy: REMEDIES.start };
+  }
   if (session === undefined || !session.heard) {
     const why = 'nothing has been heard of it since this controller became the active one';
     return { why, remedy: REMEDIES.heartbeat };
   }
   const silentMs = context.now.monotonicMs - session.lastContactMs;
-  const past = session.fencedBecause === null ? '' : `${session.fencedBecause}; since then `;
+  const past = session.fencing === null ? '' : `${session.fencing.reason}; since then `;
   if (session.ended) return { why: WAS_SHUT_DOWN, remedy: REMEDIES.start };
   if (silentMs >= context.options.brokerSessionTimeoutMs) {
-    const why = session.fencedBecause ?? `its session expired: no heartbeat for ${Math.round(silentMs)} ms`;
+    const why = session.fencing?.reason ?? `its session expired: no heartbeat for ${Math.round(silentMs)} ms`;
     return { why, remedy: REMEDIES.heartbeat };
   }
   const wantedEnd = broker.registrationOffset + 1;

@@ -28,6 +28,10 @@ const DEFAULTS = {
   brokerSessionTimeoutMs: 9000,
   /** Milliseconds between a broker's heartbeats [broker.heartbeat.interval.ms]. */
   brokerHeartbeatIntervalMs: 2000,
+  /** Whether a broker is fenced as soon as there is evidence that its process is gone. */
+  fastFencing: true,
+  /** Milliseconds after which a broker that closed its connections and has not reconnected counts as gone. */
+  brokerDisconnectTimeoutMs: 3000,
   /** The number of partitions of a topic that requests −1 [num.partitions]. */
   defaultPartitions: 1,
   /** The replication factor of a topic that requests −1 [default.replication.factor]. */

@@ -1,16 +1,14 @@
 /**
- * The active controller's periodic work. It fences silent brokers, returns leadership to preferred leaders, elects leaders
+ * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders, elects leaders
  * uncleanly where topics allow it, removes expired delegation tokens, and writes no-op records. It does one unit at a time,
  * so that commands can run in between. Invariant: when `tick` returns null, the next deadline is in the future.
  */
 import { sometimes } from '../base/coverage.ts';
-import { timeText } from '../base/time-text.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { registrationChange } from './broker-heartbeat.ts';
-import { departureSteps } from './broker-moves.ts';
+import { fenceCrashed, fenceSilent } from './broker-fencing.ts';
 import type { ControllerContext, Decision } from './context.ts';
 import { sweepDelegationTokens } from './delegation-tokens.ts';
-import { type TickOutcome, unit } from './outcome.ts';
+import type { TickOutcome } from './outcome.ts';
 import type { Election } from './partition-change.ts';
 import { RowElections } from './row-elections.ts';
 import { LED_BY_OTHERS_COST } from './row-scan.ts';
@@ -59,6 +57,7 @@ export class PeriodicWork {
 
   nextDeadlineMs(): number {
     return Math.min(
+      this.#context.crashes.dueMs,
       this.#fencingDueMs(),
       this.#balance.dueMs,
       this.#unclean.dueMs,
@@ -70,6 +69,10 @@ export class PeriodicWork {
   /** Does one unit of the work that is due, or returns null. */
   tick(decision: Decision): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
+    if (decision.crashes.dueMs <= nowMs) {
+      const outcome = fenceCrashed(decision);
+      if (outcome !== null) return outcome;
+    }
     if (this.#fencingDueMs() <= nowMs) return this.#fenceSilent(decision);
     if (this.#balance.dueMs <= nowMs) {
       const outcome = this.#sweepOn(this.#balance, decision, 'PREFERRED');
@@ -116,13 +119,7 @@ export class PeriodicWork {
     const broker = silent === null ? undefined : state.brokers.get(silent.brokerId);
     if (silent === null || broker === undefined) return null;
     sometimes('controller: silent broker fenced');
-    const nowMs = decision.now.monotonicMs;
-    const silentMs = Math.round(nowMs - (sessions.get(broker.brokerId)?.lastContactMs ?? nowMs));
-    const because = `its session expired at ${timeText(decision.now.wallMs)} after ${silentMs} ms without a heartbeat`;
-    sessions.noteFencing(broker.brokerId, because, nowMs);
-    const last = registrationChange(broker, { fenced: true });
-    const steps = departureSteps(decision, { broker, unclean: false, last });
-    return unit(`fencing of broker ${broker.brokerId}`, steps, () => null);
+    return fenceSilent(decision, broker);
   }
 
   // --- sweeps over the partitions ------------------------------------------------------------------------------------

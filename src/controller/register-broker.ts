@@ -39,6 +39,7 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   const brokerEpoch = decision.nextOffset;
   const record = registerRecord(command, { brokerEpoch, fenced: true, inControlledShutdown: false });
   decision.sessions.begin(command.brokerId, decision.now.monotonicMs);
+  decision.crashes.noteRegistration(command.brokerId);
   const reply = registered(decision, brokerEpoch);
   if (existing === undefined) return { kind: 'records', records: [record], reply };
   const unclean = command.previousBrokerEpoch !== existing.brokerEpoch;
@@ -103,7 +104,7 @@ function registrationProblem(
   );
 }
 
-/** Another process with this id may be running, unless the metadata or the new process shows that it is not. */
+/** Another process with this id may be running, unless the metadata, the new process or other evidence shows that it is not. */
 function duplicateProblem(
   decision: Decision,
   command: RegisterBrokerCommand,
@@ -114,6 +115,10 @@ function duplicateProblem(
     existing.inControlledShutdown || (existing.fenced && command.previousBrokerEpoch === existing.brokerEpoch);
   const nowMs = decision.now.monotonicMs;
   if (isOver || !decision.sessions.isLive(command.brokerId, nowMs)) return null;
+  if (decision.crashes.crashOf(existing) !== null) {
+    sometimes('controller: successor of a crashed broker registers at once');
+    return null;
+  }
   sometimes('controller: registration refused, the other incarnation lives');
   const lastContactMs = decision.sessions.get(command.brokerId)?.lastContactMs ?? nowMs;
   return failure(

@@ -6,6 +6,7 @@ import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { departureSteps } from '../../src/controller/broker-moves.ts';
 import { BrokerSessions } from '../../src/controller/broker-sessions.ts';
 import { partitionAt } from '../../src/controller/lookups.ts';
+import { CrashDetector } from '../../src/controller/crash-detector.ts';
 import { MutationQuotas } from '../../src/controller/mutation-quotas.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../src/controller/partition-change.ts';
 import { RowElections } from '../../src/controller/row-elections.ts';
@@ -119,6 +120,7 @@ function contextOf(world: World) {
     options: world.options,
     random: new SeededRandom(1),
     sessions: new BrokerSessions(9000),
+    crashes: new CrashDetector(world.options),
     mutations: new MutationQuotas(11),
     otherControllers: () => [],
     isController: () => false,

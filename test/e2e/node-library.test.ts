@@ -26,7 +26,9 @@ function example(text: string): Program {
   expect(code, `examples with ${text}`).toHaveLength(1);
   const file = join(cluster.dir, `example-${programs.length}.mjs`);
   const [address = ''] = cluster.bootstrap;
-  writeFileSync(file, `${code[0]}`.replace("'quorate'", `'${LIBRARY}'`).replace('localhost:9091', address));
+  // Controllers connect to the port that a broker advertises, and the example's is not this test's to use.
+  const local = `${code[0]}`.replace('localhost:9091', address).replace('port: 9101', 'port: 0');
+  writeFileSync(file, local.replace("'quorate'", `'${LIBRARY}'`));
   const program = Program.node([file], { cwd: cluster.dir });
   programs.push(program);
   return program;

@@ -23,7 +23,7 @@ export async function registerPaperBrokers(
         clusterId,
         brokerId,
         incarnationId: randomUuid(systemRandom),
-        listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: brokerId, securityProtocol: 'PLAINTEXT' }],
+        listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
         features: [
           { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
           { name: 'quorate.native', minVersion: 1, maxVersion: 1 },

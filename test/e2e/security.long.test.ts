@@ -59,7 +59,7 @@ test('the command line: without a certificate: refused in one line, exit code 5,
 
 test('a broker: registers with its certificate, is refused as an admin, and an admin as a broker', async () => {
   const broker = (brokerId: number, name: string): BrokerClient => {
-    const listeners = [{ name: 'P', host: 'localhost', port: 1, securityProtocol: 'PLAINTEXT' as const }];
+    const listeners = [{ name: 'P', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' as const }];
     const client = new BrokerClient({
       brokerId,
       bootstrap: cluster.bootstrap,

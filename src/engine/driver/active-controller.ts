@@ -100,7 +100,11 @@ export class ActiveController {
       ({ command, parts }) => new LongAnswer(controller, state, command, context.now(), parts),
     );
     this.#stableOffset = offset(state.appliedEndOffset);
-    this.#decisions = new DecisionLog(context.report, (brokerId) => controller.whyFenced(brokerId, context.now()));
+    this.#decisions = new DecisionLog(
+      context.report,
+      (brokerId) => controller.whyFenced(brokerId),
+      () => context.now().monotonicMs,
+    );
   }
 
   get active(): boolean {

@@ -2,6 +2,7 @@
 import type { Bound } from '../../base/bound.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
+import type { CrashDetector } from '../../controller/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { Raft } from '../../raft/raft.ts';
@@ -20,6 +21,8 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
    * bytes, but the active controller counts the refusals, because a transaction waits for room instead.
    */
   readonly bounds: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Bound>>;
+  /** The evidence about brokers' processes, which outlives the state. */
+  readonly crashes: CrashDetector;
   /** Writes a log line. */
   readonly report: DriverObserver['log'];
   readonly now: () => Now;

@@ -3,6 +3,7 @@
  * is committed. Decisions that are undone before that are not logged.
  */
 import type { Offset } from '../../base/ids.ts';
+import type { FencingDecision } from '../../controller/broker-sessions.ts';
 import {
   type BrokerRegistrationChangeRecord,
   type MetadataRecord,
@@ -26,13 +27,19 @@ interface Decision {
 
 export class DecisionLog {
   readonly #log: DriverObserver['log'];
-  readonly #whyFenced: (brokerId: number) => string | null;
+  readonly #whyFenced: (brokerId: number) => FencingDecision | null;
+  readonly #nowMs: () => number;
   /** The decision of a transaction that has not ended. */
   #open: Decision | null = null;
   #waiting: { readonly endOffset: Offset; readonly decision: Decision }[] = [];
 
   /** `whyFenced` is called when the record is written. */
-  constructor(log: DriverObserver['log'], whyFenced: (brokerId: number) => string | null) {
+  constructor(
+    log: DriverObserver['log'],
+    whyFenced: (brokerId: number) => FencingDecision | null,
+    nowMs: () => number,
+  ) {
+    this.#nowMs = nowMs;
     this.#log = log;
     this.#whyFenced = whyFenced;
   }
@@ -112,8 +119,11 @@ export class DecisionLog {
 
   #noteChange({ lines }: Decision, { brokerId, fenced, inControlledShutdown }: BrokerRegistrationChangeRecord): void {
     if (fenced === true) {
-      const reason = this.#whyFenced(brokerId);
-      lines.push((leaders) => this.#log('info', 'broker-fenced', { brokerId, reason, ...leaders }));
+      const { cause = null, reason = null, sinceMs = this.#nowMs() } = this.#whyFenced(brokerId) ?? {};
+      lines.push((leaders) => {
+        const tookMs = Math.round(this.#nowMs() - sinceMs);
+        this.#log('info', 'broker-fenced', { brokerId, cause, reason, tookMs, ...leaders });
+      });
     } else if (fenced === false) {
       lines.push((leaders) => this.#log('info', 'broker-unfenced', { brokerId, ...leaders }));
     } else if (inControlledShutdown === true) {

@@ -16,6 +16,8 @@ import { assertNever } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
+import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
+import { CrashDetector } from '../../controller/crash-detector.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
@@ -128,6 +130,7 @@ export class Driver implements ControllerService {
         heartbeats: new Bound('waiting_heartbeats', maxWaitingCommands),
         uncommittedBytes: new Bound('uncommitted_bytes', maxUncommittedBytes),
       },
+      crashes: new CrashDetector(node.controllerOptions),
       report: (level, event, detail) => observer.log(level, event, detail),
       now: () => ({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() }),
       machine: () => this.#machine,
@@ -205,6 +208,17 @@ export class Driver implements ControllerService {
     this.#answers.push(() => this.#follow.start());
     this.#requestTurn();
     return handle;
+  }
+
+  noteEvidence(evidence: BrokerEvidence): void {
+    // A controller that stops closes the connections itself.
+    if (this.#stopping) return;
+    this.#guard(() => {
+      const { crashes, clock } = this.#context;
+      const { dueMs } = crashes;
+      crashes.note(evidence, this.#machine.state.brokers, this.#raft.logEndOffset, clock.monotonicMs());
+      if (crashes.dueMs < dueMs) this.#requestTurn();
+    });
   }
 
   status(): NodeStatus {
@@ -432,6 +446,7 @@ export class Driver implements ControllerService {
   #roleChanged(change: Extract<RaftEffect, { kind: 'roleChanged' }>): void {
     this.#role = change.to;
     this.#roleChanges.report(this.#ports, change);
+    if (change.from === 'follower') this.#context.crashes.noteLeaderLost(this.#ports.clock.monotonicMs());
     if (change.to === 'leader') return;
     this.#quorum.leadershipEnded();
     const wasActive = this.#machine.active.active;

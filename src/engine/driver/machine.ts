@@ -21,7 +21,14 @@ export function buildMachine(context: DriverContext, state: MetadataState, { has
   const { options, controllerOptions, random } = context;
   const isController = (id: number): boolean =>
     id === options.nodeId || levels.others().some((other) => other.id === id);
-  const controller = new Controller(state, controllerOptions, random, () => levels.others(), isController);
+  const controller = new Controller(
+    state,
+    controllerOptions,
+    random,
+    () => levels.others(),
+    isController,
+    context.crashes,
+  );
   return {
     state,
     controller,

@@ -45,6 +45,9 @@ export const FOLLOW_MESSAGE_BYTES: number = 256 * 1024;
 /** Offsets between two points at which the controllers' states are compared: 1,048,576. */
 export const STATE_HASH_INTERVAL: number = 2 ** 20;
 
+/** Twice the longest pause of a living broker between two attempts to connect. */
+export const MIN_DISCONNECT_TIMEOUT_MS = 2_000;
+
 /** Settings of one node; see cluster.yaml for what each means. Times in milliseconds, sizes in bytes. */
 export interface DriverOptions {
   readonly nodeId: NodeId;
@@ -67,6 +70,10 @@ export interface DriverOptions {
     readonly flushBoundMs: number;
     readonly brokerSessionTimeoutMs: number;
     readonly brokerHeartbeatIntervalMs: number;
+    /** Default true. */
+    readonly fastFencing?: boolean;
+    /** See ControllerOptions. Default: a third of the session, and at least {@link MIN_DISCONNECT_TIMEOUT_MS}. */
+    readonly brokerDisconnectTimeoutMs?: number;
     /** 0: never. */
     readonly noOpIntervalMs: number;
     /** 0: never. */

@@ -1,5 +1,6 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
@@ -83,6 +84,8 @@ export interface ControllerService {
   transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, origin?: Origin): void;
   /** Follows the stable records from a position. Works on any controller. */
   follow(request: FollowRequest, sink: FollowSink): FollowHandle;
+  /** Takes an observation about a broker's process. Works on any controller. */
+  noteEvidence(evidence: BrokerEvidence): void;
   status(): NodeStatus;
   /** The features as of the last record that this node has applied. */
   finalizedFeatures(): FinalizedFeatures;

@@ -19,7 +19,7 @@ import {
   QuorumStateFile,
 } from '../storage/quorum-state-file.ts';
 import { listSnapshots } from '../storage/snapshot-files.ts';
-import type { DriverOptions, DriverPorts } from './options.ts';
+import { type DriverOptions, type DriverPorts, MIN_DISCONNECT_TIMEOUT_MS } from './options.ts';
 import type { SnapshotFile } from './snapshot-store.ts';
 import { loadState } from './state-loading.ts';
 
@@ -100,6 +100,10 @@ export function recoverNode(
       maxScanRowsPerStep: STEP_SCAN_ROWS,
       brokerSessionTimeoutMs: options.timers.brokerSessionTimeoutMs,
       brokerHeartbeatIntervalMs: options.timers.brokerHeartbeatIntervalMs,
+      fastFencing: options.timers.fastFencing ?? true,
+      brokerDisconnectTimeoutMs:
+        options.timers.brokerDisconnectTimeoutMs ??
+        Math.max(MIN_DISCONNECT_TIMEOUT_MS, Math.ceil(options.timers.brokerSessionTimeoutMs / 3)),
       noOpIntervalMs: options.timers.noOpIntervalMs,
       autoLeaderRebalance: options.timers.leaderImbalanceCheckIntervalMs > 0,
       leaderImbalanceCheckIntervalMs: Math.max(1, options.timers.leaderImbalanceCheckIntervalMs),

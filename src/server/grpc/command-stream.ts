@@ -13,6 +13,7 @@
 import type { Bound } from '../../base/bound.ts';
 import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
@@ -60,6 +61,7 @@ export class CommandStream {
   readonly #name: CommandStreamName;
   readonly #call: CommandCall;
   readonly #service: ControllerService;
+  readonly #broker: BrokerConnection;
   readonly #limits: GrpcLimits;
   readonly #caller: Caller | null;
   readonly #origin: Origin;
@@ -85,6 +87,7 @@ export class CommandStream {
     this.#name = name;
     this.#call = call;
     this.#service = service;
+    this.#broker = new BrokerConnection(service);
     this.#limits = limits;
     this.#caller = caller;
     this.#origin = { principal: caller?.name ?? null, address: call.getPeer() };
@@ -132,9 +135,11 @@ export class CommandStream {
       return;
     }
     this.#inFlight++;
+    this.#broker.noteCommand(command);
     const parts = new EncodedParts(part, (reply) => encodeAnswerFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#inFlight--;
+      this.#broker.noteResult(command, result);
       this.#answer(number, result, parts);
     };
     this.#service.submit(givenBy(part.command, this.#origin.principal), done, this.#origin, parts);
@@ -216,6 +221,7 @@ export class CommandStream {
     this.#state = 'closed';
     this.#answers = [];
     this.#writer.close();
+    this.#broker.close();
     this.#shared.closed();
   }
 }

@@ -5,6 +5,7 @@
 import type { Socket } from 'node:net';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -165,6 +166,7 @@ export class KafkaListener {
   #contextOf(peer: string, caller: Caller | null, own: OfConnection): Context & { close(): void } {
     const { service, node } = this.#options;
     const callerNow = (): Caller | null => own.sasl?.caller ?? caller;
+    const broker = new BrokerConnection(service);
     let isOver = false;
     // Created on demand, because the client is not known before. Clients that may only read get batches of their own,
     // which have other bytes at the same offsets.
@@ -179,6 +181,7 @@ export class KafkaListener {
       node,
       turns: PROCESS_TURNS,
       positions: this.#positions,
+      broker,
       client: { software: { name: '', version: '' } },
       get isTokenAuthenticated() {
         return own.sasl?.isByToken ?? false;
@@ -196,6 +199,7 @@ export class KafkaListener {
       isOver: () => isOver,
       close: () => {
         isOver = true;
+        broker.close();
         follower?.close();
       },
     };

@@ -3,6 +3,7 @@
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { Address } from '../../config/address.ts';
+import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { AnswerParts, ControllerService } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
@@ -40,6 +41,8 @@ export interface Context {
   readonly positions: BrokerPositions;
   /** The position of this connection's broker in the log. */
   readonly follower: BrokerFollower;
+  /** Tells the controller which broker uses this connection. */
+  readonly broker: BrokerConnection;
   /** Logs why a request is not served. */
   readonly refused: (message: string) => void;
   /** Called if only the leader can answer, and this controller does not lead. */
@@ -118,12 +121,14 @@ export function describeBrokers(context: Context, done: Done<DescribeBrokersComm
 
 function submit<C extends Command>(context: Context, command: Command, done: Done<C>, parts?: AnswerParts): void {
   const ended = (result: CommandResult): void => {
+    context.broker.noteResult(command, result);
     if (result.kind === 'reply') done(result.reply as Replies[C['kind']], NO_FAILURE);
     else {
       if (isNotLeading(result.failure)) context.notLeading?.();
       done(null, result.failure);
     }
   };
+  context.broker.noteCommand(command);
   context.service.submit(command, ended, context.origin, parts);
 }
 

@@ -59,6 +59,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
       });
     },
     follow: (request, sink) => service.follow(request, sink),
+    noteEvidence: (evidence) => service.noteEvidence(evidence),
     status: () => service.status(),
     finalizedFeatures: () => service.finalizedFeatures(),
     finishLog: () => lines.finish(),

@@ -12,7 +12,7 @@ export const LOG_EVENTS = {
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
   'authentication-failed':
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
-  'broker-fenced': 'A broker was fenced: why, and how many partitions have a new leader or none.',
+  'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',
   'broker-unfenced': 'A broker is active, or active again.',

@@ -32,6 +32,7 @@ import { type LoggedService, withCommandLog } from './command-log.ts';
 import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
+import { ListenerWatch } from './listener-watch.ts';
 import type { Logger } from './logger.ts';
 import { LoopMonitor } from './loop-monitor.ts';
 import { NodeMetrics } from './node-metrics.ts';
@@ -174,7 +175,8 @@ async function start(
   log('info', 'controller-started', { clusterId, directoryId, address });
   history.started(Date.now());
   scheduler.start();
-  ending.watch({ driver, logged, grpc, kafka, http, readiness, metrics });
+  const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
+  ending.watch({ listeners, driver, logged, grpc, kafka, http, readiness, metrics });
   return {
     address,
     service: driver,
@@ -197,6 +199,8 @@ interface Started {
 /** The parts that serve clients of a running controller. */
 interface Serving extends Servers {
   readonly driver: Driver;
+  /** null: fast fencing is off. */
+  readonly listeners: ListenerWatch | null;
   readonly logged: LoggedService;
   readonly readiness: Readiness;
   readonly metrics: NodeMetrics;
@@ -227,6 +231,7 @@ class Ending {
       if (this.#stopping) return;
       readiness.look(driver.status(), driver.inspect().msSinceLeader);
       grpc.setServing('', readiness.problem === null);
+      serving.listeners?.update(driver.inspect().state.brokers.active());
     };
     look();
     const checkBounds = boundWatch(grpc.bounds, log);
@@ -266,6 +271,7 @@ class Ending {
     monitor.stop();
     transport.close();
     ports.close();
+    this.#serving?.listeners?.close();
     this.#serving?.kafka.close();
     this.#serving?.http.close();
     const closed = this.#serving?.grpc.close() ?? Promise.resolve();

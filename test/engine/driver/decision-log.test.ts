@@ -14,7 +14,8 @@ beforeEach(() => {
   lines = [];
   log = new DecisionLog(
     (_level, event, detail) => void lines.push([event, detail]),
-    (brokerId) => `broker ${brokerId} is silent`,
+    (brokerId) => ({ cause: 'session-expired', reason: `broker ${brokerId} is silent`, sinceMs: 1_000 }),
+    () => 10_020,
   );
 });
 
@@ -31,7 +32,7 @@ test('decision log: a broker is fenced: one line with the reason and its leaders
   log.stableTo(offset(13));
   expect(lines).toEqual([]);
   log.stableTo(offset(14));
-  const detail = { brokerId: 101, reason: 'broker 101 is silent', leadersMoved: 2, leadersLost: 1 };
+  const detail = { brokerId: 101, cause: 'session-expired', reason: 'broker 101 is silent', tookMs: 9_020, leadersMoved: 2, leadersLost: 1 };
   expect(lines).toEqual([['broker-fenced', detail]]);
 });
 

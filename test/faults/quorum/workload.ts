@@ -160,7 +160,7 @@ export class Workload {
         clusterId: this.#options.clusterId,
         brokerId,
         incarnationId: randomUuid(random),
-        listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: brokerId, securityProtocol: 'PLAINTEXT' }],
+        listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
         features: [
           { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
           { name: 'quorate.native', minVersion: 1, maxVersion: 1 },

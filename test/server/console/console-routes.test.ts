@@ -125,7 +125,7 @@ describe('brokers', () => {
       state: 'unfenced',
       reason: null,
       leads: 4,
-      listeners: ['PLAINTEXT://localhost:9101'],
+      listeners: ['PLAINTEXT://localhost:0'],
     });
     expect(features).toContainEqual({ name: 'quorate.native', min: 1, max: 1 });
     expect((await shown.get<ApiFailure>('/api/brokers/7')).body.code).toBe('BROKER_ID_NOT_REGISTERED');

@@ -3,6 +3,7 @@
 import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
+import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
 import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
 import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
@@ -48,6 +49,7 @@ export interface FakeFollow {
 }
 
 export class FakeService implements ControllerService {
+  readonly evidence: BrokerEvidence[] = [];
   readonly submitted: { readonly command: Command; readonly done: (result: CommandResult) => void }[] = [];
   readonly follows: FakeFollow[] = [];
   /** What to answer at once (a turn later); null: nothing until the test does. */
@@ -98,6 +100,10 @@ export class FakeService implements ControllerService {
         follow.cancelled = true;
       },
     };
+  }
+
+  noteEvidence(evidence: BrokerEvidence): void {
+    this.evidence.push(evidence);
   }
 
   finalizedFeatures(): FinalizedFeatures {

@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { AclTable } from '../../../src/metadata/acls.ts';
+import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import type { SecurityProtocol } from '../../../src/metadata/records.ts';
 import type { AclOperation, AclResourceType } from '../../../src/metadata/security-records.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
@@ -71,6 +72,7 @@ function ask<A extends ApiName>(
     isTokenAuthenticated: false,
     turns,
     positions: new BrokerPositions(() => 0),
+    broker: new BrokerConnection(service),
     listenerName: 'CONTROLLER',
     client: { software: { name: '', version: '' } },
     isSecure,

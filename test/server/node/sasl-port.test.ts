@@ -80,7 +80,7 @@ test('a broker with a wrong password: its trouble names the login, not an outage
       brokerId: 1,
       clusterId: 'not known',
       bootstrap: [`127.0.0.1:${port}`],
-      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 9092, securityProtocol: 'PLAINTEXT' }],
+      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
       sasl: { ...ALICE, password: 'guessed' },
       onTrouble: ({ code, message }) => {
         resolve(`${code} ${message}`);

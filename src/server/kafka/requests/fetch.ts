@@ -54,6 +54,7 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, answer) =
     return;
   }
   const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
+  context.broker.identify(replicaId);
   const respond: Question['respond'] = (errorCode, content = {}) => {
     const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId);
     const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };

@@ -1,0 +1,140 @@
+/**
+ * Keeps one idle connection to a listener of each active broker, and reports what happens to it. The system closes it
+ * when the broker's process dies, so nothing is polled. No byte is sent, so no TLS or SASL handshake can fail.
+ */
+import { connect, isIP } from 'node:net';
+import { setTimeout as after } from 'node:timers/promises';
+import { type Address, addressText } from '../../config/address.ts';
+import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/broker-evidence.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { NameLookups } from '../../net/channel/name-lookups.ts';
+
+const CONNECT_TIMEOUT_MS = 2_000;
+/** Keeps the connection in the tables of firewalls and load balancers. */
+const KEEP_ALIVE_MS = 60_000;
+/** Pauses between searches for a listener. Kafka's brokers open theirs only after they are unfenced. */
+const PAUSES_MS: readonly number[] = [100, 200, 400, 800, 1_600, 3_200, 10_000, 60_000];
+const LONGEST_PAUSE_MS = 300_000;
+/** How many addresses of a broker are tried. */
+const MAX_ADDRESSES = 8;
+/** Services of the machine's own link, such as a cloud's metadata, are not brokers. */
+const LINK_LOCAL = /^((::ffff:)?169\.254\.|fe[89ab])/i;
+
+type Watched = Pick<BrokerRegistration, 'brokerId' | 'brokerEpoch' | 'listeners'>;
+type Report = (kind: ListenerEvidence['kind']) => void;
+
+/** How a connection ended. `held`: after it had been open for a while; `failed`: without an answer. */
+type Ending = 'held' | 'dropped' | 'refused' | 'failed';
+
+export class ListenerWatch {
+  readonly #report: (evidence: ListenerEvidence) => void;
+  readonly #names: Pick<NameLookups, 'addressesOf'>;
+  readonly #watches = new Map<number, { readonly brokerEpoch: number; readonly stop: AbortController }>();
+  #brokers: readonly Watched[] = [];
+  /** One name at a time, because look-ups run on the threads that write the log. */
+  #lookups: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    report: (evidence: ListenerEvidence) => void,
+    names: Pick<NameLookups, 'addressesOf'> = new NameLookups(),
+  ) {
+    this.#report = report;
+    this.#names = names;
+  }
+
+  /** Watches exactly these brokers from now on. Costs nothing if it is the same array as before. */
+  update(brokers: readonly Watched[]): void {
+    if (brokers === this.#brokers) return;
+    this.#brokers = brokers;
+    const epochs = new Map(brokers.map(({ brokerId, brokerEpoch }) => [brokerId, brokerEpoch]));
+    for (const [brokerId, { brokerEpoch, stop }] of this.#watches) {
+      if (epochs.get(brokerId) === brokerEpoch) continue;
+      stop.abort();
+      this.#watches.delete(brokerId);
+    }
+    for (const broker of brokers) {
+      if (this.#watches.has(broker.brokerId)) continue;
+      const stop = new AbortController();
+      this.#watches.set(broker.brokerId, { brokerEpoch: broker.brokerEpoch, stop });
+      if (broker.listeners.some(({ port }) => port !== 0)) void this.#watch(broker, stop.signal);
+    }
+  }
+
+  close(): void {
+    this.update([]);
+  }
+
+  async #watch(broker: Watched, signal: AbortSignal): Promise<void> {
+    for (let searches = 0; !signal.aborted; searches++) {
+      if (await this.#search(broker, signal)) searches = 0;
+      // The pause only rejects when the watch is stopped, which also ends the loop.
+      await after(PAUSES_MS[searches] ?? LONGEST_PAUSE_MS, null, { signal, ref: false }).catch(() => null);
+    }
+  }
+
+  /** Tries the broker's addresses, and stays with the first that holds a connection. Returns whether there was one. */
+  async #search({ brokerId, brokerEpoch, listeners }: Watched, signal: AbortSignal): Promise<boolean> {
+    for (const listener of listeners.filter(({ port }) => port !== 0).slice(0, MAX_ADDRESSES)) {
+      const report: Report = (kind) => this.#report({ kind, brokerId, brokerEpoch, address: addressText(listener) });
+      for (const host of await this.#addressesOf(listener.host, signal)) {
+        const address = { host, port: listener.port };
+        if ((await hold(address, report, signal)) !== 'held') continue;
+        await reconnect(address, report, signal);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A name that is not known here has no addresses: brokers advertise names for their clients. */
+  async #addressesOf(host: string, signal: AbortSignal): Promise<readonly string[]> {
+    let found = Promise.resolve<readonly string[]>([host]);
+    if (isIP(host) === 0) {
+      found = this.#lookups.then(() => (signal.aborted ? [] : this.#names.addressesOf(host))).catch(() => []);
+      this.#lookups = found;
+    }
+    return (await found).filter((address) => !LINK_LOCAL.test(address)).slice(0, MAX_ADDRESSES);
+  }
+}
+
+/** Connects again at once whenever the address closes the connection, until it no longer accepts or holds one. */
+async function reconnect(address: Address, report: Report, signal: AbortSignal): Promise<void> {
+  for (let drops = 0; drops < DROPS_AS_REFUSAL; ) {
+    const ending = await hold(address, report, signal);
+    if (ending === 'refused') report('listenerRefused');
+    if (ending === 'refused' || ending === 'failed') return;
+    drops = ending === 'held' ? 0 : drops + 1;
+  }
+}
+
+/** Connects, and resolves when the connection has ended. */
+function hold(address: Address, report: Report, signal: AbortSignal): Promise<Ending> {
+  if (signal.aborted) return Promise.resolve('failed');
+  return new Promise((resolve) => {
+    const socket = connect({ ...address, timeout: CONNECT_TIMEOUT_MS }).unref();
+    const destroy = (): void => void socket.destroy();
+    let openedMs: number | null = null;
+    let isRefused = false;
+    signal.addEventListener('abort', destroy);
+    // Some servers speak first. What they send is discarded.
+    socket.on('timeout', destroy).on('end', destroy).resume();
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => {
+      isRefused = code === 'ECONNREFUSED' || code === 'ECONNRESET';
+    });
+    socket.on('connect', () => {
+      // The system may choose the very port that is dialled, which would keep the broker from binding it.
+      if (socket.localPort === address.port && socket.localAddress === socket.remoteAddress) return destroy();
+      socket.setTimeout(0).setKeepAlive(true, KEEP_ALIVE_MS);
+      report('listenerAccepted');
+      openedMs = performance.now();
+    });
+    socket.on('close', () => {
+      signal.removeEventListener('abort', destroy);
+      if (signal.aborted) return resolve('failed');
+      if (openedMs === null) return resolve(isRefused ? 'refused' : 'failed');
+      const isHeld = performance.now() - openedMs >= HELD_AFTER_MS;
+      report('listenerClosed');
+      resolve(isHeld ? 'held' : 'dropped');
+    });
+  });
+}
