@@ -10,6 +10,7 @@ import type { Command, CreatedTopic, Reply } from '../../src/schema/commands/com
 import type { CommandResult, LeaderAddress } from '../../src/schema/descriptions.ts';
 import type { Asker } from '../../src/server/access/requester.ts';
 import { type AdminOp, commandOf, isShared, largeTopics, type PassingOp } from './admin-commands.ts';
+import { TRIED } from './chore-schema.ts';
 import { choreCommand, isChore } from './chores.ts';
 import { LibraryClient, PATIENCE_MS } from './library-client.ts';
 import type { Expectations, StrongReads } from './oracles/read-laws.ts';
@@ -91,6 +92,10 @@ export class AdminClient extends Client {
       this.#listEverywhere();
       return;
     }
+    if (op.kind === 'askEverywhere') {
+      this.#askEverywhere(op);
+      return;
+    }
     if (op.kind === 'changeVoters' || op.kind === 'transferLeader') {
       this.#changeQuorum(op);
       return;
@@ -137,6 +142,23 @@ export class AdminClient extends Client {
         counters.add(`op.listEverywhere.${attempt.kind}`);
         if (attempt.kind === 'reply') checkListed(this.#reads, expected, attempt.reply);
       });
+    }
+  }
+
+  /** Oracles check the responses. */
+  #askEverywhere({ atMs, about }: Extract<PassingOp, { kind: 'askEverywhere' }>): void {
+    const { controllers, directories, counters } = this.world;
+    const count = (): void => counters.add('op.askEverywhere.response');
+    const shape = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 0, unclean: false };
+    const read = choreCommand({ kind: 'ask', atMs, about }, this.#state);
+    const dryRun = commandOf({ kind: 'tryTopic', atMs, name: TRIED, ...shape }, this.#state);
+    for (const id of controllers) {
+      const connection = this.#connection(id);
+      if (read !== null) connection.call(read, count);
+      connection.call(dryRun, count);
+      connection.describeQuorum(count);
+      connection.changeVoters({ kind: 'remove', id, directoryId: directories.get(id) ?? ZERO_UUID }, count, true);
+      connection.transferLeadership(null, count, true);
     }
   }
 

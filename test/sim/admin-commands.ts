@@ -19,6 +19,7 @@ export type PassingOp = Extract<
   {
     kind:
       | 'listEverywhere'
+      | 'askEverywhere'
       | 'describeQuorum'
       | 'changeVoters'
       | 'transferLeader'

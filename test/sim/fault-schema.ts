@@ -19,6 +19,10 @@ const crashTriggerSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('cuts'), count: whole }),
   /** When the next `count` writes of several batches have begun. */
   z.strictObject({ kind: z.literal('groups'), count: whole }),
+  /** At the disk operation number `count`, counted from the next write of the vote file. */
+  z.strictObject({ kind: z.literal('electionSteps'), count: whole }),
+  /** At the disk operation number `count`, counted from the renaming of the next snapshot that the leader sends. */
+  z.strictObject({ kind: z.literal('installSteps'), count: whole }),
   /** Between two effects of a step: after `count` more messages, the rest of the step is lost. */
   z.strictObject({ kind: z.literal('sends'), count: whole }),
 ]);

@@ -14,11 +14,17 @@ export interface TrialHost {
   /** When everything was last healed. */
   readonly healedMs: number;
   expectProgress(): void;
-  fail(law: 'L7' | 'L8' | 'L9' | 'L10', what: string): void;
+  fail(law: 'L7' | 'L8' | 'L9' | 'L10' | 'L15', what: string): void;
 }
 
 /** How long a voter is disconnected, in fetch timeouts. Long enough for several election attempts. */
 const CUT_TIMEOUTS = 6;
+
+/**
+ * The most epochs that one fail-over may take. Candidates collide in at most every second round, and from the third
+ * round on the timeouts double. So chance exceeds this less than once in a million trials.
+ */
+const MAX_FAILOVER_EPOCHS = 8;
 
 /** Links of a follower to cut: all, incoming, outgoing, or only those to the leader. */
 const FOLLOWER_CUTS = ['isolate', 'deafen', 'mute', 'leader'] as const;
@@ -54,7 +60,7 @@ export class HealingTrial {
 
   /** Called when everything is healed. Returns true if a trial has begun or will begin. */
   beginNext(): boolean {
-    this.#checkFollowerTrial();
+    this.#checkEpochs();
     const kind = this.#kind;
     if (kind === 'cutFollower' && this.#isLeaderInDoubt()) return true;
     this.#kind = 'none';
@@ -116,12 +122,17 @@ export class HealingTrial {
   }
 
   /** Called when everything is healed again. */
-  #checkFollowerTrial(): void {
+  #checkEpochs(): void {
     const trial = this.#underWay;
     this.#underWay = null;
-    if (trial?.kind !== 'cutFollower' || !this.#isCalmNetwork()) return;
+    if (trial === null || !this.#isCalmNetwork()) return;
     const epoch = Math.max(...this.#host.core.map((node) => node.driver?.status().epoch ?? 0));
-    if (epoch > trial.epoch) {
+    if (trial.kind !== 'cutFollower') {
+      const epochs = epoch - trial.epoch;
+      this.#host.world.counters.add(`trial.failover.epochs.${epochs}`);
+      if (epochs > MAX_FAILOVER_EPOCHS)
+        this.#host.fail('L15', `replacing leader ${trial.victim.id} took the epochs ${trial.epoch + 1} to ${epoch}`);
+    } else if (epoch > trial.epoch) {
       this.#host.fail('L7', `the epoch went from ${trial.epoch} to ${epoch} while node ${trial.victim.id} was cut off`);
     }
   }

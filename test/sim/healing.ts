@@ -309,6 +309,7 @@ const LAWS = {
   L11: 'the log has each voter where it is to be found',
   L12: 'a Kafka broker that follows the log has all of it',
   L13: 'a delegation token that has expired is removed',
+  L15: 'on a calm network, a fail-over takes only a few epochs',
   L9: 'when preferred leaders are asked for, each that is active and in the ISR leads',
 } as const;
 

@@ -6,7 +6,7 @@
  * so that saved scenarios do not change.
  */
 import { z } from 'zod';
-import { choreSchemas } from './chore-schema.ts';
+import { ASKED, choreSchemas } from './chore-schema.ts';
 import { faultSchema } from './fault-schema.ts';
 import { ms, node, place, timed, whole } from './schema-parts.ts';
 
@@ -154,6 +154,8 @@ const opSchema = z.discriminatedUnion('kind', [
   timed('listTopics', { anywhere: z.boolean(), local: z.boolean().default(false) }),
   /** Asks every controller once for the topics. A former leader must not answer from its old state. */
   timed('listEverywhere', {}),
+  /** Sends every controller the read `about`, dry runs and requests about the quorum. None of them writes a record. */
+  timed('askEverywhere', { about: z.enum(ASKED) }),
   timed('describeTopic', { name: z.string(), anywhere: z.boolean(), also: z.array(z.string()).default([]) }),
   /** `place`: elect leaders only for a few partitions, starting there among all; null: for all partitions. */
   timed('electLeaders', { unclean: z.boolean(), place: place.nullable().default(null) }),

@@ -17,7 +17,7 @@ const LEAST: readonly (readonly [least: number, names: string])[] = [
   ],
   [500, 'process.former fault.wrongEpoch disk.lostChange kafka.restarted kafka.beganAnew'],
   [400, 'trial.cutFollower trial.cutLeader'],
-  [300, 'crash.at.sends net.mangled.cut.codec'],
+  [300, 'crash.at.sends crash.at.electionSteps op.askEverywhere kafka.gaveUpEarly net.mangled.cut.codec'],
   [
     200,
     `fault.allDown fault.nameHang net.nameHangs fault.diskFull fault.flushError fault.writeError fault.wipe
@@ -39,7 +39,7 @@ const LEAST: readonly (readonly [least: number, names: string])[] = [
     `copy.elected crash.at.removals rot.log.flip rot.log.zero rot.log.misdirect rot.ballot rot.properties
      net.queueFull`,
   ],
-  [5, 'copy.gaveUp rot.ballot.lost'],
+  [5, 'crash.at.installSteps copy.gaveUp rot.ballot.lost'],
   [1, 'rot.snapshot'],
 ];
 

@@ -3,7 +3,11 @@ import type { Floor } from './floors.ts';
 
 /** The cases, and how often 10,000 lite seeds must contain each. */
 const CASES = {
+  'R19: a response about the quorum is confirmed': 1_000,
   'R28: a vote or pre-vote is granted': 10_000,
+  'R29: the vote file is replaced': 10_000,
+  'R30: a node hears of a newer epoch': 10_000,
+  'R31: voters are compared with a replay': 10_000,
   'M3: a replica is eligible outside the ISR': 1_000,
   'M4: a leader epoch begins': 100_000,
   'M5: a partition changes': 100_000,

@@ -30,6 +30,7 @@ import { type Plan, WAIT_MS } from './plan.ts';
 const NO_CLIENTS = {
   submitted: () => () => {},
   carried: () => {},
+  quorumAsked: () => () => {},
   votersAsked: () => {},
   followed: (_client: number, _position: unknown, sink: never) => sink,
 };

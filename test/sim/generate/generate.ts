@@ -25,6 +25,7 @@ import {
   generateMoves,
   withoutReboot,
 } from './incidents.ts';
+import { generateInterruptedElections, generateSettingsDuringOutages } from './interruptions.ts';
 import { generateMembership, generateReleases, generateRemovals } from './membership.ts';
 import { atRushHours, generateOps, longTransactions } from './ops.ts';
 import { generateDirectoryLosses, generateLostLeaders, generatePlots } from './plots.ts';
@@ -73,6 +74,7 @@ export function generate(profile: Profile, seed: number): Scenario {
       ...plots.ops,
       ...diskPlots.ops,
       ...lostLeaders.ops,
+      ...generateSettingsDuringOutages(lostLeaders.faults, random('settings during outages')),
       ...removals.ops,
       ...wrongEpochs.ops,
     ],
@@ -83,6 +85,7 @@ export function generate(profile: Profile, seed: number): Scenario {
       ...lostLeaders.faults,
       ...generateDirectoryLosses(config, random('directories')),
       ...plots.faults,
+      ...generateInterruptedElections(config, random('interrupted elections')),
       ...releases.restarts,
       ...generateCopies(profile, config, random('copies')),
       ...wrongEpochs.faults,

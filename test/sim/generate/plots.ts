@@ -1,6 +1,7 @@
 /** Generates plots: combinations of a few faults and operations that are dangerous only together, and rarely occur by chance. */
 
 import type { Random } from '../../../src/base/random.ts';
+import { ASKED } from '../chore-schema.ts';
 import {
   allPairs,
   brokerIds,
@@ -13,6 +14,7 @@ import {
 } from '../scenario.ts';
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import { CRASH_MODES } from '../world/sim-file.ts';
+import { interruptedInstall } from './interruptions.ts';
 
 export interface Plot {
   readonly ops: readonly ClientOp[];
@@ -204,6 +206,10 @@ function deposed(config: ScenarioConfig, atMs: number, plot: number, random: Ran
     const name = `deposed-${plot}-${ops.length}`;
     ops.push({ kind: 'createTopic', atMs: opMs, name, ...shape, anywhere: false, also: [] });
   }
+  // CheckHealth writes a record, which would delay the later responses of the old leader.
+  const reads = ASKED.filter((about) => about !== 'CheckHealth');
+  for (const timeouts of [0.1, 0.7, 1.2])
+    ops.push({ kind: 'askEverywhere', atMs: atMs + timeouts * fetchTimeoutMs, about: pick(random, reads) });
   const resets = ids.flatMap((a) =>
     ids.filter((b) => b > a).map((b): Fault => ({ kind: 'reset', atMs: atMs + 1, a, b })),
   );
@@ -291,7 +297,12 @@ export function slowTransfer(config: ScenarioConfig, atMs: number, plot: number,
   const away: Fault = { kind: 'crash', atMs, node, trigger: { kind: 'now' }, power, silent: false, downMs: awayMs };
   return {
     ops: written(atMs, backMs + slowMs, plot, random),
-    faults: [away, ...slowLinks(config, node, backMs, slowMs, random), ...disturbances(node, backMs, slowMs, random)],
+    faults: [
+      away,
+      ...slowLinks(config, node, backMs, slowMs, random),
+      ...disturbances(node, backMs, slowMs, random),
+      ...interruptedInstall(node, backMs + 0.01, random),
+    ],
   };
 }
 
@@ -308,7 +319,8 @@ export function leftBehindASnapshot(config: ScenarioConfig, atMs: number, plot: 
   for (let opMs = atMs + 1.2 * fetchTimeoutMs; opMs < atMs + durationMs; opMs += uniform(random, 10, 40))
     ops.push({ kind: 'largeTopics', atMs: opMs, partitions: 1, settingBytes });
   const cut: Fault = { kind: 'cutLeader', atMs, durationMs, shape: 'isolate', brokersToo: false, moment: 'now' };
-  return { ops, faults: [cut], quiet: { fromMs: atMs - 10, toMs: atMs + durationMs } };
+  const faults = [...interruptedInstall(LEADER, atMs - 0.01, random), cut];
+  return { ops, faults, quiet: { fromMs: atMs - 10, toMs: atMs + durationMs } };
 }
 
 /** Enough records for several snapshots, while the voter is away and while it receives. */

@@ -1,7 +1,7 @@
 /** Runs all oracles: passes events to them in a fixed order, and keeps the first violation. */
 
 import { must } from '../../../src/base/assert.ts';
-import type { Failure } from '../../../src/base/error.ts';
+import type { ErrorCode, Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
@@ -18,11 +18,13 @@ import type { RpcTap } from '../world/rpc.ts';
 import type { SimDisk } from '../world/sim-disk.ts';
 import type { Timeline } from '../world/timeline.ts';
 import type { World } from '../world/world.ts';
+import { BallotFiles } from './ballot-files.ts';
 import { HonestHeartbeats } from './broker-laws.ts';
 import { ClientHistories } from './client-histories.ts';
 import { ClientLedger } from './client-ledger.ts';
 import { CommittedFold, ControlLaw, invariantViolation, MetadataInvariants } from './committed-fold.ts';
 import { EqualImages } from './equal-images.ts';
+import { HeldFetches } from './held-fetches.ts';
 import { History } from './history.ts';
 import { KafkaBrokers } from './kafka-brokers.ts';
 import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';
@@ -36,11 +38,13 @@ import {
   VouchedOffsets,
 } from './log-laws.ts';
 import { FaithfulCodec, ForeignEpochs, HeededAnswers, StaleResponses, Strangers } from './message-laws.ts';
+import { NewerEpochs } from './newer-epochs.ts';
 import { BoundedQueues, CutOffLeaders, LegalState, OwedAnswers, PatientAsking, SameInstant } from './node-laws.ts';
 import { ObserverStreams } from './observer-streams.ts';
 import { type Answer, type DiskView, type NodeView, Oracle, type Question, Violation, type Witness } from './oracle.ts';
 import { FreshReadOffsets, ProvenReads, StrongReads } from './read-laws.ts';
 import { recordLaws } from './record-laws.ts';
+import { ReplayedConsensus } from './replayed-consensus.ts';
 import { OneProcessServed, RefusedProcessStops } from './second-processes.ts';
 import { SentSnapshots, SnapshotFiles, SnapshotReplay } from './snapshot-laws.ts';
 import { longestIgnoranceMs, mostStaleMs } from './staleness.ts';
@@ -63,7 +67,10 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   readonly #logMatching = new LogMatching(this.history);
   readonly #streams = new ObserverStreams(this);
   readonly #codec = new FaithfulCodec();
-  readonly #snapshotFiles = new SnapshotFiles({ witness: this, images: this.equalImages });
+  readonly #consensus = new ReplayedConsensus(this.history);
+  readonly #snapshotFiles = new SnapshotFiles({ witness: this, images: this.equalImages, consensus: this.#consensus });
+  readonly #ballotFiles: BallotFiles;
+  readonly #provenReads: ProvenReads;
   readonly #snapshotReplay = new SnapshotReplay();
   readonly #sentSnapshots: SentSnapshots;
   readonly #owedAnswers: OwedAnswers;
@@ -99,6 +106,9 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     this.#sentSnapshots = new SentSnapshots({ witness: this, now, fetchTimeoutMs });
     this.#owedAnswers = new OwedAnswers({ now, readPatienceMs: scenario.config.timers.commandTimeoutMs });
     this.strongReads = new StrongReads({ ledger: this.clientLedger, readsAreProven: scenario.config.readsAreProven });
+    const hasCopies = scenario.faults.some(({ kind }) => kind === 'copyDirectory');
+    this.#provenReads = new ProvenReads({ now, readsAreProven: scenario.config.readsAreProven, hasCopies });
+    this.#ballotFiles = new BallotFiles({ witness: this, view });
     const staleMs = mostStaleMs(scenario);
     this.#strangers = new Strangers({ view, clusterId });
     this.#staleResponses = new StaleResponses({ view });
@@ -169,9 +179,13 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
       this.clientLedger,
       this.clientHistories,
       this.strongReads,
-      new ProvenReads({ now, readsAreProven: scenario.config.readsAreProven }),
+      this.#provenReads,
       new FreshReadOffsets({ committedEnd: () => this.history.committedEnd }),
       new PatientAsking({ now }),
+      this.#ballotFiles,
+      this.#consensus,
+      new NewerEpochs({ view, now, clusterId, mayHaveStopped: (id) => mayHaveStopped(world, id) }),
+      new HeldFetches({ now, turnMs: longestTurnMs(scenario) }),
     ];
     for (const oracle of oracles) oracle.counters = counters;
     this.#oracles = oracles;
@@ -227,6 +241,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   diskOp(node: NodeId, op: DiskOp): void {
     this.guard(() => this.#snapshotFiles.diskOp(node, op), this.#snapshotFiles);
     this.guard(() => this.#sentSnapshots.diskOp(node, op), this.#sentSnapshots);
+    this.guard(() => this.#ballotFiles.diskOp(node, op), this.#ballotFiles);
     this.disk(node).book.note(op);
   }
 
@@ -274,6 +289,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   }
 
   responseArrives(to: NodeId, asked: RaftRequest, response: RaftResponse, take: () => void): void {
+    this.tell('responseArrived', to, asked, response);
     this.#foreignEpochs.answerArrives(to, response);
     this.#standBy(take, this.#heededAnswers, (taken) => {
       if (this.#staleResponses.responseArrives(to, asked, response, taken)) return true;
@@ -291,6 +307,11 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
 
   carried(sent: unknown, received: unknown): void {
     this.guard(() => this.#codec.carried(sent, received), this.#codec);
+  }
+
+  quorumAsked(controller: NodeId, request: string): (error: ErrorCode | null) => void {
+    const arrivedMs = this.#timeline.nowMs;
+    return (error) => this.#provenReads.quorumResponded(controller, request, arrivedMs, error);
   }
 
   votersAsked(change: VoterChange): void {
@@ -386,6 +407,15 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
       }
     }
   }
+}
+
+function mayHaveStopped({ nodes, atlas }: World, id: NodeId): boolean {
+  const node = nodes.get(id);
+  return node === undefined || node.isStopping || node.disk.hasFailed || atlas.isDamaged(id);
+}
+
+function longestTurnMs({ config, faults }: Scenario): number {
+  return Math.max(config.turnMs, ...faults.map((fault) => (fault.kind === 'slowCpu' ? fault.turnMs : 0)));
 }
 
 function stackOf(error: unknown): string {

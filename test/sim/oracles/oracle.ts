@@ -121,6 +121,8 @@ export abstract class Oracle<Given = void> {
   response(_from: NodeId, _to: NodeId, _response: RaftResponse, _asked: RaftRequest): void {}
   /** The receiver is about to process a request. */
   arrived(_to: NodeId, _request: RaftRequest): void {}
+  /** The node that sent `asked` is about to process the response. */
+  responseArrived(_to: NodeId, _asked: RaftRequest, _response: RaftResponse): void {}
   /** A request is cancelled because its connection broke. */
   cancelled(_at: NodeId, _request: RaftRequest): void {}
   /** A command has reached a controller. */

@@ -1,5 +1,6 @@
 /** Laws on how old the answer to a read may be. */
 
+import type { ErrorCode } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
@@ -69,17 +70,34 @@ interface Asked {
   offset: number | null;
 }
 
+/** Errors that follow from the request, the load or the node's role. They say nothing about the state. */
+const STATELESS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'NOT_CONTROLLER',
+  'SHUTTING_DOWN',
+  'OVERLOADED',
+  'OUTCOME_UNKNOWN',
+  'REQUEST_TIMED_OUT',
+  'UNCOMMITTED_TAIL_FULL',
+  'RECORD_TOO_LARGE',
+  'INVALID_REQUEST',
+]);
+
 /**
- * Finds at once what C4 finds only if another leader has written something in the meantime. Replies to writes need no check, because their
- * commit confirms them. A leader confirms an answer by fetches of its followers. A follower confirms it by the leader's answers since the
- * question arrived.
+ * Finds at once what C4 finds only if another leader has written something in the meantime. A leader confirms a
+ * response by fetches of its followers, a follower by the leader's responses since the request arrived. This holds for
+ * reads, dry runs, rejections and writes. Only heartbeats are exempt, because the next one soon follows.
  */
-export class ProvenReads extends Oracle<{ readonly now: () => number; readonly readsAreProven: boolean }> {
+export class ProvenReads extends Oracle<{
+  readonly now: () => number;
+  readonly readsAreProven: boolean;
+  /** A process on a copied directory may acknowledge a write, and oracles do not see its fetches. */
+  readonly hasCopies?: boolean;
+}> {
   readonly id = 'R19';
-  readonly law = 'a read is answered only when a majority of the voters has asked its leader for more since it came';
+  readonly law = 'a response that depends on the state is sent only when a majority has fetched since its request came';
   readonly #terms = new Map<NodeId, Term>();
   /** Answers of leaders in the current event. They are checked at its end, when the voters are known. */
-  #told: { readonly from: NodeId; readonly to: NodeId; readonly arrivedMs: number }[] = [];
+  #told: { readonly from: NodeId; readonly what: string; readonly arrivedMs: number }[] = [];
   /** Questions of each follower, oldest first. */
   readonly #asked = new Map<NodeId, Asked[]>();
 
@@ -93,9 +111,9 @@ export class ProvenReads extends Oracle<{ readonly now: () => number; readonly r
     if (raft.role === 'leader') this.#leads(id, incarnation, raft.epoch, raft.voters);
     const told = this.#told;
     this.#told = [];
-    for (const { from, to, arrivedMs } of told) {
+    for (const { from, what, arrivedMs } of told) {
       const unproven = this.#unproven(from, arrivedMs);
-      if (unproven !== null) this.fail(`node ${from} has told ${to} a read offset, ${unproven}`);
+      if (unproven !== null) this.fail(`node ${from} has sent ${what}, ${unproven}`);
     }
   }
 
@@ -128,7 +146,14 @@ export class ProvenReads extends Oracle<{ readonly now: () => number; readonly r
     const asked = this.#newestOf(to, from, response.epoch);
     if (asked === undefined || asked.arrivedMs === null) return;
     asked.offset = response.readOffset;
-    this.#told.push({ from, to, arrivedMs: asked.arrivedMs });
+    this.#told.push({ from, what: `a read offset to ${to}`, arrivedMs: asked.arrivedMs });
+  }
+
+  /** A controller responds to a request about the quorum. `error` is null on success. */
+  quorumResponded(from: NodeId, request: string, arrivedMs: number, error: ErrorCode | null): void {
+    if (!this.given.readsAreProven || (error !== null && STATELESS.has(error))) return;
+    this.judged('R19: a response about the quorum is confirmed');
+    this.#told.push({ from, what: `${error ?? 'a result'} for ${request}`, arrivedMs });
   }
 
   #newestOf(follower: NodeId, leader: NodeId, epoch: number): Asked | undefined {
@@ -136,10 +161,12 @@ export class ProvenReads extends Oracle<{ readonly now: () => number; readonly r
   }
 
   override answered({ controller, client, command, result, askedMs }: Answer): void {
-    if (!this.given.readsAreProven || !isRead(command) || command.consistency === 'local' || result.kind !== 'reply')
-      return;
+    if (!this.given.readsAreProven || command.kind === 'BrokerHeartbeat') return;
+    if (result.kind === 'failed' && STATELESS.has(result.failure.code)) return;
+    // The error of a read does not say whether a leader or a follower made it.
+    if (isRead(command) ? command.consistency === 'local' || result.kind === 'failed' : this.given.hasCopies) return;
     const what = `node ${controller} has answered ${command.kind} of ${client}`;
-    const readFrom = isRead(result.reply) ? result.reply.readFrom : undefined;
+    const readFrom = result.kind === 'reply' && isRead(result.reply) ? result.reply.readFrom : undefined;
     if (readFrom !== undefined) {
       const told =
         this.#asked.get(controller)?.filter(({ sentMs, offset }) => sentMs >= askedMs && offset !== null) ?? [];

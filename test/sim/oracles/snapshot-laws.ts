@@ -11,6 +11,7 @@ import type { RaftResponse } from '../../../src/raft/messages.ts';
 import { SnapshotDecoder, SnapshotEncoder } from '../../../src/schema/bytes/snapshot.ts';
 import type { EqualImages } from './equal-images.ts';
 import { type NodeView, Oracle, type Witness } from './oracle.ts';
+import type { ReplayedConsensus } from './replayed-consensus.ts';
 
 /** The state that the records of a snapshot produce. */
 function loaded(records: readonly MetadataRecord[], endOffset: number): MetadataState {
@@ -21,7 +22,11 @@ function loaded(records: readonly MetadataRecord[], endOffset: number): Metadata
 }
 
 /** Checks each snapshot file when it gets its final name. */
-export class SnapshotFiles extends Oracle<{ readonly witness: Witness; readonly images: EqualImages }> {
+export class SnapshotFiles extends Oracle<{
+  readonly witness: Witness;
+  readonly images: EqualImages;
+  readonly consensus?: ReplayedConsensus;
+}> {
   readonly id = 'R12';
   readonly law =
     'a snapshot is whole, durable, of the committed log up to a place outside transactions that its node has, and the same everywhere';
@@ -51,7 +56,10 @@ export class SnapshotFiles extends Oracle<{ readonly witness: Witness; readonly 
       this.fail(`${name}: its own log is durable only up to ${logEnd}`);
     const records: MetadataRecord[] = [];
     const decoder = new SnapshotDecoder(id.epoch);
-    for (const part of decoder.push(bytes)) if (part.kind === 'records') records.push(...part.records);
+    for (const part of decoder.push(bytes)) {
+      if (part.kind === 'records') records.push(...part.records);
+      else this.given.consensus?.checkSnapshot(name, committed, part.head);
+    }
     decoder.end();
     this.given.images.compareFold(loaded(records, id.offset), id.epoch);
     this.#checkSame(node, id, crc32c(bytes));

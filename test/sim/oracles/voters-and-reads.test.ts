@@ -217,10 +217,10 @@ describe('proven reads', () => {
     oracle.answered(answer(question({ kind: 'ListTopics', consistency: 'local' }, nowMs), READ));
   });
 
-  test('R19: an answer to a write: silent', () => {
+  test('the result of a write also needs fetches of a majority', () => {
     const { oracle } = asked();
     const write = question({ kind: 'UnregisterBroker', brokerId: 101 }, nowMs);
-    oracle.answered(answer(write, { kind: 'reply', reply: { kind: 'UnregisterBroker' } }));
+    breaks('R19', () => oracle.answered(answer(write, { kind: 'reply', reply: { kind: 'UnregisterBroker' } })));
   });
 });
 

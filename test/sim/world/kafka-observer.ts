@@ -6,6 +6,8 @@ import type { RpcConnection } from './rpc.ts';
 
 /** How long a broker waits for an answer. */
 const PATIENCE_MS = 2_000;
+/** Probability that it gives up earlier, while the controller may still hold its fetch or read its snapshot. */
+const GIVES_UP_EARLY = 0.1;
 const RETRY_MS = 50;
 /** Probability that the connection breaks after an answer. */
 const BREAKS = 0.05;
@@ -102,9 +104,12 @@ export class KafkaObserver extends Client {
       this.#connection?.rpc.close();
       this.#connection = { to, rpc: rpc.connect(this.process, to, () => this.#lookElsewhere(this.#question)) };
     }
-    const patience = timeline.after(PATIENCE_MS, 'kafka.patience', this.process.nodeId, () =>
-      this.process.run(() => this.#lookElsewhere(question)),
-    );
+    const isEarly = !this.#isCalm && chance(this.random, GIVES_UP_EARLY);
+    const timeoutMs = isEarly ? pick(this.random, [1, 20, 200]) : PATIENCE_MS;
+    const patience = timeline.after(timeoutMs, 'kafka.patience', this.process.nodeId, () => {
+      if (isEarly && question === this.#question) this.world.counters.add('kafka.gaveUpEarly');
+      this.process.run(() => this.#lookElsewhere(question));
+    });
     this.#connection.rpc.askKafka(this.#client.release, this.#client.question(), (frame) => {
       patience.cancelled = true;
       if (question !== this.#question) return;

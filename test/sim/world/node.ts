@@ -10,6 +10,7 @@ import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import type { Transport } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
+import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import type { Counters } from '../counters.ts';
 import type { LogBook } from '../oracles/log-book.ts';
@@ -69,6 +70,8 @@ const FOREVER_MS = 1e9;
 interface ArmedCrash {
   readonly trigger: CrashTrigger['kind'];
   left: number;
+  /** The steps that the trigger counts have begun. */
+  hasBegun: boolean;
   readonly strike: () => void;
 }
 
@@ -194,7 +197,7 @@ export class SimNode {
 
   /** Schedules a crash at a disk operation, or between two sends. */
   arm(trigger: Exclude<CrashTrigger, { kind: 'now' }>, strike: () => void): void {
-    this.#armed = { trigger: trigger.kind, left: trigger.count, strike };
+    this.#armed = { trigger: trigger.kind, left: trigger.count, hasBegun: false, strike };
   }
 
   disarm(): void {
@@ -216,10 +219,24 @@ export class SimNode {
   /** Must be called before each operation of the disk. */
   noteDiskOp(op: DiskOp): void {
     this.#count('diskOps');
+    this.#countStep(op);
     if (!('path' in op) || !op.path.endsWith(SEGMENT_ENDING)) return;
     if (op.kind === 'remove') this.#count('removals');
     else if (op.kind === 'truncate') this.#count('cuts');
     else if (op.kind === 'write' && op.chunks.length > 1) this.#count('groups');
+  }
+
+  /** Counts all disk operations from the first one of an election, or of installing a snapshot. */
+  #countStep(op: DiskOp): void {
+    const armed = this.#armed;
+    if (armed?.trigger === 'electionSteps') armed.hasBegun ||= 'path' in op && op.path.startsWith(QUORUM_STATE);
+    if (armed?.trigger === 'installSteps' && op.kind === 'rename') {
+      const id = snapshotIdOf(op.to.slice(LOG_DIRECTORY.length + 1));
+      const raft = this.view()?.raft;
+      // A node's own snapshots contain only what it knows to be committed.
+      armed.hasBegun ||= id !== null && raft?.role === 'follower' && id.offset > (raft.highWatermark ?? 0);
+    }
+    if (armed?.hasBegun === true) this.#count(armed.trigger);
   }
 
   shutdown(): void {

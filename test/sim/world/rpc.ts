@@ -4,6 +4,7 @@
  */
 import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
+import type { ErrorCode } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import type {
   ControllerService,
@@ -47,6 +48,8 @@ export interface RpcTap {
   submitted(client: number, controller: number, command: Command): (result: CommandResult) => void;
   /** A message as it was sent, and as it was received. */
   carried(sent: unknown, received: unknown): void;
+  /** A request about the quorum has reached a controller. The returned function gets its error, or null for success. */
+  quorumAsked(controller: number, request: string): (error: ErrorCode | null) => void;
   /** A client asks a controller to change the voters. */
   votersAsked(change: VoterChange): void;
   /** A client follows a controller's log. The returned sink replaces the client's. */
@@ -206,24 +209,39 @@ export class RpcConnection {
 
   describeQuorum(done: (result: Parameters<Parameters<ControllerService['describeQuorum']>[0]>[0]) => void): void {
     this.#send('rpc.describeQuorum', EMPTY, (service) =>
-      service.describeQuorum((result) => this.#answer('rpc.result', EMPTY, () => done(result), null)),
+      service.describeQuorum(this.#quorumResponder('DescribeQuorum', done)),
     );
   }
 
-  changeVoters(change: VoterChange, done: QuorumChangeDone): void {
-    const request = changeVoters.encode({ change, dryRun: false });
+  changeVoters(change: VoterChange, done: QuorumChangeDone, dryRun = false): void {
+    const request = changeVoters.encode({ change, dryRun });
     this.#send('rpc.changeVoters', request, (service) => {
       const { change: received } = changeVoters.decode(request);
       this.#tap.carried(change, received);
-      this.#tap.votersAsked(received);
-      service.changeVoters(received, false, (result) => this.#answer('rpc.result', EMPTY, () => done(result), null));
+      if (!dryRun) this.#tap.votersAsked(received);
+      service.changeVoters(received, dryRun, this.#quorumResponder('ChangeVoters', done));
     });
   }
 
-  transferLeadership(to: NodeId | null, done: LeadershipTransferDone): void {
+  transferLeadership(to: NodeId | null, done: LeadershipTransferDone, dryRun = false): void {
     this.#send('rpc.transferLeadership', EMPTY, (service) =>
-      service.transferLeadership(to, false, (result) => this.#answer('rpc.result', EMPTY, () => done(result), null)),
+      // Success of a real transfer only says that the handover has begun.
+      service.transferLeadership(to, dryRun, this.#quorumResponder('TransferLeadership', done, dryRun)),
     );
+  }
+
+  /** Returns a callback that shows the controller's response to the oracles and sends it to the client. */
+  #quorumResponder<Result extends object | null>(
+    request: string,
+    done: (result: Result) => void,
+    checksSuccess = true,
+  ): (result: Result) => void {
+    const responded = this.#tap.quorumAsked(this.#to, request);
+    return (result) => {
+      const error = result !== null && 'code' in result ? (result.code as ErrorCode) : null;
+      if (this.#served?.process.alive === true && (checksSuccess || error !== null)) responded(error);
+      this.#answer('rpc.result', EMPTY, () => done(result), null);
+    };
   }
 
   /** Sends a request of a Kafka broker of this release. `done` gets null if the controller closes the connection. */
