@@ -1,10 +1,10 @@
 /** Writes new files, and never overwrites existing ones. */
 import { existsSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
-import { messageOf } from '../base/error.ts';
+import { basename, dirname, join } from 'node:path';
+import { messageOf, QuorateError } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
 import { randomUuid } from '../base/uuid.ts';
-import { NodeDisk } from '../engine/storage/node-disk.ts';
+import { isNoSpace, NodeDisk } from '../engine/storage/node-disk.ts';
 import { stateError, usageError } from './errors.ts';
 
 /** Throws INVALID_ARGUMENT if the file exists or cannot be written. */
@@ -30,11 +30,15 @@ export function checkNewFile(path: string): void {
   checkDirectory(dirname(path));
 }
 
-/** Writes the file under another name until it is complete and flushed. Returns its size. Removes it after a failure. */
+/**
+ * Writes the file under another name until it is complete and flushed. Only its owner can read it, because it may
+ * contain secrets. Returns its size. Removes it after a failure.
+ */
 export function writeNewLargeFile(path: string, bytes: Iterable<Uint8Array>, random: Random): number {
   // A unique name, because another process may save to the same file.
   const part = `${basename(path)}.${randomUuid(random)}.part`;
   const disk = new NodeDisk(dirname(path));
+  createPrivateFile(join(dirname(path), part));
   let position = 0;
   try {
     for (const chunk of bytes) {
@@ -52,4 +56,13 @@ export function writeNewLargeFile(path: string, bytes: Iterable<Uint8Array>, ran
     { kind: 'flushDirectory', path: '' },
   ]);
   return position;
+}
+
+function createPrivateFile(path: string): void {
+  try {
+    writeFileSync(path, '', { flag: 'wx', mode: 0o600 });
+  } catch (cause) {
+    const code = isNoSpace(cause) ? 'NO_SPACE' : 'KAFKA_STORAGE_ERROR';
+    throw new QuorateError(code, `cannot write ${path}: ${messageOf(cause)}`, { cause });
+  }
 }

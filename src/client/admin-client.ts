@@ -404,11 +404,12 @@ export class AdminClient {
   async snapshot(options: ReadOptions = {}): Promise<MetadataSnapshot> {
     const timeoutMs = Math.ceil(options.timeoutMs ?? this.#core.options.timeoutMs);
     const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
+    const { clusterId } = await this.describeQuorum(options);
     const end = options.consistency === 'local' ? null : await this.#provenEnd(options, signal);
     const { followMessages } = await import('./follow-records.ts');
     const { foldMetadata } = await import('./metadata-snapshot.ts');
     const signals = AbortSignal.any([this.#closing.signal, signal]);
-    return foldMetadata(followMessages(this.#followSource(), { fromBeginning: true }, signals), end);
+    return foldMetadata(followMessages(this.#followSource(), { fromBeginning: true }, signals), end, clusterId);
   }
 
   /** An offset after every change that was acknowledged before the call. */

@@ -12,6 +12,7 @@ import { encodeSnapshot } from '../schema/bytes/snapshot.ts';
 import type { FollowedMessage } from './follow-records.ts';
 
 export interface MetadataSnapshot {
+  readonly clusterId: string;
   /** Every record below this offset is included. */
   readonly endOffset: Offset;
   readonly epoch: Epoch;
@@ -27,6 +28,7 @@ export interface MetadataSnapshot {
 export async function foldMetadata(
   messages: AsyncIterable<FollowedMessage>,
   end: Offset | null,
+  clusterId: string,
 ): Promise<MetadataSnapshot> {
   let fold = new StateFold();
   let inSnapshot = false;
@@ -57,16 +59,20 @@ export async function foldMetadata(
     }
     const wanted = end ?? (message.kind === 'batches' ? message.stableEndOffset : Number.POSITIVE_INFINITY);
     if (last !== null && fold.state.appliedEndOffset >= wanted && message.kind !== 'snapshotBegin')
-      return snapshotOf(fold, last);
+      return snapshotOf(fold, last, clusterId);
   }
   const what = end === null ? 'the metadata' : `the metadata below offset ${end}`;
   throw new QuorateError('REQUEST_TIMED_OUT', `${what} did not come in time`);
 }
 
-function snapshotOf(fold: StateFold, last: { readonly epoch: Epoch; readonly appendTimeMs: number }): MetadataSnapshot {
+function snapshotOf(
+  fold: StateFold,
+  last: { readonly epoch: Epoch; readonly appendTimeMs: number },
+  clusterId: string,
+): MetadataSnapshot {
   const { state } = fold;
   const id = { endOffset: offset(state.appliedEndOffset), epoch: last.epoch };
-  const head = { ...id, lastContainedLogTimestampMs: last.appendTimeMs };
+  const head = { ...id, clusterId, lastContainedLogTimestampMs: last.appendTimeMs };
   return { ...head, missingSecrets: missingSecrets(state).map(secretText), bytes: savedSnapshotBytes(state, head) };
 }
 

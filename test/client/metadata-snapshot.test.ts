@@ -19,7 +19,7 @@ test('a saved snapshot: half a snapshot, then a controller with the whole log: o
     const batches = [batchOf([topic('kept'), topic('other')], 0, 1)];
     yield { message: { kind: 'batches', batches, stableEndOffset: offset(2) }, snapshotId: null, from: 0 };
   }
-  const { bytes, endOffset } = await foldMetadata(messages(), offset(2));
+  const { bytes, endOffset } = await foldMetadata(messages(), offset(2), 'the-cluster');
   expect(endOffset).toBe(2);
   const decoder = new SnapshotDecoder(epoch(1));
   const records = [...bytes].flatMap((chunk) =>
@@ -40,5 +40,5 @@ test('a saved snapshot, of what one controller has: all that it says is stable, 
       };
     }
   }
-  expect((await foldMetadata(messages(), null)).endOffset).toBe(3);
+  expect((await foldMetadata(messages(), null, 'the-cluster')).endOffset).toBe(3);
 });

@@ -1,5 +1,6 @@
 /** Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the newer epoch. */
 import { type ErrorCode, QuorateError } from '../../base/error.ts';
+import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
@@ -22,28 +23,30 @@ interface NewQuorum {
   readonly expects?: (quorum: QuorumDescription) => boolean;
 }
 
-/** Throws STORAGE_STATE if another configured controller knows a leader of this cluster. */
+/** Throws STORAGE_STATE if another configured controller knows a leader of this cluster. True: it does, but expects this one. */
 export async function refuseIfLed(
   io: CliIo,
   options: GlobalOptions,
   node: NodeConfig,
   { clusterId, todo, expects }: NewQuorum,
-): Promise<void> {
+): Promise<boolean> {
   const shown = await shownToControllers(options, node);
   const bootstrap = otherControllers(node);
-  if (bootstrap.length === 0) return;
+  if (bootstrap.length === 0) return false;
   const quorum = await withConnection(io, { bootstrap, timeoutMs: LEADER_WAIT_MS, ...shown }, (admin) =>
     admin.describeQuorum().catch((thrown: unknown) => {
       if (thrown instanceof QuorateError && SAYS_NOBODY_LEADS.includes(thrown.code)) return null;
       throw thrown;
     }),
   );
-  if (quorum?.clusterId !== clusterId || expects?.(quorum) === true) return;
+  if (quorum?.clusterId !== clusterId) return false;
+  if (expects?.(quorum) === true) return true;
   const what = `controller ${quorum.leaderId} leads epoch ${quorum.leaderEpoch}`;
   throw stateError(`${what}, so this quorum works; ${todo}`);
 }
 
 /** The addresses of the other controllers in the configuration. */
-export function otherControllers({ nodeId, controllers }: NodeConfig): readonly string[] {
-  return controllers.filter(({ id }) => id !== nodeId).flatMap(({ endpoints }) => quorateAddresses(endpoints));
+export function otherControllers({ nodeId, controllers, bootstrapServers }: NodeConfig): readonly string[] {
+  const voters = controllers.filter(({ id }) => id !== nodeId).flatMap(({ endpoints }) => quorateAddresses(endpoints));
+  return [...new Set([...voters, ...bootstrapServers.map(addressText)])];
 }

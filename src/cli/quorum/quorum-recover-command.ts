@@ -2,6 +2,7 @@
 
 import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -13,6 +14,7 @@ import { confirm, YES } from '../confirm.ts';
 import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { ALLOW_OLDER, checkLocalBroker } from '../snapshot/local-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { refuseIfLed } from './living-quorum.ts';
 
@@ -20,6 +22,7 @@ export const RECOVER = [
   YES,
   option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber),
   option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
+  ALLOW_OLDER,
   option('--accept-data-loss', 'do it, and lose what only the lost controllers had'),
 ] as const;
 
@@ -38,6 +41,9 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
       clusterId: plan.found.metaProperties.clusterId,
       todo: 'start this controller and let it catch up',
     });
+    const { metaProperties, end, state } = plan.found;
+    const survivor = { name: node.dir, clusterId: metaProperties.clusterId, end, state, mustBeNewest: false };
+    checkLocalBroker(io, loadKafkaBroker(options.config), survivor, options);
     const done = options.acceptDataLoss === true;
     if (done) {
       const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;

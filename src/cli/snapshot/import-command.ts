@@ -3,6 +3,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
 import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
+import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -12,6 +13,7 @@ import { checkDirectory, checkNewFile, writeNewLargeFile } from '../new-file.ts'
 import { argument, option } from '../options.ts';
 import { inDirectory } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
+import { lackText } from './saved-file.ts';
 
 export const IMPORT = [
   argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs"),
@@ -31,13 +33,15 @@ export function importKafka(
   const holder = javaHolderOf(directory);
   if (holder !== null) {
     const what = `process ${holder} still uses ${directory}`;
-    throw stateError(`${what}: stop all of Kafka's controllers first; brokers may keep running`);
+    throw stateError(
+      `${what}: stop all of Kafka's controllers first; brokers may keep running. If the controllers are lost, see snapshot restore --from-brokers`,
+    );
   }
   const found = inDirectory(directory, readKafkaMetadata);
   checkLevel(found);
   const { clusterId, nodeId, end, state, lastAppendMs } = found;
   const isDry = options.dryRun === true;
-  const head = { endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
+  const head = { clusterId, endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
   const sizeBytes = isDry ? null : writeNewLargeFile(path, savedSnapshotBytes(state, head), io.random);
   const lastAppend = timeText(lastAppendMs);
   const data = { file: path, clusterId, nodeId, endOffset: end.offset, epoch: end.epoch, lastAppend, sizeBytes };
@@ -50,7 +54,10 @@ export function importKafka(
         ]
       : [
           `Saved to ${path}, ${sizeBytes} bytes. On each controller's machine, with an empty directory:`,
-          `    quorate snapshot restore ${shellWord(basename(path))} -t ${shellWord(clusterId)} -c controller.properties`,
+          `    quorate snapshot restore ${shellWord(basename(path))} -c controller.properties`,
+          "Kafka's controllers must not run any more. If they do, import again.",
         ]),
   ]);
+  const missing = missingSecrets(state).map(secretText);
+  if (missing.length > 0) io.err(`warning: ${lackText(missing)}, because this node was not allowed to read them\n`);
 }

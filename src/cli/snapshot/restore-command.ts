@@ -1,42 +1,53 @@
 /** `quorate snapshot restore`: formats a controller's directory with the metadata of a lost quorum. */
-import { readdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import { LOCK_FILE } from '../../engine/storage/layout.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { lockDirectory } from '../../engine/storage/directory-lock.ts';
+import { restoreDirectory } from '../../engine/storage/format.ts';
+import { LOCK_FILE, META_PROPERTIES, TEMPORARY_SUFFIX } from '../../engine/storage/layout.ts';
+import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { baseOf } from '../../engine/storage/saved-snapshot.ts';
+import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
+import { unfinishedCommand } from '../../engine/storage/unfinished-directory.ts';
 import { missingSecrets, removalOf, secretText } from '../../metadata/record-secrets.ts';
-import { summaryOf } from '../../metadata/state-summary.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import { stateError } from '../errors.ts';
-import { isDirectory } from '../new-file.ts';
-import { argument, NODE, option } from '../options.ts';
+import { stateError, usageError } from '../errors.ts';
+import { argument, idNumber, NODE, option } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readNode } from '../read-config.ts';
-import { checkWritable, formatNode } from '../storage/format-node.ts';
-import { FIRST_VOTERS, planFormat } from '../storage/format-plan.ts';
+import { checkIdentity, checkWritable, formatRequest, inDirectory, readIdentity } from '../storage/format-node.ts';
+import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
 import { contentText } from '../storage/state-text.ts';
-import { lacksSecrets, readSavedFile } from './saved-file.ts';
+import { ALLOW_OLDER, checkLocalBroker, positionText } from './local-broker.ts';
+import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
+import { lackText } from './saved-file.ts';
 
 export const RESTORE = [
-  argument('<file>', 'the saved file, the same for every controller'),
+  argument('[file]', 'a saved file, the same for every controller'),
+  option('--from-brokers <directory...>', "instead of a file: use the newest copy in these brokers' directories"),
+  option('--without-brokers <id,…>', 'with --from-brokers: go on without the copies of these brokers', brokerIds),
   NODE,
-  option('-t, --cluster-id <id>', "the old cluster's id, so that its brokers can rejoin"),
+  option('-t, --cluster-id <id>', "the old cluster's id, if the file of an earlier release does not have it"),
+  option('--change-cluster-id', 'accept another cluster id than the old one; its brokers cannot join then'),
   ...FIRST_VOTERS,
   option(
     '--above <offset-epoch>',
     'last known position of the old cluster, if it was recovered or restored after the file was saved',
     position,
   ),
-  option(
-    '--without-secrets',
-    'accept a file that lacks passwords because a user with the role readOnly saved it; set them again afterwards',
-  ),
+  option('--without-secrets', 'accept metadata that lacks passwords; set them again afterwards'),
+  ALLOW_OLDER,
   option('--dry-run', 'check everything, write nothing'),
 ] as const;
+type RestoreOptions = OptionsOf<typeof RESTORE>;
 
-/** An empty directory may have these: the lock file of a command that found nothing, and what a new file system has. */
-const OF_AN_EMPTY_DIRECTORY: readonly string[] = [LOCK_FILE, 'lost+found'];
+/** The lock file, what a new file system has, and what a restore leaves if it is interrupted in its first step. */
+const OF_AN_EMPTY_DIRECTORY: readonly string[] = [LOCK_FILE, 'lost+found', `${META_PROPERTIES}${TEMPORARY_SUFFIX}`];
 
 function position(text: string): OffsetAndEpoch {
   const [, at, ofEpoch] = /^(\d{1,15})-(\d{1,9})$/.exec(text) ?? [];
@@ -44,49 +55,139 @@ function position(text: string): OffsetAndEpoch {
   return { offset: offset(Number(at)), epoch: epoch(Number(ofEpoch)) };
 }
 
+function brokerIds(text: string): readonly number[] {
+  return text.split(',').map(idNumber);
+}
+
 export async function restore(
   { io, print }: CliContext,
-  options: OptionsOf<typeof RESTORE>,
-  file: string,
+  options: RestoreOptions,
+  file: string | undefined,
 ): Promise<void> {
-  const saved = readSavedFile(file);
-  const missing = missingSecrets(saved.state);
-  if (missing.length > 0 && options.withoutSecrets !== true) {
-    const todo = 'use a file saved with the role admin, or add --without-secrets and set them again afterwards';
-    throw lacksSecrets(file, missing.map(secretText), todo);
-  }
-  const toSet = missing.length === 0 ? [] : [`Set these again afterwards: ${missing.map(secretText).join(', ')}.`];
-  for (const secret of missing) saved.state.apply(removalOf(secret), saved.state.appliedEndOffset);
   const node = readNode(io, options);
-  const { metadataVersion } = summaryOf(saved.state);
-  const plan = { ...planFormat(options, node, io.random), metadataVersion };
-  if (isDirectory(plan.dir) && readdirSync(plan.dir).some((name) => !OF_AN_EMPTY_DIRECTORY.includes(name))) {
-    const what = `${plan.dir} is not empty`;
-    throw stateError(`${what}: a restore never overwrites; move it away, or choose another dir`);
-  }
-  await refuseIfLed(io, options, node, {
+  const broker = loadKafkaBroker(options.config);
+  const source = readSource(options, file, node);
+  const { state } = source;
+  const toSet = removeMissingSecrets(source, options);
+  const clusterId = chooseClusterId(source, options, node, broker);
+  const { metadataVersion } = state.features;
+  const plan = { ...planFormat({ ...options, clusterId }, node, io.random, source.voters), metadataVersion };
+  const saved = { id: source.end, state, lastContainedLogTimestampMs: source.lastAppendMs };
+  const base = baseOf(saved, highest([source.end, ...source.seen, options.above ?? source.end]));
+  checkWritable(plan.dir);
+  const wasInterrupted = checkEmpty(plan.dir, base.id, broker);
+  const isAwaited = await refuseIfLed(io, options, node, {
     clusterId: plan.clusterId,
-    todo: 'a restore would undo all changes since this file was saved. For a lost disk, see docs/change-the-quorum.md; to restore the whole cluster, stop every controller first',
+    todo: 'a restore would undo its newer changes. For a lost disk, see docs/change-the-quorum.md; to restore the whole cluster, stop every controller first',
+    expects: (quorum) => awaitsNode(quorum, plan, base.id, wasInterrupted),
   });
-  const base = baseOf(saved, options.above ?? null);
+  // The other voters are restored and running, so the broker may have their newer metadata.
+  if (!isAwaited) checkLocalBroker(io, broker, source, options);
+  const { dir, nodeId, directoryId, voters } = plan;
+  const data = { dir, clusterId: plan.clusterId, nodeId, from: source.end, base: base.id, ...source.data };
+  const begins = `at ${positionText(base.id)}; voters: ${(voters ?? []).map(({ id }) => id).join(', ')}.`;
   if (options.dryRun === true) {
-    checkWritable(plan.dir);
-    const data = { dir: plan.dir, nodeId: plan.nodeId, from: saved.id, base: base.id, dryRun: true };
-    print(data, () => [
-      `${plan.dir} can be formatted for controller ${plan.nodeId} with ${contentText(saved.state)}.`,
+    print({ ...data, dryRun: true }, () => [
+      ...source.lines,
+      `${dir} can be formatted for controller ${nodeId} with ${contentText(state)}.`,
+      `The log would begin ${begins}`,
       ...toSet,
     ]);
     return;
   }
-  formatNode(plan, io.wallMs(), { base });
-  const { dir, clusterId, nodeId, directoryId, voters } = plan;
-  const data = { dir, clusterId, nodeId, directoryId, metadataVersion, voters, from: saved.id, base: base.id };
-  const ids = (voters ?? []).map(({ id }) => id).join(', ');
-  print(data, () => [
-    `Formatted ${dir} for controller ${nodeId} with ${contentText(saved.state)}.`,
-    `The log begins at offset ${base.id.offset}, epoch ${base.id.epoch}; voters: ${ids}.`,
-    'Restore the same file on every voter, then start them. The old controllers must not run any more.',
-    'Restart brokers that registered after the file was saved.',
+  whileLocked(dir, () =>
+    inDirectory(dir, (disk) => restoreDirectory(disk, { ...formatRequest(plan, io.wallMs()), base })),
+  );
+  print({ ...data, directoryId, metadataVersion, voters }, () => [
+    ...source.lines,
+    `Formatted ${dir} for controller ${nodeId} with ${contentText(state)}.`,
+    `The log begins ${begins}`,
+    ...source.nextSteps,
     ...toSet,
   ]);
+}
+
+function readSource(options: RestoreOptions, file: string | undefined, node: NodeConfig): RestoreSource {
+  const { fromBrokers, withoutBrokers } = options;
+  if (file === undefined && fromBrokers !== undefined) return brokersSource(fromBrokers, withoutBrokers ?? [], node);
+  if (file === undefined || fromBrokers !== undefined) throw usageError('give either a saved file or --from-brokers');
+  if (withoutBrokers !== undefined) throw usageError('--without-brokers needs --from-brokers');
+  return fileSource(file);
+}
+
+/** Removes settings and users whose secrets are only marks. Returns the lines that name them. */
+function removeMissingSecrets({ state, secrets }: RestoreSource, options: RestoreOptions): readonly string[] {
+  const missing = missingSecrets(state);
+  if (missing.length === 0) return [];
+  const names = missing.map(secretText);
+  if (options.withoutSecrets !== true) {
+    const todo = `${secrets.todo}, or add --without-secrets and set them again afterwards`;
+    throw stateError(`${secrets.cause}: ${lackText(names)}; ${todo}`);
+  }
+  for (const secret of missing) state.apply(removalOf(secret), state.appliedEndOffset);
+  return [`Set these again afterwards: ${names.join(', ')}.`];
+}
+
+/** Throws if the metadata, the options, the configuration and the node's broker do not name the same cluster. */
+function chooseClusterId(
+  source: RestoreSource,
+  options: RestoreOptions,
+  node: NodeConfig,
+  broker: KafkaBroker | null,
+): string {
+  const ofBroker = broker === null ? null : readIdentity(broker.dirs[0]);
+  const clusterId = options.clusterId?.trim() ?? node.clusterId ?? source.clusterId ?? ofBroker?.clusterId;
+  if (clusterId === undefined) {
+    const todo = "give the old cluster's id with -t. It is cluster.id in the file meta.properties of each broker";
+    throw usageError(`${source.name} does not have the cluster id, because an earlier release saved it: ${todo}`);
+  }
+  if (source.clusterId !== null && source.clusterId !== clusterId && options.changeClusterId !== true) {
+    const what = `${source.name} belongs to cluster ${source.clusterId}, but ${options.clusterId === undefined ? node.file : '-t'} names ${clusterId}`;
+    const todo = 'To copy the metadata into another cluster on purpose, add --change-cluster-id';
+    throw new QuorateError('INCONSISTENT_CLUSTER_ID', `${what}. ${todo}`);
+  }
+  if (broker !== null && ofBroker !== null)
+    checkIdentity(ofBroker, { dir: broker.dirs[0], clusterId, nodeId: broker.nodeId });
+  return clusterId;
+}
+
+/** The highest offset and the highest epoch, which may come from different positions. */
+function highest(positions: readonly OffsetAndEpoch[]): OffsetAndEpoch {
+  return {
+    offset: offset(Math.max(...positions.map((each) => each.offset))),
+    epoch: epoch(Math.max(...positions.map((each) => each.epoch))),
+  };
+}
+
+/** Throws unless the directory is empty (false), or has only the files of an interrupted restore (true). */
+function checkEmpty(dir: string, base: OffsetAndEpoch, broker: KafkaBroker | null): boolean {
+  const disk = new NodeDisk(dir);
+  if (unfinishedCommand(disk) === 'restore') return true;
+  if (disk.list('').every((name) => OF_AN_EMPTY_DIRECTORY.includes(name))) return false;
+  if (listSnapshots(disk).some((id) => id.offset === base.offset && id.epoch === base.epoch))
+    throw stateError(`${dir} is not empty: it was restored at ${positionText(base)} already. Start the controller`);
+  const away = broker === null ? 'away, or choose another dir' : "out of the broker's directories";
+  throw stateError(`${dir} is not empty: a restore never overwrites; move it ${away}`);
+}
+
+/** Whether a quorum has started from this restore, or a later one, and this voter has not taken part in it yet. */
+function awaitsNode(
+  { leaderEpoch, voters }: QuorumDescription,
+  { nodeId, directoryId }: FormatPlan,
+  base: OffsetAndEpoch,
+  wasInterrupted: boolean,
+): boolean {
+  const own = voters.find(({ id }) => id === nodeId);
+  if (own === undefined || leaderEpoch <= base.epoch || own.lastFetchTimestampMs !== null) return false;
+  return own.directoryId === null || (wasInterrupted && own.directoryId === directoryId);
+}
+
+function whileLocked(dir: string, work: () => void): void {
+  mkdirSync(dir, { recursive: true });
+  const lock = lockDirectory(dir);
+  try {
+    work();
+  } finally {
+    lock.release();
+  }
 }

@@ -15,9 +15,9 @@ export async function save({ io, print }: CliContext, options: GlobalOptions, fi
   const path = resolve(file);
   checkNewFile(path);
   const saved = await withAdmin(io, options, async (admin) => {
-    const { endOffset, epoch, missingSecrets, bytes } = await admin.snapshot();
+    const { clusterId, endOffset, epoch, missingSecrets, bytes } = await admin.snapshot();
     const sizeBytes = writeNewLargeFile(path, bytes, io.random);
-    return { file: path, endOffset, epoch, sizeBytes, missingSecrets };
+    return { file: path, clusterId, endOffset, epoch, sizeBytes, missingSecrets };
   });
   print(saved, () => [
     `Saved everything below offset ${saved.endOffset} (epoch ${saved.epoch}) to ${path}, ${saved.sizeBytes} bytes.`,
@@ -30,12 +30,21 @@ export async function save({ io, print }: CliContext, options: GlobalOptions, fi
 
 export function status({ print }: CliContext, _options: GlobalOptions, file: string): void {
   const saved = readSavedFile(file);
-  const { id, sizeBytes, lastContainedLogTimestampMs } = saved;
+  const { id, clusterId, sizeBytes, lastContainedLogTimestampMs } = saved;
   const summary = summaryOf(saved.state);
   const lastAppend = timeText(lastContainedLogTimestampMs);
   const missing = missingSecrets(saved.state).map(secretText);
-  const data = { endOffset: id.offset, epoch: id.epoch, sizeBytes, lastAppend, ...summary, missingSecrets: missing };
+  const data = {
+    clusterId,
+    endOffset: id.offset,
+    epoch: id.epoch,
+    sizeBytes,
+    lastAppend,
+    ...summary,
+    missingSecrets: missing,
+  };
   print(data, () => [
+    `Cluster id: ${clusterId ?? 'not in this file'}`,
     `End offset: ${id.offset}, epoch ${id.epoch}`,
     `Last append: ${lastAppend}`,
     `Size: ${sizeBytes} bytes, all checksums correct`,

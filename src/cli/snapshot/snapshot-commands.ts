@@ -12,5 +12,10 @@ export const SNAPSHOT_COMMANDS = group(
   command('status', 'check a saved file, and show what it holds', [argument('<file>')], status),
   command('import', "save the metadata of Kafka's own controllers to a file; stop them first", IMPORT, importKafka),
   command('export', 'write the metadata into the directory of a Kafka controller', EXPORT, exportToKafka),
-  command('restore', "format a controller's directory with the metadata of a saved file", RESTORE, restore),
+  command(
+    'restore',
+    "format a controller's directory with the brokers' newest metadata, or a saved file",
+    RESTORE,
+    restore,
+  ),
 );

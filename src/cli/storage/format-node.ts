@@ -53,19 +53,25 @@ export function checkIdentity(found: MetaProperties, wanted: WantedIdentity): vo
 
 /** Formats a new directory, completely or not at all. `wallMs`: now. `users`: of a new cluster. */
 export function formatNode(
-  { dir, clusterId, nodeId, directoryId, metadataVersion, features, voters }: FormatPlan,
+  plan: FormatPlan,
   wallMs: number,
   {
     users = [],
     ...more
   }: Pick<FormatRequest, 'base' | 'lastEpoch'> & { users?: readonly RecordOf<'UserScramCredential'>[] } = {},
 ): void {
-  checkWritable(dir);
-  const properties = { clusterId, nodeId, directoryId };
+  checkWritable(plan.dir);
+  inDirectory(plan.dir, (disk) => formatDirectory(disk, { ...formatRequest(plan, wallMs, users), ...more }));
+}
+
+/** The content of a new directory. */
+export function formatRequest(
+  { clusterId, nodeId, directoryId, metadataVersion, features, voters }: FormatPlan,
+  wallMs: number,
+  users: readonly RecordOf<'UserScramCredential'>[] = [],
+): FormatRequest {
   const bootstrapRecords = [...firstRecords(metadataVersion, features), ...users];
-  inDirectory(dir, (disk) =>
-    formatDirectory(disk, { properties, bootstrapRecords, metadataVersion, voters, wallMs, ...more }),
-  );
+  return { properties: { clusterId, nodeId, directoryId }, bootstrapRecords, metadataVersion, voters, wallMs };
 }
 
 /** metadata.version comes first. The level of kraft.version is stored with the voters. */

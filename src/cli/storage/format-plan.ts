@@ -6,7 +6,7 @@
 import { QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { isReservedDirectoryId, parseUuid, randomUuid, type Uuid, uuidProblem } from '../../base/uuid.ts';
-import { addressText, parseAddress } from '../../config/address.ts';
+import { type Address, addressText, parseAddress } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
 import { listItems } from '../../config/plain-data.ts';
@@ -57,14 +57,20 @@ export interface FormatPlan {
   readonly voters: readonly Voter[] | null;
 }
 
-export function planFormat(options: FormatOptions, node: NodeConfig, random: Random): FormatPlan {
+/** `formerVoters`: the voters to use if neither the options nor the configuration name any. */
+export function planFormat(
+  options: FormatOptions,
+  node: NodeConfig,
+  random: Random,
+  formerVoters: readonly Voter[] | null = null,
+): FormatPlan {
   const chosen = [options.standalone, options.initialControllers, options.noInitialControllers];
   if (chosen.filter((option) => option !== undefined).length > 1) {
     throw usageError('give only one of --standalone, --initial-controllers and --no-initial-controllers');
   }
   const clusterId = readClusterId(options.clusterId, node);
   const features = firstLevels(options.releaseVersion, options.feature ?? []);
-  const voters = readVoters(options, node, random);
+  const voters = readVoters(options, node, random, formerVoters);
   const self = voters?.find((voter) => voter.id === node.nodeId);
   const isDynamic = chosen.some((option) => option !== undefined);
   return {
@@ -108,7 +114,12 @@ export function warnOfClusterId(io: Pick<CliIo, 'err'>, { clusterId }: FormatPla
   io.err(`warning: the cluster id '${clusterId}' is not a uuid: ${problem}. ${todo}\n`);
 }
 
-function readVoters(options: FormatOptions, node: NodeConfig, random: Random): readonly Voter[] | null {
+function readVoters(
+  options: FormatOptions,
+  node: NodeConfig,
+  random: Random,
+  formerVoters: readonly Voter[] | null,
+): readonly Voter[] | null {
   const { nodeId: id, endpoints } = node;
   const kraftVersion = SUPPORTED_KRAFT_VERSIONS;
   if (options.noInitialControllers === true) return null;
@@ -116,18 +127,21 @@ function readVoters(options: FormatOptions, node: NodeConfig, random: Random): r
   if (options.initialControllers !== undefined) {
     return parseInitialControllers(options.initialControllers, node.kafkaListenerName);
   }
-  refuseUnknownVoters(node);
+  const [other] = node.bootstrapServers;
+  // With other controllers but no voters in the file, each controller would form a quorum of its own.
+  if (node.controllers.length <= 1 && other !== undefined) {
+    if (formerVoters === null) throw unknownVoters(node.file, other);
+    return formerVoters;
+  }
   // Machines can be formatted independently: the first leader records the directory id of each voter when it connects (D15).
   return node.controllers.map((each) => ({ id: each.id, directoryId: null, endpoints: each.endpoints, kraftVersion }));
 }
 
-/** Rejects a file that names other controllers, but no voters: each controller would form a quorum of its own. */
-function refuseUnknownVoters({ controllers, bootstrapServers: [other], file }: NodeConfig): void {
-  if (controllers.length > 1 || other === undefined) return;
+function unknownVoters(file: string, other: Address): QuorateError {
   const what = `${file} names another controller (${addressText(other)}), but no controller.quorum.voters`;
   const flags =
     '--standalone (the first and only voter), --initial-controllers or --no-initial-controllers (joins later)';
-  throw usageError(`the first voters are not known: ${what}. Give one of ${flags}`);
+  return usageError(`the first voters are not known: ${what}. Give one of ${flags}`);
 }
 
 /** Parses `id@host:port:directoryId,…`, and sorts by id. Kafka brokers find the address of a voter by `kafkaListenerName`. */

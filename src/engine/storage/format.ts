@@ -24,6 +24,7 @@ import {
 import { formatMetaProperties, isMadeHere, loadMetaProperties, type MetaProperties } from './meta-properties.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE, isInitialQuorumState } from './quorum-state-file.ts';
 import { listSnapshots, readSnapshotFile } from './snapshot-files.ts';
+import { markUnfinished, unfinishedCommand } from './unfinished-directory.ts';
 
 const BOOTSTRAP_SNAPSHOT: string = snapshotPath({ offset: 0, epoch: 0 } as OffsetAndEpoch);
 
@@ -63,7 +64,6 @@ export function formatDirectory(disk: Disk, request: FormatRequest): void {
   if (disk.size(META_PROPERTIES) !== null) {
     throw new QuorateError('STORAGE_STATE', `the directory is formatted already: it holds ${META_PROPERTIES}`);
   }
-  const properties = formatMetaProperties(request.properties);
   const foreign = disk.list(LOG_DIRECTORY).find((name) => segmentBaseOffset(name) !== null);
   const snapshot = listSnapshots(disk).find((id) => id.offset > 0);
   const hasVoted = disk.size(QUORUM_STATE) !== null && !isInitialQuorumState(disk);
@@ -71,6 +71,26 @@ export function formatDirectory(disk: Disk, request: FormatRequest): void {
     const what = `${LOG_DIRECTORY} holds a log, but ${META_PROPERTIES} is missing`;
     throw new QuorateError('STORAGE_STATE', `${what}: restore that file, or empty the directory if its data may go`);
   }
+  writeFiles(disk, request);
+}
+
+/**
+ * Formats an empty directory with the metadata of a lost quorum. Until that is done, no program starts on the directory
+ * or formats it for a new cluster. After an interruption, this function starts over.
+ */
+export function restoreDirectory(disk: Disk, request: FormatRequest & Required<Pick<FormatRequest, 'base'>>): void {
+  if (unfinishedCommand(disk) !== 'restore') {
+    if (disk.size(META_PROPERTIES) !== null || disk.list(LOG_DIRECTORY).length > 0)
+      throw new QuorateError('STORAGE_STATE', 'the directory is not empty');
+    disk.runSync([{ kind: 'makeDirectory', path: '' }]);
+    markUnfinished(disk, 'restore');
+  }
+  disk.runSync(disk.list(LOG_DIRECTORY).map((name) => ({ kind: 'remove', path: `${LOG_DIRECTORY}/${name}` })));
+  writeFiles(disk, request);
+}
+
+function writeFiles(disk: Disk, request: FormatRequest): void {
+  const properties = formatMetaProperties(request.properties);
   disk.runSync([
     { kind: 'makeDirectory', path: '' },
     { kind: 'makeDirectory', path: LOG_DIRECTORY },

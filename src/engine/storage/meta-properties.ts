@@ -9,6 +9,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { isReservedDirectoryId, type Uuid, uuidProblem } from '../../base/uuid.ts';
 import type { DiskReader } from './disk.ts';
 import { META_PROPERTIES } from './layout.ts';
+import { refuseUnfinished } from './unfinished-directory.ts';
 
 /** A byte order mark, which some editors put before UTF-8, read as Latin-1. */
 const UTF8_MARK = /^\u00ef\u00bb\u00bf/;
@@ -66,6 +67,7 @@ function verifyChecksum(text: string): void {
 
 /** Reads the text of the file; throws CORRUPT or STORAGE_STATE. */
 export function parseMetaProperties(text: string): MetaProperties {
+  refuseUnfinished(text);
   verifyChecksum(text);
   const values = new Map<string, string>();
   for (const line of text.split(/\r\n|\n|\r/)) {

@@ -14,6 +14,8 @@ const PIECE_BYTES = 4 * 1024 * 1024;
 export interface SavedSnapshot {
   /** The snapshot contains everything below this offset. */
   readonly id: OffsetAndEpoch;
+  /** null: an earlier release saved the file, or it is a controller's own snapshot. */
+  readonly clusterId: string | null;
   readonly sizeBytes: number;
   readonly lastContainedLogTimestampMs: number;
   /** null: the file names no voters, like a saved one. */
@@ -41,6 +43,7 @@ export function readAnySnapshot(disk: Disk, path: string): SavedSnapshot {
   fold.snapshotEnd(end);
   return {
     id: { offset: end, epoch: head.epoch },
+    clusterId: head.clusterId ?? null,
     sizeBytes,
     lastContainedLogTimestampMs: head.lastContainedLogTimestampMs,
     voters: head.voters?.voters ?? null,
@@ -49,7 +52,10 @@ export function readAnySnapshot(disk: Disk, path: string): SavedSnapshot {
 }
 
 /** The snapshot with which a new quorum starts. `seen`: the last known position of the old quorum, if it was used after the file was saved. */
-export function baseOf(saved: SavedSnapshot, seen: OffsetAndEpoch | null): Omit<BaseSnapshot, 'voters'> {
+export function baseOf(
+  saved: Pick<SavedSnapshot, 'id' | 'state' | 'lastContainedLogTimestampMs'>,
+  seen: OffsetAndEpoch | null,
+): Omit<BaseSnapshot, 'voters'> {
   const { id, state, lastContainedLogTimestampMs } = saved;
   return { id: baseSnapshotId(id, seen ?? id), state, lastContainedLogTimestampMs };
 }

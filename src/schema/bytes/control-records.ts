@@ -16,6 +16,8 @@ export interface SnapshotHeaderRecord {
   readonly lastContainedLogTimestampMs: number;
   /** The end offset of the snapshot's content; 0: not given. */
   readonly endOffset: number;
+  /** The cluster that the metadata belongs to. Only saved files have it; null in others. */
+  readonly clusterId: string | null;
 }
 
 /** The last record of a snapshot file. */
@@ -55,7 +57,10 @@ const voter = mapped<StoredVoter, Voter>(
 /** Each kind of record with its field number in `Record`, which must never change. */
 const RECORDS: RecordTable<AnyControlRecord> = {
   LeaderChange: [50, record({ leaderId: [1, int31], voters: [2, many(key)], grantingVoters: [3, many(key)] })],
-  SnapshotHeader: [51, record({ lastContainedLogTimestampMs: [1, safe], endOffset: [2, safe] })],
+  SnapshotHeader: [
+    51,
+    record({ lastContainedLogTimestampMs: [1, safe], endOffset: [2, safe], clusterId: [3, optional(text)] }),
+  ],
   SnapshotFooter: [52, record({})],
   KRaftVersion: [53, record({ kraftVersion: [1, int31] })],
   Voters: [54, record({ voters: [1, many(voter)], removed: [2, many(key)] })],

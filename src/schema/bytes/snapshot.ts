@@ -31,6 +31,8 @@ export interface SnapshotHead {
   readonly lastContainedLogTimestampMs: number;
   /** The end offset of its content; 0: not given. */
   readonly endOffset: number;
+  /** The cluster that the metadata belongs to. Only saved files have it. */
+  readonly clusterId?: string;
   /** null: there are no voters in this file (bootstrap metadata). */
   readonly kraftVersion: KRaftVersionRecord | null;
   readonly voters: VotersRecord | null;
@@ -59,8 +61,8 @@ export class SnapshotEncoder {
   start(): Uint8Array {
     assert(this.#state === 'new', 'a snapshot starts once');
     this.#state = 'open';
-    const { lastContainedLogTimestampMs, endOffset, kraftVersion, voters } = this.#head;
-    const records: AnyControlRecord[] = [{ kind: 'SnapshotHeader', lastContainedLogTimestampMs, endOffset }];
+    const { lastContainedLogTimestampMs, endOffset, clusterId = null, kraftVersion, voters } = this.#head;
+    const records: AnyControlRecord[] = [{ kind: 'SnapshotHeader', lastContainedLogTimestampMs, endOffset, clusterId }];
     if (kraftVersion !== null) records.push(kraftVersion);
     if (voters !== null) records.push(voters);
     return this.#control(records);
@@ -208,8 +210,14 @@ export class SnapshotDecoder {
       else if (record.kind === 'Voters' && voters === null) voters = record;
       else this.#fail(`a ${record.kind} record has no place in a snapshot header`);
     }
-    const { lastContainedLogTimestampMs, endOffset } = first;
-    return { lastContainedLogTimestampMs, endOffset, kraftVersion, voters };
+    const { lastContainedLogTimestampMs, endOffset, clusterId } = first;
+    return {
+      lastContainedLogTimestampMs,
+      endOffset,
+      ...(clusterId === null ? {} : { clusterId }),
+      kraftVersion,
+      voters,
+    };
   }
 
   #fail(what: string): never {

@@ -1,6 +1,6 @@
 /** Backups, from a cluster that is made up, on real files. */
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -11,6 +11,7 @@ import { foldMetadata, type MetadataSnapshot } from '../../../src/client/metadat
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { encodeSnapshot } from '../../../src/schema/bytes/snapshot.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { writeClusterFile } from '../log-directory.ts';
@@ -45,7 +46,7 @@ async function snapshot(first: readonly MetadataRecord[] = RECORDS): Promise<Met
     const message = { kind: 'batches', batches, stableEndOffset: offset(2) } as const;
     yield { message, snapshotId: null, from: 0 };
   }
-  return foldMetadata(messages(), offset(2));
+  return foldMetadata(messages(), offset(2), CLUSTER);
 }
 
 /** `meanwhile` is done when all but the end is written. */
@@ -199,5 +200,35 @@ test("saved without secrets by a reader: not written for Kafka's controllers, wh
   expect(readdirSync(kafka)).toEqual(['meta.properties']);
   rmSync(file);
   await save();
-  expect(await run(['snapshot', 'export', file, kafka])).toMatchObject({ exitCode: 0 });
+  expect(await run(['snapshot', 'export', file, kafka], { answers: 'n' })).toMatchObject({ exitCode: 2 });
+  expect(readdirSync(kafka)).toEqual(['meta.properties']);
+  const exported = await run(['snapshot', 'export', file, kafka]);
+  expect(exported).toMatchObject({ exitCode: 0, err: expect.stringContaining("Kafka's controllers trust its ISRs") });
+});
+
+const restoreWithoutId = (...args: string[]): Promise<Outcome> =>
+  run(['snapshot', 'restore', file, '-c', join(dir, 'cluster.yaml'), '--node-id', '1', '--json', ...args]);
+
+test('a saved file is private, and restores without -t because it has the cluster id', async () => {
+  await save();
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+  expect((await run(['snapshot', 'status', file])).out).toContain(`Cluster id: ${CLUSTER}`);
+  expect(JSON.parse((await restoreWithoutId()).out)).toMatchObject({ clusterId: CLUSTER });
+});
+
+test('restores a file under another cluster id only with --change-cluster-id', async () => {
+  await save();
+  const refused = await restoreWithoutId('-t', 'other');
+  expect(refused).toMatchObject({ exitCode: 5, err: expect.stringContaining(`belongs to cluster ${CLUSTER}`) });
+  expect(existsSync(join(dir, 'c1'))).toBe(false);
+  expect(await restoreWithoutId('-t', 'other', '--change-cluster-id')).toMatchObject({ exitCode: 0 });
+});
+
+test('restores a file of an earlier release with -t, and suggests no random id', async () => {
+  const head = { epoch: 3, endOffset: 2, metadataVersion: 21, lastContainedLogTimestampMs: 1 };
+  writeFileSync(file, Buffer.concat([...encodeSnapshot({ ...head, kraftVersion: null, voters: null }, [RECORDS])]));
+  const { exitCode, err } = await restoreWithoutId();
+  expect([exitCode, err]).toEqual([2, expect.stringContaining('meta.properties of each broker')]);
+  expect(err).not.toContain('random');
+  expect(await restore()).toMatchObject({ exitCode: 0 });
 });

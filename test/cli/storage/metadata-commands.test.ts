@@ -32,7 +32,7 @@ async function snapshot(): Promise<MetadataSnapshot> {
     const message = { kind: 'batches', batches: [{ ...batch, records: RECORDS }], stableEndOffset: offset(2) } as const;
     yield { message, snapshotId: null, from: 0 };
   }
-  return foldMetadata(messages(), offset(2));
+  return foldMetadata(messages(), offset(2), 'log-cluster');
 }
 
 const dir = scratchForAllTests();

@@ -105,6 +105,8 @@ test.each([
       const broken = start.clone();
       broken.runSync(done.log.slice(0, stop));
       node.disk = broken.crash(new SeededRandom(seed));
+      // With one of the seeds, the operator runs the command again before the start.
+      if (seed === 0) recover(node.disk);
       node.crash();
       node.advance(1000);
       expect(topicNames(node), `${stop} of ${done.log.length} operations`).toEqual(names);

@@ -165,6 +165,11 @@ export const controlRecord: fc.Arbitrary<AnyControlRecord> = fc.oneof(
     voters: fc.array(voter, { maxLength: 4 }),
     removed: fc.array(replicaKey, { maxLength: 3 }),
   }),
-  fc.record({ kind: kind('SnapshotHeader'), lastContainedLogTimestampMs: anySafe, endOffset: anySafe }),
+  fc.record({
+    kind: kind('SnapshotHeader'),
+    lastContainedLogTimestampMs: anySafe,
+    endOffset: anySafe,
+    clusterId: fc.option(fc.string({ minLength: 1 })),
+  }),
   fc.record({ kind: kind('SnapshotFooter') }),
 );

@@ -55,7 +55,7 @@ export class SnapshotConversion {
   #start(head: SnapshotHead): Uint8Array {
     this.#appendTimeMs = head.lastContainedLogTimestampMs;
     const batch = this.#batch(true);
-    addControlRecord(batch, { kind: 'SnapshotHeader', ...head });
+    addControlRecord(batch, { kind: 'SnapshotHeader', ...head, clusterId: null });
     if (head.kraftVersion !== null) addControlRecord(batch, head.kraftVersion);
     if (head.voters !== null) addControlRecord(batch, head.voters, this.#brokerId);
     return this.#finished(batch);

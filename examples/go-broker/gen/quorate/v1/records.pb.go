@@ -2522,7 +2522,9 @@ type SnapshotHeaderRecord struct {
 	// When the last batch it stands for was appended, milliseconds since 1970.
 	LastContainedLogTimestampMs uint64 `protobuf:"varint,1,opt,name=last_contained_log_timestamp_ms,json=lastContainedLogTimestampMs,proto3" json:"last_contained_log_timestamp_ms,omitempty"`
 	// The end offset of what it stands for; 0: the file does not say.
-	EndOffset     uint64 `protobuf:"varint,2,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	EndOffset uint64 `protobuf:"varint,2,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	// The cluster that the metadata belongs to. Only saved files have it.
+	ClusterId     *string `protobuf:"bytes,3,opt,name=cluster_id,json=clusterId,proto3,oneof" json:"cluster_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2569,6 +2571,13 @@ func (x *SnapshotHeaderRecord) GetEndOffset() uint64 {
 		return x.EndOffset
 	}
 	return 0
+}
+
+func (x *SnapshotHeaderRecord) GetClusterId() string {
+	if x != nil && x.ClusterId != nil {
+		return *x.ClusterId
+	}
+	return ""
 }
 
 // The last record of a snapshot file: without it the file is not whole.
@@ -3255,11 +3264,14 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x12LeaderChangeRecord\x12\x1b\n" +
 	"\tleader_id\x18\x01 \x01(\x05R\bleaderId\x12,\n" +
 	"\x06voters\x18\x02 \x03(\v2\x14.quorate.v1.VoterKeyR\x06voters\x12=\n" +
-	"\x0fgranting_voters\x18\x03 \x03(\v2\x14.quorate.v1.VoterKeyR\x0egrantingVoters\"{\n" +
+	"\x0fgranting_voters\x18\x03 \x03(\v2\x14.quorate.v1.VoterKeyR\x0egrantingVoters\"\xae\x01\n" +
 	"\x14SnapshotHeaderRecord\x12D\n" +
 	"\x1flast_contained_log_timestamp_ms\x18\x01 \x01(\x04R\x1blastContainedLogTimestampMs\x12\x1d\n" +
 	"\n" +
-	"end_offset\x18\x02 \x01(\x04R\tendOffset\"\x16\n" +
+	"end_offset\x18\x02 \x01(\x04R\tendOffset\x12\"\n" +
+	"\n" +
+	"cluster_id\x18\x03 \x01(\tH\x00R\tclusterId\x88\x01\x01B\r\n" +
+	"\v_cluster_id\"\x16\n" +
 	"\x14SnapshotFooterRecord\"9\n" +
 	"\x12KRaftVersionRecord\x12#\n" +
 	"\rkraft_version\x18\x01 \x01(\rR\fkraftVersion\"\xaa\x03\n" +
@@ -3432,6 +3444,7 @@ func file_quorate_v1_records_proto_init() {
 	file_quorate_v1_records_proto_msgTypes[24].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[26].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[29].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[35].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[36].OneofWrappers = []any{}
 	type x struct{}
