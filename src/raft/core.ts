@@ -15,6 +15,7 @@ import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { ElectionPatience } from './election-patience.ts';
 import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
+import { FetchSize } from './fetch-size.ts';
 import { IsolatedReplicas } from './isolated-replicas.ts';
 import { Locations } from './locations.ts';
 import { LogView, type RestoredLog } from './log-view.ts';
@@ -41,6 +42,8 @@ export class Core {
   readonly log: LogView;
   readonly outbox = new Outbox();
   readonly pending: PendingRequests;
+  /** Not part of the role, because a slow link stays slow when the leader changes. */
+  readonly fetchSize: FetchSize;
   /** The limits of a leader. They are not part of its role, so that rejections are counted across all its epochs. */
   readonly bounds: Readonly<Record<'parkedFetches' | 'observers' | 'readOffsets', Bound>>;
   readonly locations: Locations;
@@ -72,6 +75,7 @@ export class Core {
     this.log = new LogView(restored);
     this.otherLogs = new OtherLogs(nowMs);
     this.pending = new PendingRequests(random.nextUint32());
+    this.fetchSize = new FetchSize(options);
     this.bounds = {
       parkedFetches: new Bound('parked_fetches', options.maxParkedFetches),
       observers: new Bound('observers', options.maxObservers),

@@ -48,7 +48,7 @@ export function fetchRequest(core: Core, maxWaitMs: number): FetchRequest {
     fetchOffset: core.log.durableEnd,
     lastFetchedEpoch: core.log.durableEpoch,
     highWatermark: core.highWatermark,
-    maxBytes: core.options.maxFetchBytes,
+    maxBytes: core.fetchSize.bytes,
     maxWaitMs,
     readRound: core.role.kind === 'follower' ? core.role.readRound : 0,
     endpoints: core.options.endpoints,

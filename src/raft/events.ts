@@ -5,7 +5,7 @@
  */
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
-import type { RaftRequest, RaftResponse, StoredBatch } from './messages.ts';
+import type { RaftRequest, RaftResponse, RequestHead, StoredBatch } from './messages.ts';
 import type { ControlRecord } from './records.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
 import type { Endpoint, ReplicaKey } from './voters.ts';
@@ -28,6 +28,10 @@ export type RaftEvent =
       readonly correlationId: CorrelationId;
       readonly response: RaftResponse;
     }
+  /** More bytes of an incomplete response have arrived from this node. */
+  | { readonly kind: 'responseArriving'; readonly from: NodeId }
+  /** The sender of this fetch reports that it is still receiving the response. */
+  | { readonly kind: 'responseInTransit'; readonly fetch: RequestHead }
   /** One of our requests got no answer: the connection was lost or could not be made, or the transport timed out. */
   | { readonly kind: 'requestFailed'; readonly to: NodeId; readonly correlationId: CorrelationId }
   /** The connection to a node broke and one quick reconnect failed. This is a hint that the node is dead, not a proof. */
@@ -121,6 +125,13 @@ export type RaftEffect =
     }
   /** A request from another cluster or voter was rejected. To be logged once per peer. */
   | { readonly kind: 'refusedReplica'; readonly replica: ReplicaKey; readonly clusterId: string; readonly why: string }
+  /** This follower now requests at most `maxBytes` with one fetch. To be logged. */
+  | {
+      readonly kind: 'fetchSizeReduced';
+      readonly leaderId: NodeId;
+      readonly cause: 'timeout' | 'slow-link';
+      readonly maxBytes: number;
+    }
   /** No leader can be elected, and this will not change by itself. To be logged once. */
   | { readonly kind: 'standstill'; readonly why: string }
   /** Leaders have refused this process for this long, because another process runs as the same replica. This one must stop. */

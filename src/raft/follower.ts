@@ -21,6 +21,7 @@ import { noteServedAnother } from './incarnations.ts';
 import type { FetchResponse, ResponseHead, StoredBatch } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Follower } from './roles.ts';
+import { noteFetched } from './slow-links.ts';
 import { enterProspective, enterUnattached } from './transitions.ts';
 import { onlyRival } from './voting.ts';
 
@@ -38,6 +39,7 @@ export function pollFollower(core: Core, role: Follower): void {
   if (isReadyToFetch(core, role) && role.retryAtMs <= core.nowMs) {
     // While the leader is in doubt, it has to answer a fetch at once. A parked fetch would prove nothing in time.
     const maxWaitMs = role.hasFetched && !role.leaderLost ? core.options.fetchMaxWaitMs : 0;
+    core.fetchSize.noteSent(core.nowMs);
     core.send(role.leaderId, fetchRequest(core, maxWaitMs));
   }
 }
@@ -113,10 +115,17 @@ export function onFetchResponse(core: Core, role: Follower, response: FetchRespo
   noteServed(core, role);
   const { content, highWatermark, readRound } = response;
   role.readRound = readRound;
+  if (content.kind === 'batches') noteFetched(core, role.leaderId, sizeOf(content.batches));
   // Only an answer to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
   const isOnLeadersLog = content.kind === 'none' || content.kind === 'batches';
   if (highWatermark !== null && isOnLeadersLog)
     core.raiseHighWatermark(Math.min(highWatermark, core.log.end) as Offset);
+}
+
+function sizeOf(batches: readonly StoredBatch[]): number {
+  let size = 0;
+  for (const { bytes } of batches) size += bytes.length;
+  return size;
 }
 
 /** Handles an error from the leader. It is asked again after a pause, and is in doubt if it no longer leads. */

@@ -70,6 +70,13 @@ export class PendingRequests {
     return false;
   }
 
+  /** Lets no request to this node time out before `deadlineMs`. */
+  postpone(to: NodeId, deadlineMs: number): void {
+    for (const [id, pending] of this.#pending) {
+      if (pending.to === to && pending.deadlineMs < deadlineMs) this.#pending.set(id, { ...pending, deadlineMs });
+    }
+  }
+
   /** Removes and returns the requests whose time is up. */
   takeExpired(nowMs: number): PendingRequest[] {
     const expired: PendingRequest[] = [];

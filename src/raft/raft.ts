@@ -28,6 +28,7 @@ import type { PendingRequest } from './pending-requests.ts';
 import { nextDeadlineMs, poll } from './polling.ts';
 import { askReadOffset, handleReadOffset, onReadOffsetFailed, onReadOffsetResponse } from './read-offsets.ts';
 import { restoreRole } from './restoring.ts';
+import { onFetchTimeout, onResponseArriving, onResponseInTransit } from './slow-links.ts';
 import {
   abandonReceiving,
   handleFetchSnapshot,
@@ -201,6 +202,8 @@ export class Raft {
   #poll(): void {
     for (const expired of this.#core.pending.takeExpired(this.#core.nowMs)) {
       this.#core.noteSilence(expired);
+      const isFetch = expired.request.kind === 'Fetch' || expired.request.kind === 'FetchSnapshot';
+      if (isFetch && this.#core.role.kind === 'follower') onFetchTimeout(this.#core, expired.to);
       this.#onFailed(expired);
     }
     poll(this.#core);
@@ -236,6 +239,12 @@ export class Raft {
         else this.#onFailed(pending);
         return;
       }
+      case 'responseArriving':
+        onResponseArriving(core, event.from);
+        return;
+      case 'responseInTransit':
+        onResponseInTransit(core, event.fetch);
+        return;
       case 'requestFailed': {
         const pending = core.pending.settle(event.correlationId, event.to);
         if (pending === undefined) return;

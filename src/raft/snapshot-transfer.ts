@@ -19,6 +19,7 @@ import { isSecondProcess } from './incarnations.ts';
 import { noteVoterHeard } from './leadership.ts';
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from './messages.ts';
 import type { Follower, Leader } from './roles.ts';
+import { noteFetched } from './slow-links.ts';
 import type { PlacedControlRecord } from './voter-history.ts';
 
 // --- the leader's side -----------------------------------------------------------------------------------------------
@@ -68,12 +69,13 @@ export function pollReceiving(core: Core, role: Follower): void {
   const { receiving } = role;
   if (receiving === null || receiving.nextPosition === null) return;
   if (core.pending.isFetching || role.retryAtMs > core.nowMs) return;
+  core.fetchSize.noteSent(core.nowMs);
   core.send(role.leaderId, {
     ...core.requestHead(),
     kind: 'FetchSnapshot',
     snapshotId: receiving.id,
     position: receiving.nextPosition,
-    maxBytes: core.options.maxFetchBytes,
+    maxBytes: core.fetchSize.bytes,
   });
 }
 
@@ -103,6 +105,7 @@ export function onFetchSnapshotResponse(core: Core, role: Follower, response: Fe
   noteServed(core, role);
   receiving.nextPosition = null;
   const { snapshotId, position, sizeBytes, bytes } = content;
+  noteFetched(core, role.leaderId, bytes.length);
   core.outbox.emit({ kind: 'snapshotBytes', snapshotId, position, sizeBytes, bytes });
 }
 

@@ -12,7 +12,7 @@ export function readBytes<T>(what: string, decode: () => T): T {
     return decode();
   } catch (error) {
     if (error instanceof QuorateError) throw error;
-    throw new QuorateError('MALFORMED_MESSAGE', `these bytes are not a ${what} message: ${messageOf(error)}`, {
+    throw new QuorateError('MALFORMED_MESSAGE', `these bytes are not a valid ${what}: ${messageOf(error)}`, {
       cause: error,
     });
   }

@@ -291,6 +291,8 @@ function effectText(effect: RaftEffect): string | null {
       return `gets bytes ${effect.position} to ${effect.position + effect.bytes.length} of ${effect.sizeBytes}`;
     case 'refusedReplica':
       return `refuses stranger ${effect.replica.id}: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
+    case 'fetchSizeReduced':
+      return `fetches at most ${effect.maxBytes} bytes from now on (${effect.cause})`;
     case 'standstill':
       return `says: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'anotherProcess':

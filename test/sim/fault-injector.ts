@@ -129,6 +129,12 @@ export class FaultInjector extends Actor {
       case 'wrongEpoch':
         links.wire(fault.from, fault.to).wrongEpochs.push(fault.epoch);
         return fault.from !== fault.to;
+      case 'permanentlyNarrowLink':
+        links.narrowPermanently(fault.from, fault.to, {
+          bytesPerMs: fault.bytesPerMs,
+          queueBytes: Number.POSITIVE_INFINITY,
+        });
+        return fault.from !== fault.to;
       case 'narrowLink':
         links.narrow(fault.from, fault.to, fault);
         this.#after(fault.durationMs, 'heal', () => links.narrow(fault.from, fault.to, null));

@@ -101,6 +101,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   timed('cutFrame', { from: node, to: node, place }),
   /** The link has a limited bandwidth per millisecond. It breaks connections with more than `queueBytes` waiting. */
   timed('narrowLink', { durationMs: ms, from: node, to: node, bytesPerMs: z.number().positive(), queueBytes: whole }),
+  /** The link has this bandwidth per millisecond for the rest of the run, also after all faults are healed. */
+  timed('permanentlyNarrowLink', { from: node, to: node, bytesPerMs: z.number().positive() }),
   /** The node's next write is carried out only up to `place`, and fails. */
   timed('writeError', { node, code: z.enum(['IO', 'NO_SPACE']), place }),
   timed('readError', { node }),

@@ -160,6 +160,8 @@ export class Driver implements ControllerService {
       request: (replyTo, request) => this.#post({ kind: 'request', replyTo, request }),
       requestCancelled: (replyTo) => this.#post({ kind: 'requestCancelled', replyTo }),
       response: (from, correlationId, response) => this.#post({ kind: 'response', from, correlationId, response }),
+      responseArriving: (from) => this.#post({ kind: 'responseArriving', from }),
+      responseInTransit: (fetch) => this.#post({ kind: 'responseInTransit', fetch }),
       requestFailed: (to, correlationId) => this.#post({ kind: 'requestFailed', to, correlationId }),
       connectionLost: (to) => this.#post({ kind: 'connectionLost', to }),
     });
@@ -419,6 +421,9 @@ export class Driver implements ControllerService {
         return;
       case 'refusedReplica':
         this.#warnings.refused(effect);
+        return;
+      case 'fetchSizeReduced':
+        this.#warnings.fetchSizeReduced(effect, this.#ports.clock.monotonicMs());
         return;
       case 'standstill':
         this.#warnings.standstill(effect);

@@ -2,7 +2,7 @@ import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
-import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
+import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
 import type { Endpoint } from '../../raft/voters.ts';
 import type { Command, Consistency, Reply } from '../../schema/commands/commands.ts';
@@ -37,6 +37,10 @@ export interface RaftInbox {
   requestCancelled(replyTo: ReplyTo): void;
   /** The records of a fetch response have been checked and split into batches (content kind `batches`). */
   response(from: NodeId, correlationId: CorrelationId, response: RaftResponse): void;
+  /** More bytes of a response have arrived that takes long to arrive completely. */
+  responseArriving(from: NodeId): void;
+  /** The sender of this fetch reports that it is still receiving the response. */
+  responseInTransit(fetch: RequestHead): void;
   requestFailed(to: NodeId, correlationId: CorrelationId): void;
   /** The connection broke and one immediate reconnect failed. */
   connectionLost(to: NodeId): void;

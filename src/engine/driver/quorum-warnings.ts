@@ -4,8 +4,16 @@ import type { DriverObserver } from './options.ts';
 
 /** Number of different problems that are logged. */
 const MAX_TOLD = 1000;
+/** Minimum time between two lines about smaller fetches with the same cause. */
+const FETCH_SIZE_LOG_INTERVAL_MS = 60_000;
+
+const FETCH_SIZE_CAUSES = {
+  timeout: 'the leader did not respond to a fetch in time: it is down or overloaded, or the link to it is slow',
+  'slow-link': 'responses of the leader arrive slowly: the link to it has little bandwidth',
+} as const;
 
 export class QuorumWarnings {
+  readonly #fetchSizeLoggedMs = new Map<string, number>();
   readonly #told = new Set<string>();
   readonly #report: DriverObserver['log'];
 
@@ -20,6 +28,15 @@ export class QuorumWarnings {
 
   standstill({ why }: Extract<RaftEffect, { kind: 'standstill' }>): void {
     if (this.#isNew(why)) this.#report('warn', 'quorum-stands-still', { why });
+  }
+
+  fetchSizeReduced(
+    { leaderId, cause, maxBytes }: Extract<RaftEffect, { kind: 'fetchSizeReduced' }>,
+    nowMs: number,
+  ): void {
+    if (nowMs - (this.#fetchSizeLoggedMs.get(cause) ?? Number.NEGATIVE_INFINITY) < FETCH_SIZE_LOG_INTERVAL_MS) return;
+    this.#fetchSizeLoggedMs.set(cause, nowMs);
+    this.#report('warn', 'fetch-size-reduced', { leaderId, cause, maxBytes, message: FETCH_SIZE_CAUSES[cause] });
   }
 
   #isNew(what: string): boolean {

@@ -57,6 +57,9 @@ export type PeerOptions = Readonly<typeof DEFAULT_PEER_OPTIONS>;
 /** The largest message between controllers: the largest possible batch (MAX_STORED_BATCH_BYTES) and its envelope. */
 export const MAX_PEER_MESSAGE_BYTES: number = 65 * 1024 * 1024;
 
+/** While a response of another controller is arriving slowly, both nodes are notified at most this often. */
+export const PROGRESS_INTERVAL_MS = 20;
+
 /** The largest request of a stream without end, because the request is kept as long as the stream. */
 export const MAX_KEPT_REQUEST_BYTES = 4096;
 

@@ -6,9 +6,9 @@
 import type { Socket } from 'node:net';
 import { messageOf } from '../../base/error.ts';
 import { type ChannelTls, textOf } from '../channel/channel-tls.ts';
-import type { PeerOptions } from '../channel/options.ts';
+import { type PeerOptions, PROGRESS_INTERVAL_MS } from '../channel/options.ts';
 import type { Greeting } from '../port/first-words.ts';
-import { type FramedStreamName, type FrameKind, PeerFrames } from './peer-frames.ts';
+import { type FramedStreamName, type FrameKind, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
 
@@ -24,6 +24,8 @@ export interface PeerConnectionEvents {
 export interface FramedConnectionEvents extends PeerConnectionEvents {
   /** The other side supports only gRPC. */
   unknown(): void;
+  /** More bytes of a frame have arrived that takes long to arrive completely. The other side is notified too. */
+  arriving?(): void;
 }
 
 /** When a silent connection counts as broken. */
@@ -40,6 +42,8 @@ export class FramedConnection {
   #frames: PeerFrames | null = null;
   #timer: NodeJS.Timeout;
   #heardMs = 0;
+  /** When the incomplete frame began, or was last reported; null: there is none. */
+  #progressMs: number | null = null;
   #accepted = false;
   #closed = false;
 
@@ -118,6 +122,7 @@ export class FramedConnection {
     this.#heardMs = performance.now();
     this.#frames = new PeerFrames(socket, {
       frame: (kind, bytes) => this.#receive(kind, bytes),
+      incomplete: () => this.#noteProgress(),
       closed: (reason) => this.#end(reason),
     });
     this.#timer = setInterval(() => this.#probe(), this.#times.keepaliveIntervalMs);
@@ -128,6 +133,7 @@ export class FramedConnection {
   #receive(kind: FrameKind, bytes: Buffer): void {
     if (this.#closed) return;
     this.#heardMs = performance.now();
+    this.#progressMs = null;
     try {
       if (kind === 'refused') throw new Error(bytes.toString());
       if (kind !== 'ping' && kind !== 'pong') this.#events.frame(kind, bytes);
@@ -136,6 +142,16 @@ export class FramedConnection {
       this.#accepted = false;
       this.#end(messageOf(error));
     }
+  }
+
+  /** Any bytes are a sign of life: over a slow link, one frame can take longer than all timeouts. */
+  #noteProgress(): void {
+    this.#heardMs = performance.now();
+    this.#progressMs ??= this.#heardMs;
+    if (this.#events.arriving === undefined || this.#heardMs - this.#progressMs < PROGRESS_INTERVAL_MS) return;
+    this.#progressMs = this.#heardMs;
+    this.#frames?.send('ping', STILL_RECEIVING);
+    this.#events.arriving();
   }
 
   /** A connection is silent while there are no requests. Then a ping checks whether the other side still answers. */

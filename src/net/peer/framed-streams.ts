@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import type { Failure } from '../../base/error.ts';
 import type { FailedCall } from '../channel/status.ts';
 import type { Greeting } from '../port/first-words.ts';
-import { type FramedStreamName, PeerFrames } from './peer-frames.ts';
+import { type FramedStreamName, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
 /** The other side sends something about every second. After so long without any bytes, the connection is closed. */
@@ -38,6 +38,7 @@ export class FramedStreams {
         frame: (kind, bytes) => {
           // Pings are not answered while the other side does not read, so that answers do not pile up.
           if (kind === 'ping' && !frames.isBehind) frames.send('pong', NOTHING);
+          if (kind === 'ping' && bytes[0] === STILL_RECEIVING[0]) calls.get('fetch')?.emit('receiving');
           if (kind === 'ping' || kind === 'pong' || kind === 'refused') return;
           let call = calls.get(kind);
           if (call === undefined) {

@@ -13,12 +13,17 @@ const KINDS = ['fetch', 'epoch', 'ping', 'pong', 'refused', 'commands', 'session
 export type FrameKind = (typeof KINDS)[number];
 export type FramedStreamName = Exclude<FrameKind, 'ping' | 'pong' | 'refused'>;
 
+/** The content of a ping by which a follower reports that a response is still arriving. Other pings are empty. */
+export const STILL_RECEIVING: Uint8Array = Uint8Array.of(1);
+
 const HEADER_BYTES = 5;
 /** Smaller messages are copied behind their header, which costs less than a second buffer in the system call. */
 const COPIED_BYTES = 16 * 1024;
 
 export interface FrameEvents {
   frame(kind: FrameKind, bytes: Buffer): void;
+  /** Bytes have arrived, and the last frame is still incomplete. */
+  incomplete?(): void;
   /** Called once, also after {@link PeerFrames.close}. */
   closed(reason: string): void;
 }
@@ -43,7 +48,10 @@ export class PeerFrames {
     this.#maxBytes = maxBytes;
     this.peer = clientOf(socket);
     socket.setNoDelay(true);
-    socket.on('data', (chunk: Buffer) => this.#take(chunk));
+    socket.on('data', (chunk: Buffer) => {
+      this.#take(chunk);
+      if (this.#received > 0 && !this.#isOver) events.incomplete?.();
+    });
     socket.on('error', (error) => {
       this.#reason = error.message;
     });
@@ -121,7 +129,7 @@ export class PeerFrames {
       const end = at + HEADER_BYTES + size;
       const kind = KINDS[bytes[at + HEADER_BYTES - 1] ?? KINDS.length];
       if (kind === undefined) {
-        this.close('the other side sent what is no frame');
+        this.close('the other side sent bytes that are not a frame');
         return;
       }
       if (size > this.#maxBytes) {

@@ -20,6 +20,8 @@ import { decodeResponseFrame, encodeRequestFrame, raftStreamOf } from './raft-me
 /** What a link reports to its owner, never from within a call of the link. */
 export interface PeerLinkEvents {
   response(correlationId: CorrelationId, response: RaftResponse): void;
+  /** More bytes of a response have arrived that takes long to arrive completely. */
+  arriving(): void;
   failed(correlationId: CorrelationId): void;
   connectionLost(): void;
   /** A request was sent; for metrics, like `received`. */
@@ -141,6 +143,7 @@ export class PeerLink {
       ? new PeerConnection(this.#address, this.#tls, timeoutMs, this.#options, events)
       : new FramedConnection(GREETINGS.peer, this.#address, this.#tls, timeoutMs, this.#options, {
           ...events,
+          arriving: () => this.#events.arriving(),
           unknown: () => this.#connect(afterBreak, true),
         });
     this.#state = { kind: 'connecting', connection, afterBreak };

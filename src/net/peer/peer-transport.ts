@@ -107,6 +107,7 @@ export class GrpcTransport implements Transport {
     if (existing !== undefined) return existing;
     const link = new PeerLink(address, this.#tls, this.#options, this.#requests, {
       response: (correlationId, response) => this.#answered(to, correlationId, response),
+      arriving: () => this.#inbox?.responseArriving(to),
       failed: (correlationId) => this.#inbox?.requestFailed(to, correlationId),
       connectionLost: () => this.#inbox?.connectionLost(to),
       sent: (bytes) => {

@@ -10,11 +10,13 @@ import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { LogRate } from '../../base/log-rate.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { RaftInbox } from '../../engine/driver/ports.ts';
 import type { ReplyTo } from '../../raft/events.ts';
-import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
+import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
 import { failureOf } from '../../schema/refuse.ts';
+import { BoundedMap } from '../bounded-map.ts';
 import type { GrpcLimits } from '../channel/options.ts';
 import { type FailedCall, failedCall } from '../channel/status.ts';
 import { asBuffer } from '../channel/stream-writer.ts';
@@ -45,7 +47,8 @@ export function raftStreamBounds({ maxRaftStreams, maxRaftRequestsPerStream }: G
 /** The functions of a stream that are needed here: of gRPC, or of {@link FramedStreams}. */
 export interface RaftCall {
   on(event: 'data', listener: (bytes: Buffer) => void): unknown;
-  on(event: 'end' | 'cancelled' | 'close', listener: () => void): unknown;
+  /** `receiving`: the other side is still receiving a response. Only connections with frames report that. */
+  on(event: 'end' | 'cancelled' | 'close' | 'receiving', listener: () => void): unknown;
   /** Ends the stream with an error. */
   emit(event: 'error', problem: FailedCall): boolean;
   sendMetadata(metadata: Metadata): void;
@@ -63,6 +66,7 @@ interface Stream {
   readonly unanswered: Set<ReplyTo>;
   /** Number of responses that are being sent. */
   unsent: number;
+  lastRequest: RequestHead | null;
   isClosed: boolean;
 }
 
@@ -71,11 +75,16 @@ interface Waiting {
   readonly correlationId: number;
 }
 
+/** Number of rejections that are remembered as logged. */
+const MAX_LOGGED = 1000;
+
 const CUT_OFF = failure('UNREACHABLE', 'this controller is cut off from the others');
 
 /** All streams on which other controllers send requests to this one. */
 export class RaftStreams {
   readonly #log: GrpcLog;
+  readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
+  readonly #logRate = new LogRate();
   #inbox: RaftInbox | null = null;
   #nextReplyTo = 1;
   readonly #waiting = new Map<ReplyTo, Waiting>();
@@ -99,7 +108,17 @@ export class RaftStreams {
     else if (this.#isCutOff) refuse(CUT_OFF);
     else if (!bounds.streams.admits(this.#open.size))
       refuse(failure('OVERLOADED', `${bounds.streams.limit} streams of controllers are served already`));
-    else this.#accept({ name, call, inbox, bound: bounds.requests, unanswered: new Set(), unsent: 0, isClosed: false });
+    else
+      this.#accept({
+        name,
+        call,
+        inbox,
+        bound: bounds.requests,
+        unanswered: new Set(),
+        unsent: 0,
+        lastRequest: null,
+        isClosed: false,
+      });
   }
 
   /** Ends all streams and refuses new ones, or accepts them again. */
@@ -130,6 +149,9 @@ export class RaftStreams {
       this.#close(stream);
       call.end();
     });
+    call.on('receiving', () => {
+      if (!stream.isClosed && stream.lastRequest !== null) stream.inbox.responseInTransit(stream.lastRequest);
+    });
     call.on('cancelled', () => this.#close(stream));
     call.on('close', () => this.#close(stream));
     // Sends headers at once, so that the other side knows that its stream is accepted before the first response.
@@ -153,6 +175,7 @@ export class RaftStreams {
       assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo is given out once');
       this.#waiting.set(replyTo, { stream, correlationId });
       stream.unanswered.add(replyTo);
+      stream.lastRequest = message;
       stream.inbox.request(replyTo, message);
     }
   }
@@ -168,7 +191,12 @@ export class RaftStreams {
 
   #refuse(stream: Stream, problem: Failure): void {
     const { code, message } = problem;
-    this.#log('warn', 'raft-stream-refused', { peer: stream.call.getPeer(), stream: stream.name, code, message });
+    const peer = stream.call.getPeer();
+    const key = `${peer.replace(/:\d+$/, '')} ${code}`;
+    if (!this.#logged.has(key) && this.#logRate.admit(performance.now()) !== null) {
+      this.#logged.set(key, true);
+      this.#log('warn', 'raft-stream-refused', { peer, stream: stream.name, code, message });
+    }
     this.#fail(stream, problem);
   }
 

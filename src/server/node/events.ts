@@ -34,6 +34,8 @@ export const LOG_EVENTS = {
   diagnostics: 'Figures of the process, on request (SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
+  'fetch-size-reduced':
+    'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
   'flush-stalled':
     'A flush took longer than `flushBoundMs`. A leader then hands over leadership, if there are other voters.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
@@ -70,7 +72,8 @@ export const LOG_EVENTS = {
   'process-stopping': 'The controller is shutting down: why.',
   'quorum-stands-still':
     'No leader can be elected, for a reason that may not pass by itself: why, and what to do. Logged once for each reason.',
-  'raft-stream-refused': 'A stream from another controller was rejected.',
+  'raft-stream-refused':
+    'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
   'role-changed':

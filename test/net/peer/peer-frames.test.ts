@@ -75,7 +75,7 @@ test('frames of any size, however the bytes arrive: come whole and in order', as
 
 test('what is no frame, or too large for one: ends the connection, and says so', async () => {
   const wrong = [
-    [[0, 0, 0, 1, 99, 0], 'no frame'],
+    [[0, 0, 0, 1, 99, 0], 'not a frame'],
     [[255, 255, 255, 255, 0], 'a message has 4294967295 bytes'],
   ] as const;
   for (const [bytes, why] of wrong) {

@@ -162,6 +162,10 @@ export class FakeInbox implements RaftInbox {
     this.#hear({ kind: 'requestFailed', to, correlationId });
   }
 
+  responseArriving(): void {}
+
+  responseInTransit(): void {}
+
   connectionLost(to: NodeId): void {
     this.#hear({ kind: 'connectionLost', to });
   }

@@ -22,7 +22,14 @@ type ClogFault = Extract<Fault, { kind: 'clog' }>;
  */
 type DrawnKind = Exclude<
   FaultKind,
-  'message' | 'loseDirectory' | 'copyDirectory' | 'move' | 'wrongEpoch' | 'nameHang' | 'migrate'
+  | 'message'
+  | 'permanentlyNarrowLink'
+  | 'loseDirectory'
+  | 'copyDirectory'
+  | 'move'
+  | 'wrongEpoch'
+  | 'nameHang'
+  | 'migrate'
 >;
 
 export const FAULT_KINDS: readonly DrawnKind[] = [

@@ -219,6 +219,10 @@ export class CutOffLeaders extends Oracle<{ readonly now: () => number; readonly
   readonly law = 'a leader that no majority has fetched from for two fetch timeouts has resigned';
   readonly #terms = new Map<NodeId, Contacts>();
 
+  override inTransit(at: NodeId, fetch: RaftRequest): void {
+    this.arrived(at, fetch);
+  }
+
   override arrived(to: NodeId, request: RaftRequest): void {
     const term = this.#terms.get(to);
     const isFetch = request.kind === 'Fetch' || request.kind === 'FetchSnapshot';

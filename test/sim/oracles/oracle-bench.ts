@@ -276,6 +276,10 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     this.#said(from, () => this.tell('response', from, to, response, asked));
   }
 
+  inTransit(at: NodeId, fetch: RaftRequest): void {
+    this.tell('inTransit', at, fetch);
+  }
+
   cancelled(at: NodeId, request: RaftRequest): void {
     this.tell('cancelled', at, request);
   }

@@ -123,6 +123,8 @@ export abstract class Oracle<Given = void> {
   arrived(_to: NodeId, _request: RaftRequest): void {}
   /** The node that sent `asked` is about to process the response. */
   responseArrived(_to: NodeId, _asked: RaftRequest, _response: RaftResponse): void {}
+  /** A controller learns that the sender of this fetch is still receiving the response. */
+  inTransit(_at: NodeId, _fetch: RaftRequest): void {}
   /** A request is cancelled because its connection broke. */
   cancelled(_at: NodeId, _request: RaftRequest): void {}
   /** A command has reached a controller. */

@@ -12,6 +12,7 @@ import {
   decodeRaftResponse,
   encodeRaftRequest,
   encodeRaftResponse,
+  raftStreamOf,
 } from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
@@ -46,6 +47,8 @@ export interface NetworkTap {
   requestArrives(to: NodeId, request: RaftRequest, take: () => void): void;
   /** `asked` is the request that it answers. */
   responseArrives(to: NodeId, asked: RaftRequest, response: RaftResponse, take: () => void): void;
+  /** The sender of this fetch reports that it is still receiving the response. */
+  inTransit(at: NodeId, fetch: RaftRequest): void;
   /** The connection of a request that waited at its server is gone. */
   cancelled(at: NodeId, request: RaftRequest): void;
 }
@@ -53,6 +56,7 @@ export interface NetworkTap {
 export const UNWATCHED: NetworkTap = {
   request: () => {},
   response: () => {},
+  inTransit: () => {},
   cancelled: () => {},
   requestArrives: (_to, _request, take) => take(),
   responseArrives: (_to, _asked, _response, take) => take(),
@@ -91,6 +95,8 @@ export class Connection {
     ReplyTo,
     { readonly correlationId: CorrelationId; readonly request: RaftRequest; readonly sinceMs: number }
   >();
+  /** The last request that has reached the server. */
+  #lastRequest: RaftRequest | null = null;
   #broken = false;
 
   constructor(parts: ConnectionParts) {
@@ -101,6 +107,7 @@ export class Connection {
     const [from, to] = [client.process.nodeId, server.process.nodeId];
     this.#up = new Pipe(timeline, links, from, to, () => this.break());
     this.#down = new Pipe(timeline, links, to, from, () => this.break());
+    this.#down.onProgress = () => this.#responseArriving();
   }
 
   /** The arrival time of the oldest request without an answer; infinity: there is none. */
@@ -205,8 +212,27 @@ export class Connection {
       const replyTo = server.nextReplyTo++ as ReplyTo;
       server.replies.set(replyTo, this);
       const request = this.#claiming(this.#up, codec.decodeRequest(bytes));
+      this.#lastRequest = request;
       this.#serving.set(replyTo, { correlationId, request, sinceMs: timeline.nowMs });
       tap.requestArrives(server.process.nodeId, request, () => server.inbox?.request(replyTo, request));
+    });
+  }
+
+  /** A part of a response has passed a narrow link. The client notes that, and reports it to the server. */
+  #responseArriving(): void {
+    const { client, server } = this;
+    if (client.process.isFormer) return;
+    const inTransit = (): void =>
+      server.process.run(() => {
+        const fetch = this.#lastRequest;
+        if (fetch === null || raftStreamOf(fetch.kind) !== 'fetch') return;
+        this.#parts.tap.inTransit(server.process.nodeId, fetch);
+        server.inbox?.responseInTransit(fetch);
+      });
+    client.process.run(() => {
+      if (this.#broken) return;
+      client.inbox?.responseArriving(server.process.nodeId);
+      if (!server.process.isFormer) this.#up.send('net.stillReceiving', inTransit, null, 0);
     });
   }
 

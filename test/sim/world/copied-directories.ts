@@ -69,6 +69,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
       },
       requestArrives: (...args) => tap.requestArrives(...args),
       responseArrives: (...args) => tap.responseArrives(...args),
+      inTransit: (...args) => tap.inTransit(...args),
       cancelled: (...args) => tap.cancelled(...args),
     };
   }

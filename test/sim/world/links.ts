@@ -57,6 +57,8 @@ export interface Wire {
   readonly wrongEpochs: number[];
   /** null: unlimited. */
   narrow: Narrowness | null;
+  /** The bandwidth that the wire has without faults, also after `healAll`; null: unlimited. */
+  capacity: Narrowness | null;
   /** When the data sent through a narrow link so far has passed. */
   freeAtMs: number;
 }
@@ -116,12 +118,18 @@ export class Links {
     return Math.max(this.#cloggedUntilMs.get(from) ?? 0, this.#cloggedUntilMs.get(to) ?? 0);
   }
 
-  /** null: unlimited again. */
+  /** null: the wire has its own capacity again. */
   narrow(from: number, to: number, narrow: Narrowness | null): void {
     const wire = this.wire(from, to);
     const waits = wire.narrow !== null;
-    wire.narrow = narrow;
-    if (narrow === null && waits) hurry(wire);
+    wire.narrow = narrow ?? wire.capacity;
+    if (wire.narrow === null && waits) hurry(wire);
+  }
+
+  /** Limits the bandwidth for the rest of the run. */
+  narrowPermanently(from: number, to: number, capacity: Narrowness): void {
+    this.wire(from, to).capacity = capacity;
+    this.narrow(from, to, capacity);
   }
 
   /** Changes the next message between controllers on the wire. */
@@ -141,8 +149,8 @@ export class Links {
       wire.cuts = 0;
       wire.slowFactor = 1;
       const waits = wereClogged || wire.narrow !== null;
-      wire.narrow = null;
-      if (waits) hurry(wire);
+      wire.narrow = wire.capacity;
+      if (waits && wire.narrow === null) hurry(wire);
       wire.manglings.length = 0;
       wire.wrongEpochs.length = 0;
       for (const pipe of [...wire.pipes]) pipe.healed();
@@ -164,6 +172,7 @@ export class Links {
         manglings: [],
         wrongEpochs: [],
         narrow: null,
+        capacity: null,
         freeAtMs: 0,
       };
       this.#wires.set(key, wire);

@@ -53,6 +53,8 @@ class TestHost implements RaftInbox {
   requestFailed(_to: number, correlationId: CorrelationId): void {
     this.outcomes.push(`failed ${correlationId}`);
   }
+  responseArriving(): void {}
+  responseInTransit(): void {}
   connectionLost(to: number): void {
     this.outcomes.push(`lost ${to}`);
   }

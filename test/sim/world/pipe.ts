@@ -3,6 +3,7 @@
  * held. It is retransmitted after the cut is healed, unless the connection is closed before.
  */
 
+import { PROGRESS_INTERVAL_MS } from '../../../src/net/channel/options.ts';
 import type { SimEvent } from './event-heap.ts';
 import type { Links, Wire } from './links.ts';
 import { uniform } from './random-streams.ts';
@@ -38,6 +39,9 @@ export class Pipe {
   /** Data is missing in the stream, so nothing after it can be delivered. */
   #torn = false;
 
+  /** Called again and again while a message passes a narrow link; null: the receiver does not care. */
+  onProgress: (() => void) | null = null;
+
   /** `onStuck`: a message was held for longer than the keep-alive time. */
   constructor(timeline: Timeline, links: Links, from: number, to: number, onStuck: () => void) {
     this.#timeline = timeline;
@@ -65,6 +69,19 @@ export class Pipe {
     }
     this.#inFlight.add(message);
     this.#travel(message, delayMs + disturbance + queuedMs);
+    const passingMs = wire.narrow === null ? 0 : bytes / wire.narrow.bytesPerMs;
+    if (this.onProgress !== null && message.arrival !== null && passingMs > PROGRESS_INTERVAL_MS)
+      this.#reportProgress(message, message.arrival.timeMs - passingMs + PROGRESS_INTERVAL_MS);
+  }
+
+  /** Reports the bytes of a message from `atMs` on, until all of them have arrived. None arrive during a cut or a clog. */
+  #reportProgress(message: InFlight, atMs: number): void {
+    this.#timeline.at(atMs, 'net.progress', this.to, () => {
+      if (this.#closed || message.arrival === null) return;
+      const isBlocked = this.#wire.cuts > 0 || this.#links.openAtMs(this.from, this.to) > atMs;
+      if (!isBlocked && this.#first() === message) this.onProgress?.();
+      this.#reportProgress(message, atMs + PROGRESS_INTERVAL_MS);
+    });
   }
 
   /** How long the data waits for a narrow link; null: the queue is full, and the connection is closed. */
