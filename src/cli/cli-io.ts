@@ -44,4 +44,4 @@ export interface CliIo {
 }
 
 /** The parts that commands need of a controller in this process. */
-export type RunningController = Pick<NodeController, 'address' | 'cutOff' | 'stop' | 'stopped'>;
+export type RunningController = Pick<NodeController, 'address' | 'cutOff' | 'noteBrokerEnded' | 'stop' | 'stopped'>;

@@ -216,7 +216,7 @@ export class BrokerClient {
     return this.#stopped.promise;
   }
 
-  /** Stops at once. The controller fences this broker when its session ends. */
+  /** Stops at once. The controller fences this broker when its listener closes, or else when its session ends. */
   close(): Promise<void> {
     this.#closed = true;
     if (this.#core === null) this.#fail(closedError());

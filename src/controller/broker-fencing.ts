@@ -15,7 +15,7 @@ export function fenceCrashed(decision: Decision): TickOutcome | null {
   const broker = crash === null ? undefined : state.brokers.get(crash.brokerId);
   if (crash === null || broker === undefined) return null;
   const { cause, evidence, sinceMs } = crash;
-  sometimes(`controller: crashed broker fenced, ${cause}`);
+  sometimes('controller: crashed broker fenced');
   const tookMs = Math.round(now.monotonicMs - sinceMs);
   const reason = `${evidence}; it was fenced ${tookMs} ms later, at ${timeText(now.wallMs)}`;
   return fence(decision, broker, { cause, reason, sinceMs });
@@ -32,6 +32,7 @@ export function fenceSilent(decision: Decision, broker: BrokerRegistration): Tic
 
 function fence(decision: Decision, broker: BrokerRegistration, fencing: FencingDecision): TickOutcome {
   decision.sessions.noteFencing(broker.brokerId, fencing, decision.now.monotonicMs);
+  decision.returns.noteCrash(broker.brokerId, decision.now.monotonicMs);
   const last = registrationChange(broker, { fenced: true });
   const steps = departureSteps(decision, { broker, unclean: false, last });
   return unit(`fencing of broker ${broker.brokerId}`, steps, () => null);

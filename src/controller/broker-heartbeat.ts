@@ -47,6 +47,8 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
     shouldShutDown: next === 'SHUTDOWN_NOW',
   };
   noteMove(decision, session, state, next, hasDirectory);
+  if (state === 'FENCED' && next === 'UNFENCED')
+    decision.returns.noteArrival(broker.brokerId, decision.now.monotonicMs);
   // The last directory stays registered. A broker without an online directory is fenced anyway, and an empty list would mean
   // "all online".
   const logDirs = lost.size > 0 && hasDirectory ? broker.logDirs.filter((directory) => !lost.has(directory)) : null;

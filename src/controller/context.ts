@@ -2,6 +2,7 @@
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
+import type { BrokerReturns } from './broker-returns.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
 import type { CrashDetector } from './crash-detector.ts';
 import type { MutationQuotas } from './mutation-quotas.ts';
@@ -17,6 +18,7 @@ export interface ControllerContext {
   readonly random: Random;
   readonly sessions: BrokerSessions;
   readonly crashes: CrashDetector;
+  readonly returns: BrokerReturns;
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   /** Asks consensus. Useful only while this controller is active. */

@@ -24,6 +24,7 @@ import { alterScramCredentials } from './alter-scram-credentials.ts';
 import { type Answer, type AnswerSteps, inOnePart, wholeAnswer } from './answer-steps.ts';
 import { assignReplicasToDirs } from './assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './broker-heartbeat.ts';
+import { BrokerReturns } from './broker-returns.ts';
 import { BrokerSessions, type FencingDecision } from './broker-sessions.ts';
 import { checkHealth } from './check-health.ts';
 import type { ControllerContext, Decision, Inquiry } from './context.ts';
@@ -97,7 +98,7 @@ export class Controller {
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
-    const parts = { sessions, crashes, mutations, tokenHmacs: new TokenHmacs() };
+    const parts = { sessions, crashes, returns: new BrokerReturns(options), mutations, tokenHmacs: new TokenHmacs() };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
   }
 
@@ -140,6 +141,7 @@ export class Controller {
     this.#periodic = null;
     this.#context.sessions.clear();
     this.#context.crashes.deactivate();
+    this.#context.returns.clear();
     this.#context.mutations.clear();
   }
 
@@ -153,6 +155,7 @@ export class Controller {
       return 'code' in reply ? failed(reply) : answer(reply);
     }
     if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
+    if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);
     const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
     return decide(this.#decision(now, nextOffset), command);
   }
@@ -224,14 +227,25 @@ export class Controller {
   }
 
   #decision(now: Now, nextOffset: number): Decision {
-    const { state, options, random, sessions, crashes, mutations, tokenHmacs, otherControllers, isController } =
-      this.#context;
+    const {
+      state,
+      options,
+      random,
+      sessions,
+      crashes,
+      returns,
+      mutations,
+      tokenHmacs,
+      otherControllers,
+      isController,
+    } = this.#context;
     return {
       state,
       options,
       random,
       sessions,
       crashes,
+      returns,
       mutations,
       tokenHmacs,
       otherControllers,

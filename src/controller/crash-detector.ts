@@ -12,7 +12,6 @@
  *  5. Waiting is counted in short steps, so a pause of this controller does not count as a broker's absence.
  */
 import { assertNever } from '../base/assert.ts';
-import { sometimes } from '../base/coverage.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { BrokerRegistration, BrokerTable } from '../metadata/brokers.ts';
 import { type BrokerEvidence, DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from './broker-evidence.ts';
@@ -159,8 +158,6 @@ export class CrashDetector {
     if (observed === undefined) return;
     // The last heartbeat of a process may wait in a queue while its connection closes.
     if (observed.missingSinceMs !== null && nowMs - observed.missingSinceMs <= TOGETHER_MS) return;
-    if (observed.crash?.brokerEpoch === this.#brokers?.get(brokerId)?.brokerEpoch)
-      sometimes('controller: a heartbeat refutes a crash');
     observed.missingSinceMs = null;
     observed.ended = null;
     observed.crash = null;

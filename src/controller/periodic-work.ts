@@ -30,6 +30,8 @@ interface Sweep {
 export class PeriodicWork {
   readonly #context: ControllerContext;
   readonly #balance: Sweep;
+  /** Runs only when brokers have returned, and only for their partitions. */
+  readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
   readonly #unclean: Sweep;
   #lastAppendMs: number;
   /** Immediately for a new controller, because the previous one may not have done it. */
@@ -42,6 +44,12 @@ export class PeriodicWork {
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
     this.#lastAppendMs = nowMs;
     this.#tokensDueMs = nowMs;
+    // The previous controller may have been waiting to hand partitions back to these.
+    const { brokers, partitions } = context.state;
+    for (const { brokerId } of brokers.active()) {
+      if (partitions.leadsOf(brokerId) === 0 && partitions.inIsrOf(brokerId) > 0)
+        context.returns.noteArrival(brokerId, nowMs);
+    }
   }
 
   noteAppend(nowMs: number): void {
@@ -60,6 +68,7 @@ export class PeriodicWork {
       this.#context.crashes.dueMs,
       this.#fencingDueMs(),
       this.#balance.dueMs,
+      this.#handBackDueMs(),
       this.#unclean.dueMs,
       this.#sweepOfTokensDueMs(),
       this.#noOpDueMs(),
@@ -78,6 +87,11 @@ export class PeriodicWork {
       const outcome = this.#sweepOn(this.#balance, decision, 'PREFERRED');
       if (outcome !== null) return outcome;
     }
+    if (this.#handBackDueMs() <= nowMs) {
+      if (this.#handBack.dueMs === NEVER) decision.returns.beginSearch(nowMs);
+      const outcome = this.#sweepOn(this.#handBack, decision, 'PREFERRED');
+      if (outcome !== null) return outcome;
+    }
     if (this.#unclean.dueMs <= nowMs) {
       const outcome = this.#sweepOn(this.#unclean, decision, 'ONLINE');
       if (outcome !== null) return outcome;
@@ -90,6 +104,10 @@ export class PeriodicWork {
     if (this.#noOpDueMs() > nowMs) return null;
     this.#lastAppendMs = nowMs; // do not repeat this at once if the record is rejected
     return { kind: 'records', records: [{ kind: 'NoOp' }], reply: null };
+  }
+
+  #handBackDueMs(): number {
+    return this.#handBack.dueMs === NEVER ? this.#context.returns.dueMs : this.#handBack.dueMs;
   }
 
   #sweepOfTokensDueMs(): number {
@@ -134,7 +152,7 @@ export class PeriodicWork {
     const found = new Int32Array(most);
     const step =
       election === 'PREFERRED'
-        ? this.#scanImbalanced(sweep.nextRow, maxScanRowsPerStep, found)
+        ? this.#scanImbalanced(sweep.nextRow, maxScanRowsPerStep, found, (id) => this.#mayLead(sweep, id, nowMs))
         : partitions.leaderless === 0
           ? { found: 0, nextRow: partitions.rowEnd }
           : this.#scanUncleanlyElectable(sweep.nextRow, maxScanRowsPerStep, found);
@@ -147,8 +165,20 @@ export class PeriodicWork {
     return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
   }
 
+  /** Whether this sweep gives the broker the partitions that prefer it. */
+  #mayLead(sweep: Sweep, brokerId: number, nowMs: number): boolean {
+    const { returns, sessions } = this.#context;
+    if (sweep !== this.#handBack) return !returns.isUnstable(brokerId, nowMs);
+    return returns.isReady(brokerId, nowMs) && sessions.get(brokerId)?.heard === true;
+  }
+
   /** Finds rows whose first replica could lead but does not. */
-  #scanImbalanced(fromRow: number, maxRows: number, out: Int32Array): { found: number; nextRow: number } {
+  #scanImbalanced(
+    fromRow: number,
+    maxRows: number,
+    out: Int32Array,
+    mayLead: (brokerId: number) => boolean,
+  ): { found: number; nextRow: number } {
     const { partitions, brokers } = this.#context.state;
     const end = Math.min(partitions.rowEnd, fromRow + Math.ceil(maxRows / LED_BY_OTHERS_COST));
     let found = 0;
@@ -157,7 +187,7 @@ export class PeriodicWork {
       if (!partitions.isLive(row)) continue;
       const preferred = partitions.replicaAt(row, 0);
       if (partitions.leaderOf(row) === preferred || !brokers.isActive(preferred)) continue;
-      if ((partitions.isrMaskOf(row) & 1) === 1) out[found++] = row;
+      if ((partitions.isrMaskOf(row) & 1) === 1 && mayLead(preferred)) out[found++] = row;
     }
     return { found, nextRow: row };
   }

@@ -41,7 +41,12 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   decision.sessions.begin(command.brokerId, decision.now.monotonicMs);
   decision.crashes.noteRegistration(command.brokerId);
   const reply = registered(decision, brokerEpoch);
-  if (existing === undefined) return { kind: 'records', records: [record], reply };
+  if (existing === undefined) {
+    decision.returns.noteNewBroker(command.brokerId);
+    return { kind: 'records', records: [record], reply };
+  }
+  if (decision.state.brokers.isActive(command.brokerId))
+    decision.returns.noteCrash(command.brokerId, decision.now.monotonicMs);
   const unclean = command.previousBrokerEpoch !== existing.brokerEpoch;
   sometimes(unclean ? 'controller: broker restarted uncleanly' : 'controller: broker restarted after a clean stop');
   return unit(name, departureSteps(decision, { broker: existing, unclean, last: record }), () => reply);

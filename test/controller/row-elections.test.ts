@@ -4,9 +4,10 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { AcceptableReplicas } from '../../src/controller/acceptable-replicas.ts';
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { departureSteps } from '../../src/controller/broker-moves.ts';
+import { BrokerReturns } from '../../src/controller/broker-returns.ts';
 import { BrokerSessions } from '../../src/controller/broker-sessions.ts';
-import { partitionAt } from '../../src/controller/lookups.ts';
 import { CrashDetector } from '../../src/controller/crash-detector.ts';
+import { partitionAt } from '../../src/controller/lookups.ts';
 import { MutationQuotas } from '../../src/controller/mutation-quotas.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../src/controller/partition-change.ts';
 import { RowElections } from '../../src/controller/row-elections.ts';
@@ -121,6 +122,7 @@ function contextOf(world: World) {
     random: new SeededRandom(1),
     sessions: new BrokerSessions(9000),
     crashes: new CrashDetector(world.options),
+    returns: new BrokerReturns(world.options),
     mutations: new MutationQuotas(11),
     otherControllers: () => [],
     isController: () => false,

@@ -2,6 +2,7 @@
 import { SeededRandom } from '../../src/base/random.ts';
 import type { OtherController } from '../../src/controller/context.ts';
 import { Controller } from '../../src/controller/controller.ts';
+import { CrashDetector } from '../../src/controller/crash-detector.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Now, Outcome, TickOutcome } from '../../src/controller/outcome.ts';
 import { HistoryWatch } from '../../src/metadata/history-watch.ts';
@@ -24,6 +25,7 @@ export class World {
   readonly state = new MetadataState({ undo: true, chunkBits: 4 });
   readonly options: ControllerOptions;
   readonly controller: Controller;
+  readonly crashes: CrashDetector;
   readonly watch = new HistoryWatch();
   nowMs = 0;
   endOffset = 0;
@@ -35,7 +37,15 @@ export class World {
   constructor(options: Partial<ControllerOptions> = {}, seed = 1) {
     this.options = resolveControllerOptions({ clusterId: CLUSTER_ID, noOpIntervalMs: 0, ...options });
     this.#random = new SeededRandom(seed, 'controller');
-    this.controller = new Controller(this.state, this.options, this.#random, () => this.otherControllers);
+    this.crashes = new CrashDetector(this.options);
+    this.controller = new Controller(
+      this.state,
+      this.options,
+      this.#random,
+      () => this.otherControllers,
+      undefined,
+      this.crashes,
+    );
   }
 
   get now(): Now {

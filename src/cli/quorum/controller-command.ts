@@ -94,7 +94,7 @@ async function stopBoth(companion: Companion | null, controller: RunningControll
 export async function runController(
   context: CliContext,
   options: ControllerOptions,
-  startCompanion: (logger: Logger) => Companion | null = () => null,
+  startCompanion: (logger: Logger, controller: RunningController) => Companion | null = () => null,
 ): Promise<void> {
   const { io } = context;
   const { interrupted } = io;
@@ -106,7 +106,7 @@ export async function runController(
   const logger = await io.openLogger(config);
   const controller = await startUnlessInterrupted(io, { config, logger, interrupted });
   if (controller === null) return;
-  const companion = startCompanion(logger);
+  const companion = startCompanion(logger, controller);
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
   manager.ready();
   const stop = (reason: string): void => {

@@ -10,7 +10,7 @@ import type { KafkaBroker } from '../../config/kafka-broker.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { DevChild } from '../dev/dev-child.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
-import { BROKER_PROPERTIES } from '../storage/broker-directories.ts';
+import { BROKER_PROPERTIES, brokerHolder } from '../storage/broker-directories.ts';
 import type { BrokerCommand } from './kafka-program.ts';
 
 const FIRST_PAUSE_MS = 1_000;
@@ -35,6 +35,7 @@ export class BrokerSupervisor {
   readonly #broker: KafkaBroker;
   readonly #command: BrokerCommand;
   readonly #logger: Logger;
+  readonly #onGone: () => void;
   #child: DevChild | null = null;
   #startedMs = 0;
   #pauseMs = FIRST_PAUSE_MS;
@@ -43,11 +44,13 @@ export class BrokerSupervisor {
   /** Lines of a stack trace have the level of the line above. */
   #level: LogLevel = 'info';
 
-  /** Starts the broker. */
-  constructor(broker: KafkaBroker, command: BrokerCommand, logger: Logger) {
+  /** Starts the broker. `onGone` is called whenever no process uses its directories: before the start, and after a crash. */
+  constructor(broker: KafkaBroker, command: BrokerCommand, logger: Logger, onGone: () => void = () => {}) {
     this.#broker = broker;
     this.#command = command;
     this.#logger = logger;
+    this.#onGone = onGone;
+    this.#reportIfGone();
     this.#start();
   }
 
@@ -83,10 +86,16 @@ export class BrokerSupervisor {
       this.#logger.log('info', 'kafka-broker-ended', { how });
       return;
     }
+    this.#reportIfGone();
     if (performance.now() - this.#startedMs >= SETTLED_MS) this.#pauseMs = FIRST_PAUSE_MS;
     this.#logger.log('error', 'kafka-broker-ended', { how, startsAgainInMs: this.#pauseMs });
     this.#timer = setTimeout(() => this.#start(), this.#pauseMs);
     this.#pauseMs = Math.min(2 * this.#pauseMs, LONGEST_PAUSE_MS);
+  }
+
+  /** The child may have ended because a broker that somebody else started has the directories. */
+  #reportIfGone(): void {
+    if (brokerHolder(this.#broker) === null) this.#onGone();
   }
 
   #pass(line: string): void {

@@ -43,10 +43,13 @@ async function run(context: CliContext, options: ControllerOptions): Promise<voi
   // If the controller's directory is not formatted, `runController` formats it or says so.
   if (identity !== null) checkFormatted(broker, identity.clusterId, options);
   await checkUnused(io, broker);
-  return runController(context, options, (logger) => {
+  return runController(context, options, (logger, controller) => {
     const clusterId = readIdentity(dir)?.clusterId;
     if (options.formatIfEmpty === true && clusterId !== undefined) formatBroker(broker, clusterId, io.random);
-    return new BrokerSupervisor(broker, program, logger);
+    const directories = broker.dirs.flatMap((one) => readIdentity(one)?.directoryId ?? []);
+    return new BrokerSupervisor(broker, program, logger, () =>
+      controller.noteBrokerEnded({ kind: 'processEnded', brokerId: broker.nodeId, directories }),
+    );
   });
 }
 

@@ -2,6 +2,7 @@
  * The metrics of a controller: name, help text and value. The names are stable, because dashboards and alerts use them.
  * A test compares them with a running controller.
  */
+import type { FencingCause } from '../../controller/broker-sessions.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
 import type { Series } from './exposition.ts';
@@ -9,6 +10,13 @@ import { PROCESS_METRICS } from './process-metrics.ts';
 import { counter, gauge, histogram, type Scrape } from './scrape.ts';
 
 const ROLES: readonly RoleName[] = ['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned'];
+const FENCING_CAUSES: readonly FencingCause[] = [
+  'process-ended',
+  'listener-closed',
+  'disconnected',
+  'session-expired',
+  'requested',
+];
 
 export const CONTROLLER_METRICS = {
   // --- the quorum
@@ -108,6 +116,14 @@ export const CONTROLLER_METRICS = {
   quorate_broker_fencings_total: counter(
     'How often this controller, as the active one, has fenced a broker.',
     ({ measures }) => measures.brokerFencings,
+  ),
+  quorate_broker_fencing_causes_total: counter(
+    'The same by label cause: process-ended, listener-closed, disconnected, session-expired, requested.',
+    ({ measures }) => FENCING_CAUSES.map((cause) => [{ cause }, measures.fencingsByCause.get(cause) ?? 0]),
+  ),
+  quorate_broker_fencing_seconds: histogram(
+    "Time from the first sign of a broker's failure, or else its last heartbeat, until its fencing was committed.",
+    ({ measures }) => measures.fencing,
   ),
   quorate_held_back_requests_total: counter(
     'Requests delayed because the client creates or deletes partitions faster than its quota allows; labels user and client_id. From the 101st client on, all count as user (others).',

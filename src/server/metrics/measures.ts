@@ -31,6 +31,8 @@ export class Measures {
   readonly fetch = new Histogram();
   readonly loopDelay = new Histogram();
   readonly leaderless = new Histogram();
+  readonly fencing = new Histogram();
+  readonly fencingsByCause = new Map<string, number>();
   readonly heldBack = new HeldBackCounts();
   elections = 0;
   leaderChanges = 0;
@@ -53,7 +55,7 @@ export class Measures {
   /** Receives the node's log events, by their stable names (`LOG_EVENTS`). */
   logged(event: string, detail: Readonly<Record<string, unknown>>): void {
     if (event === 'role-changed') this.#roleChanged(detail.to, detail.leaderId);
-    else if (event === 'broker-fenced') this.brokerFencings++;
+    else if (event === 'broker-fenced') this.#brokerFenced(String(detail.cause), Number(detail.tookMs ?? 0));
     else if (event === 'client-held-back') this.heldBack.count(String(detail.user), String(detail.clientId));
     else if (event === 'unclean-elections') this.uncleanElections += Number(detail.partitions);
     else if (event === 'record-not-applicable') this.metadataErrors++;
@@ -61,6 +63,12 @@ export class Measures {
     else if (event === 'snapshot-loaded') this.snapshotsLoaded++;
     else if (event === 'states-differ') this.statesDiffer = true;
     else if (event === 'states-agree-again') this.statesDiffer = false;
+  }
+
+  #brokerFenced(cause: string, tookMs: number): void {
+    this.brokerFencings++;
+    this.fencingsByCause.set(cause, (this.fencingsByCause.get(cause) ?? 0) + 1);
+    if (cause !== 'requested') this.fencing.observe(tookMs);
   }
 
   #roleChanged(to: unknown, leaderId: unknown): void {

@@ -13,6 +13,7 @@ import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { ownUser } from '../../config/node-config.ts';
+import type { ProcessEvidence } from '../../controller/broker-evidence.ts';
 import { Driver } from '../../engine/driver/driver.ts';
 import type { DriverObserver, DriverOptions } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -64,6 +65,8 @@ export interface RunningController {
   bounds(): readonly BoundUse[];
   /** `true` disconnects it from all other controllers, `false` reconnects it. For experiments with a cluster. */
   cutOff(isCutOff: boolean): void;
+  /** Takes the news that the broker of this node is not running. */
+  noteBrokerEnded(evidence: ProcessEvidence): void;
   /** Transfers leadership, closes the log and stops. */
   stop(reason: string): Promise<void>;
   /** Settles when the controller has stopped, for any reason. */
@@ -182,6 +185,7 @@ async function start(
     service: driver,
     bounds,
     cutOff: (isCutOff) => transport.cutOff(isCutOff),
+    noteBrokerEnded: (evidence) => driver.noteEvidence(evidence),
     stop: (reason) => ending.stop(reason),
     stopped,
   };

@@ -35,6 +35,7 @@ class FakeController implements RunningController {
   }
 
   cutOff(): void {}
+  noteBrokerEnded(): void {}
 
   async stop(reason: string): Promise<void> {
     this.reasons.push(reason);

@@ -113,7 +113,7 @@ describe('overview, quorum, elections', () => {
 
 describe('brokers', () => {
   test('brokers: a fenced one: why, and it is found by state and text', async () => {
-    const { items, total, problem } = await get<BrokerList>('/api/brokers?state=fenced&text=9103');
+    const { items, total, problem } = await get<BrokerList>('/api/brokers?state=fenced&text=host103');
     expect([total, problem]).toEqual([1, null]);
     expect(items[0]).toMatchObject({ id: 103, state: 'fenced', rack: null, leads: 0, kind: 'native', directories: 1 });
     expect(items[0]?.reason).toBe('it has caught up and asks to stay fenced');
@@ -125,7 +125,7 @@ describe('brokers', () => {
       state: 'unfenced',
       reason: null,
       leads: 4,
-      listeners: ['PLAINTEXT://localhost:0'],
+      listeners: ['PLAINTEXT://host101:0'],
     });
     expect(features).toContainEqual({ name: 'quorate.native', min: 1, max: 1 });
     expect((await shown.get<ApiFailure>('/api/brokers/7')).body.code).toBe('BROKER_ID_NOT_REGISTERED');

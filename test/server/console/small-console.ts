@@ -69,7 +69,7 @@ export class SmallConsole {
       clusterId: this.#running.service.status().clusterId,
       brokerId,
       incarnationId: randomUuid(this.#random),
-      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
+      listeners: [{ name: 'PLAINTEXT', host: `host${brokerId}`, port: 0, securityProtocol: 'PLAINTEXT' }],
       features: [
         { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
         { name: 'quorate.native', minVersion: 1, maxVersion: 1 },

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { BrokerCommand } from '../../../src/client/core/broker-events.ts';
+import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord, RegisterBrokerRecord } from '../../../src/metadata/records.ts';
@@ -32,6 +33,8 @@ interface Successor {
 
 /** How much slower than true time a controller's clock may run. */
 const SLOWEST_CLOCK = 0.94;
+/** A firewall that begins to reject within this time before a broker's connection closes looks like a crash. */
+const LIKE_A_CRASH_MS = 600;
 
 /** M10, and the part of M9 which says that a living incarnation is not replaced. Compares the committed log with the brokers' messages. */
 export class BrokerLife extends RecordLaw<{
@@ -42,7 +45,7 @@ export class BrokerLife extends RecordLaw<{
 }> {
   readonly id = 'M10';
   readonly law =
-    'a broker is unfenced only when it has its registration, fenced only for its silence or at its wish, and sent away only when nobody needs it';
+    'a broker is unfenced only when it has its registration, fenced only for its death, its silence or at its wish, and sent away only when nobody needs it';
   /** The highest offset that each incarnation reported as applied, by broker epoch. */
   readonly #applied = new Map<number, number>();
   readonly #contacts = new Map<number, Contact>();
@@ -64,6 +67,25 @@ export class BrokerLife extends RecordLaw<{
   readonly #shutdowns = new Map<number, number>();
   /** Incarnations that were fenced during their shutdown before the other brokers knew. This must not be the reason to tell them to stop. */
   readonly #leftEarly = new Map<number, number>();
+
+  readonly #dead = new Set<number>();
+  /** When a firewall last began to reject a controller's connections to an incarnation. */
+  readonly #firewalledMs = new Map<number, number>();
+
+  override brokerDied(brokerEpoch: number): void {
+    this.#dead.add(brokerEpoch);
+  }
+
+  override brokerFirewalled(brokerEpoch: number): void {
+    this.#firewalledMs.set(brokerEpoch, this.given.now());
+  }
+
+  /** Whether a controller that heard the incarnation at this time may rightly conclude from evidence that it is gone. */
+  #mayBeGone({ brokerEpoch, askedMs }: Contact): boolean {
+    if (this.#dead.has(brokerEpoch) || this.given.now() - askedMs >= MIN_DISCONNECT_TIMEOUT_MS * SLOWEST_CLOCK)
+      return true;
+    return (this.#firewalledMs.get(brokerEpoch) ?? Number.NEGATIVE_INFINITY) >= askedMs - LIKE_A_CRASH_MS;
+  }
 
   override asked({ command }: Question): void {
     if (command.kind === 'RegisterBroker') {
@@ -145,7 +167,7 @@ export class BrokerLife extends RecordLaw<{
     if (lost !== undefined && logDirs.every((directory) => lost.has(directory))) return;
     const silentMs = this.given.now() - sign.askedMs;
     this.judged('M10: a silent broker is fenced');
-    if (silentMs >= this.given.sessionMs * SLOWEST_CLOCK) return;
+    if (silentMs >= this.given.sessionMs * SLOWEST_CLOCK || this.#mayBeGone(sign)) return;
     this.fail(`broker ${brokerId} is fenced; it was heard ${silentMs.toFixed(1)} ms ago`);
   }
 
@@ -174,7 +196,7 @@ export class BrokerLife extends RecordLaw<{
     const last = this.#contacts.get(command.brokerId);
     if (leftMs === undefined || leftMs < askedMs || last?.controller !== controller) return;
     const wasLive = leftMs - last.askedMs < this.given.sessionMs * SLOWEST_CLOCK;
-    if (wasLive && last.brokerEpoch === command.brokerEpoch) {
+    if (wasLive && !this.#mayBeGone(last) && last.brokerEpoch === command.brokerEpoch) {
       this.fail(`broker ${command.brokerId} is told to go before all active brokers know of its shutdown`);
     }
   }
@@ -194,7 +216,7 @@ export class BrokerLife extends RecordLaw<{
       existing.inControlledShutdown ||
       isSentAway ||
       (existing.fenced && this.#previousEpochs.get(newcomer) === existing.brokerEpoch);
-    if (isOver) return;
+    if (isOver || this.#mayBeGone(contact)) return;
     throw new Violation(
       'M9',
       'another incarnation of a broker registers only when the one before is gone',

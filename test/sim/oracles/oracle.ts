@@ -107,6 +107,9 @@ export abstract class Oracle<Given = void> {
   afterEvent(_node: NodeView): void {}
   /** A new process of a broker has started. */
   brokerStarted(_broker: NodeId): void {}
+  brokerDied(_brokerEpoch: number): void {}
+  /** A controller sees that a living broker's listener has closed its connection and refuses new ones. */
+  brokerFirewalled(_brokerEpoch: number): void {}
   /** The client library notifies a broker of a change of one of its replicas. */
   brokerTold(_broker: NodeId, _effect: LeadershipEffect): void {}
   /** The broker sends a command. */

@@ -6,6 +6,7 @@ import { randomUuid } from '../../../src/base/uuid.ts';
 import { brokerIds } from '../scenario.ts';
 import { Actor } from './actor.ts';
 import { SimBroker } from './broker.ts';
+import { BrokerListeners } from './broker-listeners.ts';
 import { chance, uniform } from './random-streams.ts';
 
 /** Time until a new process starts after a broker has stopped by itself. */
@@ -27,6 +28,7 @@ export class BrokerFleet extends Actor {
       return [id, [randomUuid(random), randomUuid(random)]];
     }),
   );
+  readonly #listeners = new BrokerListeners(this.world);
   readonly #starts = new Map<NodeId, number>();
   readonly #retired = new Set<NodeId>();
   /** The epochs that brokers stored at their last clean stop. Removed when they start again. */
@@ -66,12 +68,13 @@ export class BrokerFleet extends Actor {
       chance(new SeededRandom(seed, `${what} ${id}/${incarnation}`), probability);
     const oldMark = draw('old mark', OLD_MARK) ? this.#oldMarks.get(id) : undefined;
     const diesYoung = draw('dies young', DIES_YOUNG);
-    const broker = new SimBroker(this.world, {
+    const broker: SimBroker = new SimBroker(this.world, {
       process: this.world.newProcess(id, incarnation),
       logDirs: logDirs.slice(0, secondDirectories && incarnation > 1 ? 2 : 1),
       previousBrokerEpoch: this.#cleanEpochs.get(id) ?? oldMark ?? null,
       onRegistered: () => {
         this.world.registered(id);
+        this.#listeners.watch(broker);
         if (!diesYoung || timeline.nowMs > activeMs) return;
         counters.add('broker.diesYoung');
         timeline.after(0, 'broker.exit', id, () => this.kill(id, false));
@@ -114,6 +117,8 @@ export class BrokerFleet extends Actor {
     broker.process.die();
     const { brokerEpoch } = broker.core;
     if (brokerEpoch !== null) this.#formerEpochs.set(id, brokerEpoch);
+    if (brokerEpoch !== null) this.world.bench.tell('brokerDied', brokerEpoch);
+    this.#listeners.died(broker, silently);
     this.world.rpc.died(broker.process, silently);
     this.#running.delete(id);
   }

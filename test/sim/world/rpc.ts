@@ -6,6 +6,7 @@ import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
 import type { ErrorCode } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
+import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import type {
   ControllerService,
   FollowHandle,
@@ -140,7 +141,9 @@ export class RpcConnection {
   readonly #follows = new Set<FollowHandle>();
   #queue: (() => void)[] = [];
   #served: Served | null = null;
+  #broker: BrokerConnection | null = null;
   #hasAskedToFollow = false;
+  #hasSentForBroker = false;
   #calls = 0;
   #kafka: ServedConnection | null = null;
   #ended = false;
@@ -178,6 +181,7 @@ export class RpcConnection {
   opened(served: Served): void {
     if (this.#ended) return;
     this.#served = served;
+    this.#broker = new BrokerConnection(served.service);
     const queue = this.#queue;
     this.#queue = [];
     for (const send of queue) send();
@@ -186,13 +190,16 @@ export class RpcConnection {
   /** `done` is called at most once, and never after the connection was lost or closed. `who` is the authenticated client. */
   call(command: Command, done: (result: CommandResult) => void, who: Asker = SOMEBODY): void {
     const stream = isBrokerCommand(command) ? 'session' : 'commands';
+    this.#hasSentForBroker ||= stream === 'session';
     const number = ++this.#calls;
     const request = encodeCommandFrame(number, command);
     this.#send(`rpc.${command.kind}`, request, (service) => {
       const settled = this.#tap.submitted(this.#client.nodeId, this.#to, askedBy(who, command));
       const received = only(decodeCommandFrame(stream, request));
       this.#tap.carried({ number, command }, received);
+      this.#broker?.noteCommand(command);
       const answer = (result: CommandResult): void => {
+        this.#broker?.noteResult(command, result);
         if (this.#served?.process.alive === true) settled(result);
         const frame = encodeAnswerFrame(number, result);
         const take = (): void => {
@@ -324,11 +331,12 @@ export class RpcConnection {
     this.#down.close();
     const served = this.#served;
     // A paused controller may process a request to follow only after this. So check whether one was sent, not whether it is being served.
-    if (served !== null && this.#hasAskedToFollow) {
+    if (served !== null && (this.#hasAskedToFollow || this.#hasSentForBroker)) {
       this.#timeline.after(0, 'rpc.followsEnd', this.#to, () =>
         served.process.run(() => {
           for (const handle of this.#follows) handle.cancel();
           this.#kafka?.close();
+          this.#broker?.close();
         }),
       );
     }

@@ -1,0 +1,89 @@
+/**
+ * The idle connections from controllers to brokers' listeners, as the evidence that they give. It is true when a process dies, and
+ * false when a connection is reset, or a firewall begins to reject a controller.
+ */
+import { SeededRandom } from '../../../src/base/random.ts';
+import { DROPS_AS_REFUSAL, type ListenerEvidence } from '../../../src/controller/broker-evidence.ts';
+import { Actor } from './actor.ts';
+import type { SimBroker } from './broker.ts';
+import type { SimNode } from './node.ts';
+import type { SimProcess } from './process.ts';
+import { chance } from './random-streams.ts';
+
+/** How often controllers look for new listeners. */
+const LOOK_MS = 200;
+/** Probability that a controller can never reach a broker's address. */
+const UNREACHABLE = 0.15;
+/** Probability that a proxy accepts connections for the dead process. */
+const PROXIED = 0.3;
+/** Probabilities at each look. */
+const RESET = 0.03;
+const FIREWALL = 0.01;
+
+type Kinds = readonly ListenerEvidence['kind'][];
+const REFUSED: Kinds = ['listenerClosed', 'listenerRefused'];
+const RECONNECTED: Kinds = ['listenerClosed', 'listenerAccepted'];
+const DROPPED: Kinds = [...Array.from({ length: DROPS_AS_REFUSAL }, () => RECONNECTED).flat(), 'listenerClosed'];
+
+export class BrokerListeners extends Actor {
+  readonly #random = new SeededRandom(this.world.seed, 'broker listeners');
+  /** Whether each controller's process has a connection to the broker; false: it will never have one again. */
+  readonly #held = new Map<SimBroker, Map<SimProcess, boolean>>();
+
+  /** Lets the controllers watch this broker until it dies. */
+  watch(broker: SimBroker): void {
+    const held = new Map<SimProcess, boolean>();
+    this.#held.set(broker, held);
+    const look = (): void => {
+      if (!broker.process.alive) return;
+      for (const node of this.world.nodes.values()) this.#look(node, broker, held);
+      this.world.timeline.after(LOOK_MS, 'listener.look', broker.process.nodeId, look);
+    };
+    look();
+  }
+
+  /** `silently`: the whole machine has failed, so no connection is closed. */
+  died(broker: SimBroker, silently: boolean): void {
+    const held = this.#held.get(broker);
+    this.#held.delete(broker);
+    if (held === undefined || silently) return;
+    const kinds = chance(this.#random, PROXIED) ? DROPPED : REFUSED;
+    for (const node of this.world.nodes.values()) {
+      const isHeld = node.process !== null && held.get(node.process) === true;
+      if (isHeld && !this.world.links.isCut(broker.process.nodeId, node.id)) this.#report(node, broker, kinds);
+    }
+  }
+
+  #look(node: SimNode, broker: SimBroker, held: Map<SimProcess, boolean>): void {
+    const { process } = node;
+    const { bench, counters, scenario, timeline } = this.world;
+    if (process === null || node.driver === null || held.get(process) === false) return;
+    if (!held.has(process)) {
+      const isReachable = !chance(this.#random, UNREACHABLE);
+      held.set(process, isReachable);
+      this.#report(node, broker, [isReachable ? 'listenerAccepted' : 'listenerRefused']);
+    } else if (timeline.nowMs > scenario.config.activeMs) return;
+    else if (chance(this.#random, RESET)) {
+      counters.add('listener.reset');
+      this.#report(node, broker, RECONNECTED);
+    } else if (chance(this.#random, FIREWALL)) {
+      counters.add('listener.firewall');
+      held.set(process, false);
+      this.#report(node, broker, REFUSED, (brokerEpoch) => bench.tell('brokerFirewalled', brokerEpoch));
+    }
+  }
+
+  #report(node: SimNode, broker: SimBroker, kinds: Kinds, onSeen: (brokerEpoch: number) => void = () => {}): void {
+    const { driver, process } = node;
+    const { brokerEpoch } = broker.core;
+    if (driver === null || process === null || brokerEpoch === null) return;
+    const brokerId = broker.process.nodeId;
+    this.world.timeline.after(0, 'listener.evidence', node.id, () =>
+      process.run(() => {
+        onSeen(brokerEpoch);
+        for (const kind of kinds)
+          driver.noteEvidence({ kind, brokerId, brokerEpoch, address: `broker-${brokerId}:9092` });
+      }),
+    );
+  }
+}
