@@ -4,7 +4,7 @@
  * direction can be concatenated, which is how answers are collected.
  */
 import protobuf from 'protobufjs/minimal.js';
-import type { Failure } from '../base/error.ts';
+import { type Failure, failure } from '../base/error.ts';
 import { boundedReader, MAX_ITEMS } from './bounded-reader.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from './commands/commands.ts';
 import type { Declaration } from './commands/declared.ts';
@@ -34,6 +34,8 @@ const ERROR = 15;
 /** The field number of the items in a frame, and of the number in an item. */
 const FIRST = 1;
 
+const UNKNOWN_COMMAND = failure('INVALID_REQUEST', 'the command has no request that this release knows');
+
 const BY_FIELD: Readonly<Record<CommandStreamName, (Declaration<Command, Reply> | undefined)[]>> = {
   commands: [],
   session: [],
@@ -51,15 +53,34 @@ export function encodeCommandFrame(number: number, command: Command): Uint8Array
 
 /** Reads a request frame. An item with invalid content becomes a failure, without effect on the others. */
 export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedCommand[] {
-  return itemsOf(boundedReader(bytes), (number, field, read) => {
+  return itemsOf(boundedReader(bytes), commandReader(stream));
+}
+
+/** Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, and returns null at the end. */
+export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): () => NumberedCommand | null {
+  const reader = boundedReader(bytes);
+  const readItem = commandReader(stream);
+  const next = (): NumberedCommand | null => {
+    while (reader.pos < reader.len) {
+      const tag = reader.tag();
+      if (tag === ((FIRST << 3) | LENGTH)) return readWhole(reader, readItem);
+      skip(reader, tag, null);
+    }
+    return null;
+  };
+  return () => readBytes('frame', next);
+}
+
+function commandReader(stream: CommandStreamName): ReadItem<NumberedCommand> {
+  return (number, field, read) => {
     const declaration = BY_FIELD[stream][field];
+    if (declaration === undefined) return { number, command: UNKNOWN_COMMAND };
     try {
-      if (declaration === undefined) refuse('the command has no request that this release knows');
       return { number, command: read(declaration.request) };
     } catch (error) {
       return { number, command: failureOf(error) };
     }
-  });
+  };
 }
 
 /** A frame with one answer. Concatenated frames are one valid frame. */

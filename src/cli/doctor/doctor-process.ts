@@ -1,5 +1,5 @@
 /** Checks the version of Node and the limit of open files. */
-import { readFileSync } from 'node:fs';
+import { openFilesLimit } from '../../net/budget/process-limits.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 /** The minimum version in package.json. */
@@ -36,18 +36,4 @@ export function judgeOpenFiles(limit: number): Finding {
     'open-files',
     `${what}; each connection needs one: raise the limit (ulimit -n) to ${GOOD_OPEN_FILES} or more`,
   );
-}
-
-/** null: the system does not report it. */
-function openFilesLimit(): number | null {
-  let text: string;
-  try {
-    text = readFileSync('/proc/self/limits', 'utf8');
-  } catch {
-    // Not Linux: the limit is not checked.
-    return null;
-  }
-  const soft = /^Max open files\s+(\d+|unlimited)/m.exec(text)?.[1];
-  if (soft === undefined) return null;
-  return soft === 'unlimited' ? Number.POSITIVE_INFINITY : Number(soft);
 }

@@ -1,9 +1,11 @@
 /** The server side of connections with frames: each stream of frames is served like the gRPC stream of that name. */
+
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Failure } from '../../base/error.ts';
+import { type Account, accountOf } from '../budget/connection-budget.ts';
 import type { FailedCall } from '../channel/status.ts';
-import type { Greeting } from '../port/first-words.ts';
+import { GREETINGS, type Greeting } from '../port/first-words.ts';
 import { type FramedStreamName, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -11,7 +13,7 @@ const NOTHING = new Uint8Array(0);
 const SILENCE_MS = 30_000;
 
 /** Serves the streams of one connection. `false`: clients with this greeting have no such stream. */
-export type ServeStream = (name: FramedStreamName, call: FramedCall) => boolean;
+export type ServeStream = (name: FramedStreamName, call: FramedCall, account: Account) => boolean;
 
 export interface Served {
   readonly greeting: Greeting;
@@ -31,6 +33,7 @@ export class FramedStreams {
     socket.read(greeting.length);
     socket.write(greeting);
     socket.setTimeout(SILENCE_MS, () => socket.destroy());
+    const account = accountOf(socket);
     const calls = new Map<FramedStreamName, FramedCall>();
     const frames: PeerFrames = new PeerFrames(
       socket,
@@ -45,12 +48,13 @@ export class FramedStreams {
             call = new FramedCall(kind, frames, () => {
               if ([...calls.values()].every(({ hasEnded }) => hasEnded)) frames.end();
             });
-            if (!serve(kind, call)) {
+            if (!serve(kind, call, account)) {
               frames.refuse(`MALFORMED_MESSAGE: a connection that begins with ${greeting} has no stream ${kind}`);
               return;
             }
             calls.set(kind, call);
           }
+          account.noteRequest(greeting === GREETINGS.peer || kind === 'session' ? 'member' : 'client');
           call.emit('data', bytes);
         },
         closed: () => {
@@ -60,6 +64,7 @@ export class FramedStreams {
         },
       },
       maxBytes,
+      account,
     );
     this.#open.set(frames, calls);
     if (refusal !== null) frames.refuse(refusal.message);

@@ -5,6 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { totalLength } from '../../base/bytes.ts';
+import { type Account, CHUNK_OVERHEAD_BYTES } from '../budget/connection-budget.ts';
 import { MAX_PEER_MESSAGE_BYTES } from '../channel/options.ts';
 import { clientOf } from '../port/port.ts';
 
@@ -33,16 +34,27 @@ export class PeerFrames {
   readonly #socket: Socket;
   readonly #events: FrameEvents;
   readonly #maxBytes: number;
+  readonly #account: Account | null;
+  /** Received bytes that are not parsed yet. The first chunk is parsed up to `#at`. */
   #chunks: Buffer[] = [];
+  #at = 0;
   #received = 0;
   /** Number of received bytes at which there is something to parse. */
   #needed = HEADER_BYTES;
+  #heldBytes = 0;
+  #isPaused = false;
   #reason = 'the other side ended the connection';
   /** Frames of a refused peer are ignored, although the connection stays open until the reason has been sent. */
   #isOver = false;
 
-  /** `maxBytes`: the largest message that the other side may send. */
-  constructor(socket: Socket, events: FrameEvents, maxBytes: number = MAX_PEER_MESSAGE_BYTES) {
+  /** `maxBytes`: the largest message that the other side may send. With `account`, frames count against the budget. */
+  constructor(
+    socket: Socket,
+    events: FrameEvents,
+    maxBytes: number = MAX_PEER_MESSAGE_BYTES,
+    account: Account | null = null,
+  ) {
+    this.#account = account;
     this.#socket = socket;
     this.#events = events;
     this.#maxBytes = maxBytes;
@@ -55,7 +67,11 @@ export class PeerFrames {
     socket.on('error', (error) => {
       this.#reason = error.message;
     });
-    socket.once('close', () => events.closed(this.#reason));
+    socket.once('close', () => {
+      this.#chunks = [];
+      this.#received = 0;
+      events.closed(this.#reason);
+    });
   }
 
   /** Whether the other side reads more slowly than this side writes. */
@@ -65,8 +81,9 @@ export class PeerFrames {
 
   /** Stops reading, or continues. */
   pause(isPaused: boolean): void {
+    this.#isPaused = isPaused;
     if (isPaused) this.#socket.pause();
-    else this.#socket.resume();
+    else if (this.#received < this.#needed) this.#socket.resume();
   }
 
   /** `written` is called once the system has accepted the message. */
@@ -88,12 +105,14 @@ export class PeerFrames {
         at += piece.length;
       }
       this.#socket.write(bytes, written);
+      this.#account?.noteWrite();
       return;
     }
     this.#socket.cork();
     this.#socket.write(bytes);
     for (const [n, piece] of pieces.entries()) this.#socket.write(piece, n === pieces.length - 1 ? written : undefined);
     this.#socket.uncork();
+    this.#account?.noteWrite();
   }
 
   /** Sends the reason to the other side, and ends the connection. */
@@ -119,34 +138,59 @@ export class PeerFrames {
     if (this.#isOver) return;
     this.#chunks.push(chunk);
     this.#received += chunk.length;
-    if (this.#received < this.#needed) return;
-    const [only] = this.#chunks;
-    const bytes = this.#chunks.length === 1 && only !== undefined ? only : Buffer.concat(this.#chunks);
-    let at = 0;
-    this.#needed = HEADER_BYTES;
-    while (bytes.length - at >= HEADER_BYTES) {
-      const size = bytes.readUInt32BE(at);
-      const end = at + HEADER_BYTES + size;
-      const kind = KINDS[bytes[at + HEADER_BYTES - 1] ?? KINDS.length];
-      if (kind === undefined) {
-        this.close('the other side sent bytes that are not a frame');
-        return;
-      }
-      if (size > this.#maxBytes) {
-        this.refuse(`MESSAGE_TOO_LARGE: a message has ${size} bytes, the limit is ${this.#maxBytes}`);
-        return;
-      }
-      if (end > bytes.length) {
-        this.#needed = end - at;
-        break;
-      }
-      const message = bytes.subarray(at + HEADER_BYTES, end);
-      // One of many messages is copied, so that it does not keep the others in memory.
-      this.#events.frame(kind, 2 * size < bytes.length ? Buffer.from(message) : message);
-      if (this.#isOver || this.#socket.destroyed) return;
-      at = end;
+    if (this.#account === null) {
+      while (this.#parseNext());
+      return;
     }
-    this.#chunks = at < bytes.length ? [bytes.subarray(at)] : [];
-    this.#received = bytes.length - at;
+    if (this.#received >= this.#needed) this.#account.run(this.#step);
+    // Nothing more is read while complete frames wait for their turn.
+    if (this.#received >= this.#needed) this.#socket.pause();
+    this.#updateAccount();
+  }
+
+  readonly #step = (): boolean => {
+    if (this.#parseNext()) return true;
+    this.#updateAccount();
+    if (!this.#isPaused && this.#socket.isPaused()) this.#socket.resume();
+    return false;
+  };
+
+  #updateAccount(): void {
+    const before = this.#heldBytes;
+    this.#heldBytes = this.#at + this.#received + this.#chunks.length * CHUNK_OVERHEAD_BYTES;
+    if (this.#heldBytes !== before) this.#account?.hold(this.#heldBytes - before);
+  }
+
+  /** Passes on the next frame if it is complete. Returns whether there is more to parse. */
+  #parseNext(): boolean {
+    let [bytes] = this.#chunks;
+    if (bytes === undefined || this.#received < this.#needed || this.#isOver || this.#socket.destroyed) return false;
+    if (this.#chunks.length > 1) {
+      this.#chunks[0] = bytes.subarray(this.#at);
+      bytes = Buffer.concat(this.#chunks);
+      this.#chunks = [bytes];
+      this.#at = 0;
+    }
+    const size = bytes.readUInt32BE(this.#at);
+    const start = this.#at + HEADER_BYTES;
+    const kind = KINDS[bytes[start - 1] ?? KINDS.length];
+    if (kind === undefined) {
+      this.close('the other side sent bytes that are not a frame');
+      return false;
+    }
+    if (size > this.#maxBytes) {
+      this.refuse(`MESSAGE_TOO_LARGE: a message has ${size} bytes, the limit is ${this.#maxBytes}`);
+      return false;
+    }
+    this.#needed = HEADER_BYTES + size;
+    if (this.#received < this.#needed) return false;
+    this.#received -= this.#needed;
+    this.#needed = HEADER_BYTES;
+    this.#at = this.#received === 0 ? 0 : start + size;
+    if (this.#received === 0) this.#chunks = [];
+    const message = bytes.subarray(start, start + size);
+    // One of many messages is copied, so that it does not keep the others in memory.
+    this.#events.frame(kind, 2 * size < bytes.length ? Buffer.from(message) : message);
+    return this.#received >= HEADER_BYTES;
   }
 }

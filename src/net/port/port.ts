@@ -6,10 +6,12 @@
  * 2. A client without a valid certificate passes the handshake; the handler then refuses it with an error message.
  * 3. TLS sessions are not resumed: each connection's certificate is checked against the authorities that are trusted at that time.
  */
+
 import { lookup } from 'node:dns/promises';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
 import { firstWords } from './first-words.ts';
@@ -42,6 +44,8 @@ export interface PortOptions {
   /** Asks clients for a certificate. */
   readonly mutual: boolean;
   readonly takers: Takers;
+  /** Limits the connections of all ports together. If left out, there is no limit. */
+  readonly budget?: ConnectionBudget;
   readonly log: DriverObserver['log'];
   /** Timeout for the handshake, and then for the first bytes (default 10,000). */
   readonly patienceMs?: number;
@@ -120,6 +124,7 @@ export class Port {
 
   #wait(socket: Socket): void {
     const client = clientOf(socket);
+    this.#options.budget?.open(socket);
     this.#waiting.set(client, socket);
     socket.once('close', () => this.#waiting.delete(client));
   }
@@ -127,7 +132,9 @@ export class Port {
   /** Detects the protocol of a client, and passes the connection to the handler. */
   #begin(socket: Socket, certificateProblem: string | null): void {
     const client = clientOf(socket);
-    if (!this.#waiting.has(client)) this.#wait(socket);
+    const accepted = this.#waiting.get(client);
+    if (accepted === undefined) this.#wait(socket);
+    else accountOf(accepted).attach(socket);
     // The handler notices the end of the connection itself.
     socket.on('error', () => {});
     firstWords(socket, this.#patienceMs, (protocol) => {

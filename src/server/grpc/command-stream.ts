@@ -8,6 +8,7 @@
  *    reads are answered OVERLOADED, which limits the memory for one client. Answers to writes are about as small as
  *    their requests, and are never replaced by a false error. An answer that is too large to be sent at all, such as
  *    for elections in a whole cluster, is replaced by an error that says so.
+ * 4. Commands are decoded one at a time, in turns with other connections. All that waits counts against the budget.
  */
 
 import type { Bound } from '../../base/bound.ts';
@@ -15,12 +16,13 @@ import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type FrameStream, StreamWriter } from '../../net/channel/stream-writer.ts';
 import {
   type CommandStreamName,
-  decodeCommandFrame,
+  commandCursor,
   encodeAnswerFrame,
   type NumberedCommand,
 } from '../../schema/command-frames.ts';
@@ -70,6 +72,13 @@ export class CommandStream {
   /** Each in one or more pieces. */
   #answers: (readonly Uint8Array[])[] = [];
   #answerBytes = 0;
+  readonly #account: Account;
+  /** Received frames whose commands are not all submitted yet. */
+  #frames: { readonly next: () => NumberedCommand | null; readonly bytes: number }[] = [];
+  #frameBytes = 0;
+  /** An estimate of the bytes of the commands in flight. */
+  #submittedBytes = 0;
+  #heldBytes = 0;
   #inFlight = 0;
   #flushScheduled = false;
   /** `draining`: the client sends no more commands, but waits for its answers. */
@@ -82,9 +91,11 @@ export class CommandStream {
     service: ControllerService,
     limits: GrpcLimits,
     caller: Caller | null,
+    account: Account,
     shared: SharedByStreams,
   ) {
     this.#name = name;
+    this.#account = account;
     this.#call = call;
     this.#service = service;
     this.#broker = new BrokerConnection(service);
@@ -111,18 +122,35 @@ export class CommandStream {
 
   #receive(bytes: Buffer): void {
     if (this.#state !== 'open') return;
-    let commands: NumberedCommand[];
+    const frame = { next: commandCursor(this.#name, bytes), bytes: bytes.length + CHUNK_OVERHEAD_BYTES };
+    this.#frames.push(frame);
+    this.#frameBytes += frame.bytes;
+    this.#account.run(this.#step);
+    this.#settle();
+  }
+
+  /** Submits the next command. Returns whether more can follow at once. */
+  readonly #step = (): boolean => {
+    const [frame] = this.#frames;
+    if (frame === undefined || this.#writer.full) return false;
+    let next: NumberedCommand | null;
     try {
-      commands = decodeCommandFrame(this.#name, bytes);
+      next = frame.next();
     } catch (error) {
       this.#call.emit('error', failedCall(failureOf(error)));
       this.#close();
-      return;
+      return false;
     }
-    for (const { number, command } of commands) {
-      this.#take(number, 'code' in command ? command : askedBy(this.#caller, command));
+    if (next !== null) {
+      this.#take(next.number, 'code' in next.command ? next.command : askedBy(this.#caller, next.command));
+      return true;
     }
-  }
+    this.#frames.shift();
+    this.#frameBytes -= frame.bytes;
+    if (this.#inFlight > 0) this.#submittedBytes += frame.bytes;
+    if (this.#frames.length === 0) this.#settle();
+    return this.#frames.length > 0;
+  };
 
   #take(number: number, command: Command | Failure): void {
     if ('code' in command) {
@@ -138,7 +166,7 @@ export class CommandStream {
     this.#broker.noteCommand(command);
     const parts = new EncodedParts(part, (reply) => encodeAnswerFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
-      this.#inFlight--;
+      this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);
       this.#broker.noteResult(command, result);
       this.#answer(number, result, parts);
     };
@@ -200,7 +228,18 @@ export class CommandStream {
       this.#writer.writePieces(pieces);
     }
     this.#answers = from === this.#answers.length ? [] : this.#answers.slice(from);
-    if (this.#answers.length > 0) this.#call.pause();
+    if (this.#frames.length > 0 && !this.#writer.full) this.#account.run(this.#step);
+    this.#settle();
+  }
+
+  /** Reports the memory in use, and reads on only if nothing waits. */
+  #settle(): void {
+    const before = this.#heldBytes;
+    const waiting = this.#frameBytes + this.#submittedBytes + this.#answerBytes;
+    this.#heldBytes = this.#state === 'closed' ? 0 : waiting;
+    if (this.#heldBytes !== before) this.#account.hold(this.#heldBytes - before);
+    if (this.#state === 'closed') return;
+    if (this.#frames.length > 0 || (this.#answers.length > 0 && this.#writer.full)) this.#call.pause();
     else if (this.#call.isPaused()) this.#call.resume();
     this.#endWhenDone();
   }
@@ -212,7 +251,7 @@ export class CommandStream {
   }
 
   #endWhenDone(): void {
-    if (this.#state !== 'draining' || this.#inFlight > 0 || this.#answers.length > 0) return;
+    if (this.#state !== 'draining' || this.#inFlight > 0 || this.#answers.length + this.#frames.length > 0) return;
     this.#close();
     this.#call.end();
   }
@@ -220,6 +259,8 @@ export class CommandStream {
   #close(): void {
     this.#state = 'closed';
     this.#answers = [];
+    this.#frames = [];
+    this.#settle();
     this.#writer.close();
     this.#broker.close();
     this.#shared.closed();

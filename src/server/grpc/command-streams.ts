@@ -1,7 +1,9 @@
 /** All pipelined command streams of a listener, with the limit of their number and the load of the fullest one. */
+
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { failure } from '../../base/error.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import type { Account } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import type { CommandStreamName } from '../../schema/command-frames.ts';
@@ -25,13 +27,13 @@ export class CommandStreams {
   }
 
   /** Serves one stream of `Commands` or `Session`. If `caller` is null, everybody may do everything. */
-  serve(name: CommandStreamName, call: CommandCall, caller: Caller | null): void {
+  serve(name: CommandStreamName, call: CommandCall, caller: Caller | null, account: Account): void {
     if (!this.#streams.admits(this.#open.size)) {
       const message = `${this.#streams.limit} command streams are served already; send commands on fewer`;
       call.emit('error', failedCall(failure('OVERLOADED', message)));
       return;
     }
-    const stream = new CommandStream(name, call, this.#service, this.#limits, caller, {
+    const stream = new CommandStream(name, call, this.#service, this.#limits, caller, account, {
       commands: this.#commands,
       answerBytes: this.#answerBytes,
       closed: () => this.#open.delete(stream),

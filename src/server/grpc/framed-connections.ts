@@ -8,6 +8,9 @@ import type { Arrival } from '../../net/port/port.ts';
 import { type AccessControl, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
 
+/** Requests of controllers contain no records, and have a few hundred bytes. */
+const MAX_RAFT_REQUEST_BYTES = 256 * 1024;
+
 export interface FramedServices {
   readonly streams: FramedStreams;
   readonly raft: RaftStreams;
@@ -36,14 +39,15 @@ export function takeFramed(arrival: Arrival, services: FramedServices): boolean 
         raft.serve(name, call, raftBounds);
         return true;
       },
+      maxBytes: MAX_RAFT_REQUEST_BYTES,
     });
   } else if (refusal === null) {
     streams.take(socket, {
       greeting,
       refusal,
-      serve: (name, call) => {
+      serve: (name, call, account) => {
         if (name !== 'commands' && name !== 'session') return false;
-        commands.serve(name, call, caller);
+        commands.serve(name, call, caller, account);
         return true;
       },
       maxBytes: limits.maxRequestBytes,

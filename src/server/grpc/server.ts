@@ -2,22 +2,23 @@
  * The gRPC server of a controller: RaftService, BrokerService, AdminService, health and reflection. It owns the calls on the
  * connections that it gets, and passes requests to the driver through {@link ControllerService} and {@link RaftStreams}.
  */
+
 import { readFileSync } from 'node:fs';
 import {
   type ChannelOptions,
-  type ConnectionInjector,
   logVerbosity,
   Server,
-  ServerCredentials,
   type ServerDuplexStream,
   type ServerWritableStream,
   setLogVerbosity,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
 import type { BoundUse } from '../../base/bound.ts';
+import { failure } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import { type Account, accountOf } from '../../net/budget/connection-budget.ts';
 import { type GrpcLimits, MAX_PEER_MESSAGE_BYTES, resolveGrpcLimits } from '../../net/channel/options.ts';
 import {
   ADMIN_SERVICE,
@@ -32,7 +33,7 @@ import {
 import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamBounds } from '../../net/peer/raft-streams.ts';
-import type { Arrival } from '../../net/port/port.ts';
+import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Caller, Gate } from '../access/gate.ts';
@@ -41,6 +42,7 @@ import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
 import { takeFramed } from './framed-connections.ts';
 import { Health } from './health.ts';
+import { meterCall, meteredInjector } from './metered-streams.ts';
 import { reflection } from './reflection.ts';
 import { UnaryMethods } from './unary-methods.ts';
 
@@ -106,36 +108,52 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     flushP99Ms: options.flushP99Ms(),
   }));
   const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
+  /** The account of each connection, by `address:port`, which is all that a call knows of it. */
+  const accounts = new Map<string, Account>();
+  const duplexPaths = new Set<string>();
   const add = <Name extends string>(
     methods: Record<Name, BytesMethod>,
     handlers: Record<NoInfer<Name>, Handler>,
   ): void => {
-    for (const name in methods) register(servers, methods[name], handlers[name], access);
+    for (const name in methods) {
+      if (methods[name].requestStream) duplexPaths.add(methods[name].path);
+      register(servers, methods[name], handlers[name], access, accounts);
+    }
   };
   add(RAFT_SERVICE, {
-    Fetch: (call) => raft.serve('fetch', call, raftBounds),
-    Epoch: (call) => raft.serve('epoch', call, raftBounds),
+    Fetch: ofMember((call) => raft.serve('fetch', call, raftBounds)),
+    Epoch: ofMember((call) => raft.serve('epoch', call, raftBounds)),
   });
   add(BROKER_SERVICE, {
     ...calls,
-    Session: (call) => commands.serve('session', call, callerOf(call)),
+    Session: ofMember((call, account) => commands.serve('session', call, callerOf(call), account)),
     Follow: (call) =>
       serveFollow(call, callerOf(call)?.isToldSecrets === false ? followedWithoutSecrets(service) : service, limits),
   });
-  add(ADMIN_SERVICE, { ...calls, Commands: (call) => commands.serve('commands', call, callerOf(call)) });
+  add(ADMIN_SERVICE, {
+    ...calls,
+    Commands: (call, account) => commands.serve('commands', call, callerOf(call), account),
+  });
   add(HEALTH_SERVICE, { Check: (call) => health.check(call), Watch: (call) => health.watch(call) });
   // The build creates the file from `proto/`.
   const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
   add(REFLECTION_SERVICE, { ServerReflectionInfo });
   add(FIRST_REFLECTION_SERVICE, { ServerReflectionInfo });
   const framed = { streams: new FramedStreams(), raft, raftBounds, commands, limits, access };
-  const connections = { accepted: injectorOf(server), refused: injectorOf(unauthenticated) };
+  const isDuplex = (path: string): boolean => duplexPaths.has(path);
+  const connections = {
+    accepted: meteredInjector(server, limits.maxRequestBytes, isDuplex),
+    refused: meteredInjector(unauthenticated, UNAUTHENTICATED_REQUEST_BYTES, isDuplex),
+  };
   return {
     take(arrival) {
       if (takeFramed(arrival, framed)) return;
       const { socket, certificateProblem, user } = arrival;
       if (certificateProblem !== null || user !== null) access?.remember(arrival);
-      (certificateProblem === null ? connections.accepted : connections.refused).injectConnection(socket);
+      const client = clientOf(socket);
+      accounts.set(client, accountOf(socket));
+      socket.once('close', () => accounts.delete(client));
+      (certificateProblem === null ? connections.accepted : connections.refused)(socket);
     },
     bounds,
     setServing: (service, serving) => health.set(service, serving),
@@ -143,11 +161,6 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);
     },
   };
-}
-
-/** Accepts connections without TLS, which has ended at the port. */
-function injectorOf(server: Server): ConnectionInjector {
-  return server.createConnectionInjector(ServerCredentials.createInsecure());
 }
 
 /** Switches off grpc-js's own lines on stderr. Our log has the relevant errors, once and with an explanation. */
@@ -168,7 +181,15 @@ function channelOptions(limits: GrpcLimits): ChannelOptions {
 
 /** A call of any method. Its handler uses either `request` or the readable side. */
 type Call = ServerDuplexStream<Buffer, Buffer> & ServerWritableStream<Buffer, Buffer>;
-type Handler = (call: Call) => void;
+type Handler = (call: Call, account: Account) => void;
+
+/** Marks the connection as that of a controller or a broker. */
+function ofMember(handler: Handler): Handler {
+  return (call, account) => {
+    account.noteRequest('member');
+    handler(call, account);
+  };
+}
 
 /** Serves a method: checks the client's role, runs the handler, and ends the call with the error that it throws. */
 function register(
@@ -176,11 +197,27 @@ function register(
   method: BytesMethod,
   handler: Handler,
   access: AccessControl | null,
+  accounts: ReadonlyMap<string, Account>,
 ): void {
-  const serve: Handler = (call) => {
+  const serve = (call: Call): void => {
+    const account = accounts.get(call.getPeer());
+    if (account === undefined) {
+      call.emit('error', failedCall(failure('UNREACHABLE', 'the connection is closed')));
+      return;
+    }
+    meterCall(call, account, method.requestStream);
+    // A stream needs its listeners at once, and does its work in steps itself.
+    if (method.responseStream) handle(call, account);
+    else
+      account.run(() => {
+        if (!call.destroyed) handle(call, account);
+        return false;
+      });
+  };
+  const handle: Handler = (call, account) => {
     try {
       const refusal = access?.refusedCall(call, method) ?? null;
-      if (refusal === null) handler(call);
+      if (refusal === null) handler(call, account);
       else call.emit('error', refusal);
     } catch (error) {
       call.emit('error', failedCall(failureOf(error)));

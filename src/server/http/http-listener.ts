@@ -6,12 +6,14 @@
  * 3. Errors of a route are answered; those that are not typed failures are also logged.
  * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an earlier one.
  */
+
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { must } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/gate.ts';
 import type { HttpAnswer, HttpEvents, HttpRequest, Route } from './http-route.ts';
@@ -39,6 +41,8 @@ const ASK_FOR_PASSWORD = { 'WWW-Authenticate': 'Basic realm="Quorate", charset="
 interface Client {
   readonly caller: Caller | null;
   readonly login: Login | null;
+  /** Number of requests whose responses are not sent yet. */
+  requests: number;
   /** The credentials of the last request, who sent it, and until when that counts: deriving keys takes time, and passwords change. */
   last: (Known & { readonly credentials: string; readonly untilMs: number }) | null;
 }
@@ -49,6 +53,8 @@ type Known = { readonly caller: Caller | null } & Pick<HttpRequest, 'login'>;
 const PASSWORD_MEMORY_MS = 60_000;
 const MAX_CONNECTIONS = 500;
 const MAX_EVENT_STREAMS = 100;
+/** Requests that a client may send on one connection without waiting for their responses. */
+const MAX_PIPELINED = 16;
 const MAX_LOGINS = 100;
 const MAX_BODY_BYTES = 64 * 1024;
 /** Timeout for the headers of a request, and for the whole request. */
@@ -84,7 +90,9 @@ export class HttpListener {
       requestTimeout: REQUEST_PATIENCE_MS,
       connectionsCheckingInterval: REQUEST_PATIENCE_MS / 2,
     });
-    this.#server.on('request', (request, response) => void this.#answer(request, response));
+    this.#server.on('request', (request, response) => this.#receive(request, response));
+    // Node enforces the timeouts only after this event, and this server never listens itself.
+    this.#server.emit('listening');
   }
 
   /**
@@ -92,13 +100,11 @@ export class HttpListener {
    * everything. `login` null: there are no passwords.
    */
   take(socket: Socket, caller: Caller | null, login: Login | null = null): void {
-    if (!this.#maxConnections.admits(this.#connections.size)) {
-      socket.end('HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
-      return;
-    }
+    if (!this.#maxConnections.admits(this.#connections.size))
+      mostIdle([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
     this.#connections.add(socket);
     socket.once('close', () => this.#connections.delete(socket));
-    this.#clients.set(socket, { caller, login, last: null });
+    this.#clients.set(socket, { caller, login, last: null, requests: 0 });
     this.#server.emit('connection', socket);
   }
 
@@ -114,6 +120,22 @@ export class HttpListener {
   close(): void {
     this.#server.close();
     for (const socket of this.#connections) socket.destroy();
+  }
+
+  #receive(request: IncomingMessage, response: ServerResponse): void {
+    const { socket } = request;
+    const client = must(this.#clients.get(socket), 'every connection comes from `take`');
+    const account = accountOf(socket);
+    if (++client.requests > MAX_PIPELINED) {
+      account.close();
+      return;
+    }
+    response.once('close', () => client.requests--);
+    account.noteRequest('client');
+    account.run(() => {
+      if (account.isOpen) void this.#answer(request, response);
+      return false;
+    });
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -217,6 +239,7 @@ export class HttpListener {
     const write = (text: string): void => {
       if (response.writableLength > MAX_UNREAD_BYTES) response.destroy();
       else response.write(text);
+      accountOf(response.req.socket).noteWrite();
     };
     const keepAlive = setInterval(() => write(':\n\n'), KEEP_ALIVE_MS);
     const stop = events((event, data) => write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`));
@@ -241,4 +264,9 @@ function send(request: IncomingMessage | null, response: ServerResponse, answer:
   if (request !== null && !request.complete) response.shouldKeepAlive = false;
   response.writeHead(status, { ...SAFE_HEADERS, ...about, ...headers });
   response.end(request?.method === 'HEAD' ? undefined : bytes);
+  const account = accountOf(response.req.socket);
+  // Until the responses before it are sent, a response waits outside of the socket.
+  const waitingBytes = response.socket === null ? bytes.length : 0;
+  response.once('close', () => account.hold(-waitingBytes));
+  account.hold(waitingBytes);
 }

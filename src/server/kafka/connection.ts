@@ -7,7 +7,9 @@
  * 4. A client that does not finish a frame, or does not read its answer, is disconnected after a timeout.
  * 5. After its login, a client may continue with gRPC. Then the socket gets another owner, with all unread bytes.
  */
+
 import type { Socket } from 'node:net';
+import { type Account, accountOf, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
 import { protocolOf } from '../../net/port/first-words.ts';
 
 const SIZE_BYTES = 4;
@@ -20,7 +22,7 @@ export interface ConnectionOptions {
   readonly serve: (frame: Uint8Array, answer: TakeAnswer) => void;
   /** Timeout for receiving a whole frame, and for the client to read an answer. */
   readonly patienceMs: number;
-  /** Whether there is room for a frame of this size now; if not, the connection ends. */
+  /** Whether a frame of this size is allowed; if not, the connection ends. */
   readonly admits: (bytes: number) => boolean;
   /** The client has timed out; `what` it has not done. */
   readonly tooSlow: (what: string) => void;
@@ -30,7 +32,13 @@ export interface ConnectionOptions {
 }
 
 export class KafkaConnection {
+  readonly account: Account;
   readonly #socket: Socket;
+  /** The part of the frame that has arrived. */
+  #chunks: Buffer[] = [];
+  #receivedBytes = 0;
+  /** The memory for the request, which counts against the budget until it is answered. */
+  #heldBytes = 0;
   readonly #options: ConnectionOptions;
   /** Size of the frame that is being read; null: it has not arrived yet. */
   #size: number | null = null;
@@ -41,6 +49,7 @@ export class KafkaConnection {
   #patience: NodeJS.Timeout | null = null;
 
   constructor(socket: Socket, options: ConnectionOptions) {
+    this.account = accountOf(socket);
     this.#socket = socket;
     this.#options = options;
     socket.setNoDelay(true);
@@ -61,6 +70,7 @@ export class KafkaConnection {
 
   readonly #end = (): void => {
     this.#closed = true;
+    this.#chunks = [];
     this.#stopWaiting();
     this.#options.closed();
   };
@@ -70,7 +80,10 @@ export class KafkaConnection {
       const frame = this.#nextFrame();
       if (frame === null) return;
       this.#busy = true;
-      this.#options.serve(frame, (answer, isLast = false) => this.#answer(answer, isLast));
+      this.account.run(() => {
+        if (!this.#closed) this.#options.serve(frame, (answer, isLast = false) => this.#answer(answer, isLast));
+        return false;
+      });
     }
   };
 
@@ -114,13 +127,26 @@ export class KafkaConnection {
         return null;
       }
     }
-    const frame: Buffer | null = this.#socket.read(this.#size);
-    if (frame === null || frame.length < this.#size) {
+    // Reading more than has arrived would enlarge the buffer of the socket for good.
+    const chunk: Buffer | null = this.#socket.read(
+      Math.min(this.#size - this.#receivedBytes, this.#socket.readableLength),
+    );
+    if (chunk !== null) {
+      this.#chunks.push(chunk);
+      this.#receivedBytes += chunk.length;
+      this.#heldBytes += chunk.length + CHUNK_OVERHEAD_BYTES;
+      this.account.hold(chunk.length + CHUNK_OVERHEAD_BYTES);
+    }
+    if (chunk === null || this.#receivedBytes < this.#size) {
       this.#waitFor('sent a whole request');
       return null;
     }
     this.#stopWaiting();
+    const frame = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
     this.#size = null;
+    this.#chunks = [];
+    this.#receivedBytes = 0;
+    this.account.noteRequest('client');
     return frame;
   }
 
@@ -136,6 +162,8 @@ export class KafkaConnection {
     this.#socket.write(size);
     const taken = this.#socket.write(frame);
     this.#socket.uncork();
+    this.account.hold(-this.#heldBytes);
+    this.#heldBytes = 0;
     if (isLast) {
       this.#waitFor('taken its answer');
       this.#socket.destroySoon();

@@ -2,6 +2,7 @@
  * The Kafka listener of a controller: to unmodified Kafka brokers it looks like one of their controllers. Owns the
  * connections that it gets, not the port.
  */
+
 import type { Socket } from 'node:net';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -9,6 +10,8 @@ import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import { type Account, accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
+import { APIS } from '../../net/kafka/wire/apis.ts';
 import type { Caller } from '../access/gate.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
@@ -17,7 +20,6 @@ import { serveFrame } from './dispatch.ts';
 import { EncodedBatches } from './encoded-batches.ts';
 import type { OwnNode } from './own-node.ts';
 import { RefusalLog } from './refusal-log.ts';
-import { RequestRoom } from './request-room.ts';
 import { type LoginOptions, SaslSession, type UserInGrpc } from './sasl-session.ts';
 import type { Context } from './serving.ts';
 import { SessionWatch } from './session-watch.ts';
@@ -30,7 +32,7 @@ export interface KafkaListenerOptions {
   readonly listenerName: string;
   readonly maxRequestBytes: number;
   readonly log: DriverObserver['log'];
-  /** Maximum number of connections (default 10,000); further ones are closed. */
+  /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
   /** Timeout for the rest of a request, and for reading an answer (default 30,000). */
   readonly patienceMs?: number;
@@ -55,6 +57,12 @@ const PATIENCE_MS = 30_000;
 const CACHE_BYTES = 32 * 1024 * 1024;
 const READERS_CACHE_BYTES = 1024 * 1024;
 
+/** Whether the request is a heartbeat or a fetch of the metadata, from a client that has authenticated if it must. */
+function isOfBroker(frame: Uint8Array, caller: Caller | null): boolean {
+  const key = ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
+  return (key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key) && caller?.isKnown !== false;
+}
+
 export class KafkaListener {
   readonly #options: KafkaListenerOptions;
   readonly #encoded: EncodedBatches;
@@ -62,7 +70,6 @@ export class KafkaListener {
   readonly #bound: Bound;
   readonly #positions = new BrokerPositions(() => Date.now());
   readonly #connections = new Set<KafkaConnection>();
-  readonly #room = new RequestRoom();
   readonly #sessions = new SessionWatch();
   readonly #refusals: RefusalLog;
   readonly #failures: RefusalLog;
@@ -88,8 +95,7 @@ export class KafkaListener {
     const refuse = (kind: string, message: string): void => this.#refusals.note(address, peer, kind, message);
     if (!this.#bound.admits(this.#connections.size)) {
       refuse('connections', `${this.#bound.limit} connections are served already`);
-      socket.destroy();
-      return;
+      mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
     }
     // Messages that differ only in numbers are of the same kind.
     const refused = (message: string): void => refuse(message.replaceAll(/\d+/g, '#'), message);
@@ -103,12 +109,8 @@ export class KafkaListener {
       refused,
       isSecure: 'encrypted' in socket,
     });
+    const account: Account = accountOf(socket);
     const mostBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
-    let requestBytes = 0;
-    const leaveRoom = (): void => {
-      this.#room.leave(requestBytes);
-      requestBytes = 0;
-    };
     const patienceMs = this.#options.patienceMs ?? PATIENCE_MS;
     const stopWaiting = PROCESS_TURNS.after(patienceMs, () => {
       if (session === null || session.caller.isKnown) return;
@@ -119,7 +121,7 @@ export class KafkaListener {
       patienceMs,
       serve: (frame, answer) => {
         const answered = (bytes: Uint8Array | null): void => {
-          leaveRoom();
+          if (bytes !== null && isOfBroker(frame, context.caller)) account.noteRequest('member');
           answer(bytes, session?.isOver === true);
         };
         try {
@@ -136,11 +138,6 @@ export class KafkaListener {
           refuse('size', `a request of ${bytes} bytes; from 1 to ${maxRequestBytes} are allowed`);
           return false;
         }
-        if (!this.#room.enter(bytes)) {
-          refuse('room', `a request of ${bytes} bytes, while others take all the room for large ones`);
-          return false;
-        }
-        requestBytes = bytes;
         return true;
       },
       tooSlow: (what) => refuse(what, `a client that has not ${what} in time`),
@@ -154,7 +151,6 @@ export class KafkaListener {
       closed: () => {
         stopWaiting();
         session?.close();
-        leaveRoom();
         context.close();
         this.#connections.delete(connection);
       },

@@ -11,6 +11,8 @@ import { type Address, addressText, isWildcardHost } from '../../config/address.
 import { type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
+import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
+import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, clientOf, Port, type Taker, type Takers } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource } from '../../net/sasl/known-users.ts';
@@ -54,6 +56,7 @@ const EITHER_WANTED =
 const PASSWORD_WANTED = 'Use a user and a password (sasl in security.listeners of the controllers)';
 
 export class ControllerPorts {
+  readonly budget: ConnectionBudget;
   readonly #config: NodeConfig;
   readonly #log: Log;
   readonly #listeners: Listener[] = [];
@@ -61,6 +64,7 @@ export class ControllerPorts {
 
   /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
   constructor(config: NodeConfig, log: Log) {
+    this.budget = new ConnectionBudget(budgetLimits(config.limits.maxRequestBytes));
     this.#config = config;
     this.#log = log;
     try {
@@ -123,7 +127,7 @@ export class ControllerPorts {
 
   /** Returns the number of the port. */
   async #bind({ host, port }: Address, { tls, mutual }: Listener, takers: Takers): Promise<number> {
-    const bound = await Port.open({ host, port, tls, mutual, takers, log: this.#log });
+    const bound = await Port.open({ host, port, tls, mutual, takers, budget: this.budget, log: this.#log });
     this.#open.push(bound);
     return bound.number;
   }

@@ -157,7 +157,13 @@ async function start(
   const grpc: GrpcServer = createGrpcServer({
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
-    bounds: () => [...driver.bounds(), ...transport.bounds(), ...kafka.bounds(), ...http.bounds()],
+    bounds: () => [
+      ...driver.bounds(),
+      ...transport.bounds(),
+      ...ports.budget.bounds(),
+      ...kafka.bounds(),
+      ...http.bounds(),
+    ],
     flushP99Ms: () => metrics.flushP99Ms,
     raft: transport.incoming,
     limits: {

@@ -1,6 +1,8 @@
 /** Clients that mean no good, or are broken, at the listener: on sockets of this machine. */
+
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
@@ -97,24 +99,25 @@ test('a request begins and never ends: it is cut off, while whoever is only sile
   await isServed(silent);
 });
 
-test('large requests take all the room: one more is refused, small ones are served, and the room comes back', async () => {
-  const large = sizeOnly(8 * 1024 * 1024);
-  const holders = [];
-  for (let i = 0; i < 8; i++) holders.push(await client(large));
-  await isServed(await client(null));
-  await closed(await client(large));
-  expect(lines.join()).toContain('while others take all the room');
-  await Promise.all(holders.map(closed));
-  const late = await client(large);
-  await isServed(await client(null));
-  expect(late.closed).toBe(false);
+test('closes an idle connection for each one above the limit, and logs that once', async () => {
+  const active = await client(null);
+  await isServed(active);
+  const idle = [];
+  for (let i = 0; i < 49; i++) idle.push(await client(null));
+  for (let i = 0; i < 3; i++) await isServed(await client(null));
+  await Promise.all(idle.slice(0, 3).map(closed));
+  expect(lines).toEqual(['50 connections are served already']);
+  await isServed(active);
 });
 
-test('more connections than are served: closed, with one line', async () => {
-  const many = [];
-  for (let i = 0; i < 50; i++) many.push(await client(null));
-  await isServed(many[49] as Socket);
-  for (let i = 0; i < 3; i++) await closed(await client(VERSIONS));
-  expect(lines).toEqual(['50 connections are served already']);
-  await isServed(many[0] as Socket);
+test('serves requests that are cut at any byte', async () => {
+  const socket = (await client(null)).setNoDelay(true);
+  for (let cut = 1; cut < VERSIONS.length; cut++) {
+    await new Promise((written) => socket.write(VERSIONS.subarray(0, cut), written));
+    await setImmediate();
+    await setImmediate();
+    socket.write(VERSIONS.subarray(cut));
+    const [answer] = (await once(socket, 'data')) as [Buffer];
+    expect(answer.readInt32BE(4)).toBe(1);
+  }
 });

@@ -1,0 +1,76 @@
+/**
+ * Shares the event loop among connections. Work runs at once until a slice of time is used up. The rest continues in
+ * later turns, first for the connections that have used the least time.
+ */
+
+const SLICE_MS = 5;
+/** How long one connection runs while others wait. */
+const QUANTUM_MS = 1;
+
+/** Does a small piece of work, and returns whether there is more. */
+export type Step = () => boolean;
+
+/** The owner of work. It is not served again before others that wait with an earlier `dueMs`. */
+export interface Worker {
+  dueMs: number;
+}
+
+export class WorkQueue {
+  /** Each step waits only once, however often it is submitted. */
+  readonly #waiting = new Map<Step, Worker>();
+  #spentMs = 0;
+  /** When the running work must yield; null: none is running. */
+  #yieldAtMs: number | null = null;
+  #isScheduled = false;
+
+  /** Repeats `step` until it returns false: now, or in later turns. */
+  run(worker: Worker, step: Step): void {
+    if (this.#waiting.has(step)) return;
+    if (this.#yieldAtMs !== null) {
+      // Work within work is timed as a part of it.
+      if (this.#repeat(step, this.#yieldAtMs)) this.#enqueue(worker, step);
+    } else if (this.#isScheduled || this.#spentMs >= SLICE_MS || this.#runQuantum(worker, step))
+      this.#enqueue(worker, step);
+  }
+
+  #repeat(step: Step, untilMs: number): boolean {
+    while (step()) if (performance.now() >= untilMs) return true;
+    return false;
+  }
+
+  #runQuantum(worker: Worker, step: Step): boolean {
+    const startMs = performance.now();
+    this.#yieldAtMs = startMs + QUANTUM_MS;
+    try {
+      return this.#repeat(step, this.#yieldAtMs);
+    } finally {
+      this.#yieldAtMs = null;
+      const ms = performance.now() - startMs;
+      this.#spentMs += ms;
+      worker.dueMs = startMs + ms * (1 + this.#waiting.size);
+    }
+  }
+
+  #enqueue(worker: Worker, step: Step): void {
+    worker.dueMs = Math.max(worker.dueMs, performance.now());
+    this.#waiting.set(step, worker);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    setImmediate(() => this.#runSlice());
+  }
+
+  #runSlice(): void {
+    this.#spentMs = 0;
+    for (const [step, worker] of [...this.#waiting].sort(([, a], [, b]) => a.dueMs - b.dueMs)) {
+      if (this.#spentMs >= SLICE_MS) break;
+      this.#waiting.delete(step);
+      if (this.#runQuantum(worker, step)) this.#enqueue(worker, step);
+    }
+    this.#isScheduled = false;
+    if (this.#waiting.size > 0) this.#schedule();
+  }
+}
