@@ -5,7 +5,7 @@ import { growTopic } from './grow-topic.ts';
 import { maskOf, withReplicas } from './isr-mask.ts';
 import type { PartitionExtras } from './partition-chunk.ts';
 import type { PartitionValue } from './partition-table.ts';
-import type { PartitionChangeRecord, PartitionRecord } from './records.ts';
+import type { PartitionChangeRecord, PartitionRecord, RecordOf } from './records.ts';
 import { ReplayError } from './replay-error.ts';
 import { leaderProblem, replicaCountProblem, replicasProblem } from './replica-checks.ts';
 import type { StateParts } from './state-parts.ts';
@@ -55,6 +55,31 @@ export function applyPartitionChange(state: StateParts, record: PartitionChangeR
   if (state.recordsUndo) state.undo.push({ kind: 'partition', offset, row, previous: before });
   state.partitions.write(row, after);
 }
+
+export function applyClearElr(state: StateParts, { topicName }: RecordOf<'ClearElr'>, offset: number): void {
+  const named = state.topics.byName(topicName);
+  const topics = topicName === '' ? state.topics.all() : named === undefined ? [] : [named];
+  for (const topic of topics) {
+    for (let partition = 0; partition < topic.partitionCount; partition++) {
+      const row = rowOf(topic, partition);
+      if (state.partitions.elrOf(row).length + state.partitions.lastKnownElrOf(row).length === 0) continue;
+      applyPartitionChange(state, { ...CLEARED_ELR, topicId: topic.id, partition }, offset);
+    }
+  }
+}
+
+const CLEARED_ELR = {
+  kind: 'PartitionChange',
+  isr: null,
+  leader: null,
+  replicas: null,
+  removingReplicas: null,
+  addingReplicas: null,
+  leaderRecoveryState: null,
+  directories: null,
+  elr: [],
+  lastKnownElr: [],
+} as const;
 
 /** The row after the change. Fields that are not given stay, and masks follow the replica list. */
 function changed(

@@ -12,11 +12,15 @@ import { unfoldRecord } from './unfold-record.ts';
 interface Epochs {
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
+  /** These decide whether a ClearElr changes the partition. */
+  readonly elr: readonly number[];
+  readonly lastKnownElr: readonly number[];
 }
 
 export class HistoryWatch {
   readonly #epochs = new Map<string, Epochs>();
   readonly #everUsedIds = new Set<string>();
+  readonly #idsByName = new Map<string, string>();
 
   /** Checks a batch that `view` has applied, and returns what is wrong. Do not call it for batches that may be rolled back. */
   afterBatch(records: readonly MetadataRecord[], view: StateView): string[] {
@@ -45,11 +49,13 @@ export class HistoryWatch {
       case 'Topic': {
         if (this.#everUsedIds.has(record.topicId)) return [`M14: the topic id ${record.topicId} is used again`];
         this.#everUsedIds.add(record.topicId);
+        this.#idsByName.set(record.name, record.topicId);
         return [];
       }
       case 'Partition': {
         const key = `${record.topicId} ${record.partition}`;
-        this.#epochs.set(key, { leaderEpoch: record.leaderEpoch, partitionEpoch: record.partitionEpoch });
+        const { leaderEpoch, partitionEpoch, elr, lastKnownElr } = record;
+        this.#epochs.set(key, { leaderEpoch, partitionEpoch, elr, lastKnownElr });
         touched.add(key);
         return [];
       }
@@ -58,9 +64,20 @@ export class HistoryWatch {
         const before = this.#epochs.get(key);
         if (before === undefined) return [`M14: ${key} changes but was never created`];
         const leaderEpoch = before.leaderEpoch + (record.leader === null ? 0 : 1);
-        this.#epochs.set(key, { leaderEpoch, partitionEpoch: before.partitionEpoch + 1 });
+        const elr = record.elr ?? before.elr.filter((id) => record.replicas?.includes(id) ?? true);
+        const lastKnownElr = record.lastKnownElr ?? before.lastKnownElr;
+        this.#epochs.set(key, { leaderEpoch, partitionEpoch: before.partitionEpoch + 1, elr, lastKnownElr });
         touched.add(key);
         return saysNothing(record) ? [`M5: a change of ${key} says nothing`] : [];
+      }
+      case 'ClearElr': {
+        const prefix = record.topicName === '' ? '' : `${this.#idsByName.get(record.topicName)} `;
+        for (const [key, before] of this.#epochs) {
+          if (!key.startsWith(prefix) || before.elr.length + before.lastKnownElr.length === 0) continue;
+          this.#epochs.set(key, { ...before, partitionEpoch: before.partitionEpoch + 1, elr: [], lastKnownElr: [] });
+          touched.add(key);
+        }
+        return [];
       }
       default:
         return [];

@@ -196,6 +196,11 @@ export const RECORDS = {
   EndTransaction: [25, {}],
   AbortTransaction: [26, { reason: [1, 'text?'] }],
   RemoveDelegationToken: [27, { tokenId: [1, 'text'] }],
+  /**
+   * Clears the eligible leader replicas of a topic; '': of all topics. Each partition that has some changes as by a
+   * PartitionChange. Only Kafka's controllers write this record, so it occurs only in a log that was adopted from them.
+   */
+  ClearElr: [29, { topicName: [1, 'text'] }],
 } as const;
 
 type Declared = typeof RECORDS;

@@ -116,6 +116,15 @@ export class NaiveModel {
         });
         break;
       }
+      case 'ClearElr':
+        for (const topic of state.topics.filter(({ name }) => [name, ''].includes(record.topicName))) {
+          topic.partitions = topic.partitions.map((before) =>
+            before.elr.length + before.lastKnownElr.length === 0
+              ? before
+              : { ...before, elr: [], lastKnownElr: [], partitionEpoch: before.partitionEpoch + 1 },
+          );
+        }
+        break;
       case 'Config': {
         const key = `${record.resourceType} ${record.resourceName}`;
         const values = { ...state.configs[key] };

@@ -303,7 +303,8 @@ export class RecordSource {
         return { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId };
       }
       default:
-        return { kind: 'NoOp' };
+        if (this.#chance(2)) return { kind: 'NoOp' };
+        return { kind: 'ClearElr', topicName: this.#one(['', ...this.model.state.topics.map(({ name }) => name)]) };
     }
   }
 

@@ -1,27 +1,106 @@
 /**
- * Converts the log of a Kafka controller to the beginning of Quorate's, record by record. Nodes that are adopted one by one then agree
- * like any voters: the one with the newest log is elected, and records that the majority lacks are truncated.
+ * Converts the log of a Kafka controller to the beginning of Quorate's, record by record. Nodes that are adopted one by
+ * one then agree like any voters: the one with the newest log is elected, and records that the majority lacks are
+ * truncated.
+ *
+ * Invariants:
+ * 1. The base snapshot holds exactly what Kafka's newest snapshot holds. Everything else may be uncommitted.
+ * 2. A record is converted to the same bytes on every node, wherever that node's snapshot ends.
  */
-
 import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
-import { type BaseSnapshot, baseSnapshotId } from '../../engine/storage/base-snapshot.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
+import { baseSnapshotId } from '../../engine/storage/base-snapshot.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
+import type { FormatRequest } from '../../engine/storage/format.ts';
 import { QUORUM_STATE } from '../../engine/storage/layout.ts';
 import type { TailRecord } from '../../engine/storage/log-tail.ts';
-import { type KafkaMetadata, readKafkaMetadata, readKafkaTail } from './kafka-metadata.ts';
+import { METADATA_VERSION } from '../../metadata/features.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import { snapshotContent } from '../../metadata/snapshot-content.ts';
+import { idForBroker } from '../../net/kafka/log/control-records.ts';
+import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
+import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
+import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
+import { logBatches, votersOf } from './kafka-log.ts';
+import { type KafkaMetadata, readCommittedKafkaMetadata } from './kafka-metadata.ts';
+
+/** Number of elections of the other controllers that a node may have missed. */
+export const MISSED_ELECTIONS = 1000;
+
+/** What adoption needs from the configuration of a node. */
+export type AdoptedNode = Pick<
+  NodeConfig,
+  'nodeId' | 'controllers' | 'bootstrapServers' | 'endpoints' | 'kafkaListenerName'
+>;
+
+/** What to format the directory of Quorate's controller with. `found`: the metadata on the same disk. */
+export function adoptionRequest(
+  disk: DiskReader,
+  found: KafkaMetadata,
+  node: AdoptedNode,
+  { directoryId, wallMs }: { readonly directoryId: Uuid; readonly wallMs: number },
+): FormatRequest {
+  const metadataVersion = found.state.features.metadataVersion || DEFAULT_METADATA_VERSION;
+  const request = {
+    properties: { clusterId: found.clusterId, nodeId: node.nodeId, directoryId },
+    bootstrapRecords: bootstrapRecordsOf(found, metadataVersion),
+    metadataVersion,
+    wallMs,
+    lastEpoch: lastEpochOf(disk, found),
+  };
+  const knowsNoVoters = found.voters === null && node.controllers.length === 1 && node.bootstrapServers.length > 0;
+  if ((knowsNoVoters && found.end.offset === 0) || isFetchedFromQuorate(disk, found))
+    return { ...request, voters: null };
+  const { end, state, lastAppendMs, voters } = readCommittedKafkaMetadata(disk);
+  const first = voters ?? firstVotersInLog(disk);
+  return {
+    ...request,
+    voters: (first === null ? node.controllers : convertVoters(first, node))
+      .map(({ id, endpoints }) => unrecordedVoter(id, id === node.nodeId ? node.endpoints : endpoints))
+      .sort((a, b) => a.id - b.id),
+    base: {
+      id: moved(end),
+      state,
+      lastContainedLogTimestampMs: lastAppendMs,
+      tail: convertTail(disk, end.offset, state.features.metadataVersion, node),
+    },
+  };
+}
+
+/** Quorate's first leader writes these if no leader of Kafka has written any. */
+function bootstrapRecordsOf({ end, state }: KafkaMetadata, level: number): readonly MetadataRecord[] {
+  if (end.offset === 0 && state.features.metadataVersion > 0) return [...snapshotContent(state)].flat();
+  return [{ kind: 'FeatureLevel', name: METADATA_VERSION, level }];
+}
+
+/**
+ * Whether Kafka ran on this node after the others had moved to Quorate, and replaced its log by a copy of theirs. Such
+ * a copy must not be converted: moved once more, it would be newer than the log that it was taken from.
+ */
+export function isFetchedFromQuorate(disk: DiskReader, { nodeId, voters }: KafkaMetadata): boolean {
+  if (voters === null || voters.some(({ id }) => id === nodeId)) return false;
+  if (!voters.some(({ id }) => id === idForBroker(nodeId, nodeId)))
+    return voters.some(({ endpoints }) => endpoints.some(({ name }) => name === QUORATE));
+  // Only a leader of Kafka names this node by its real id: the others have been handed back since.
+  let isNamed = false;
+  for (const batch of logBatches(disk)) {
+    const change = batch.control ? batch.records.find((record) => record.name === 'LeaderChangeMessage') : undefined;
+    if (change !== undefined) isNamed = change.fields.voters.some(({ voterId }) => voterId === nodeId);
+  }
+  return !isNamed;
+}
 
 /** Moves a position above all that brokers know, by the same distance on each node. */
 function moved(position: OffsetAndEpoch): OffsetAndEpoch {
   return baseSnapshotId(position);
 }
 
-/** Number of elections of Kafka's other controllers that this node may have missed. */
-const MARGIN = 1000;
-
-/** The node votes only in later epochs. This one is above all in which the node may have voted for a Kafka controller. */
+/** The node votes from this epoch on. It is above all in which the node may have voted for a Kafka controller. */
 export function lastEpochOf(disk: DiskReader, { end }: KafkaMetadata): Epoch {
-  return epoch(moved({ offset: end.offset, epoch: newestEpochOf(disk, end) }).epoch + MARGIN);
+  return epoch(moved({ offset: end.offset, epoch: newestEpochOf(disk, end) }).epoch + MISSED_ELECTIONS);
 }
 
 /** Reads Kafka's quorum-state file. Both of its formats have the epoch under the same key. */
@@ -37,19 +116,53 @@ function newestEpochOf(disk: DiskReader, end: OffsetAndEpoch): Epoch {
   );
 }
 
-/** The snapshot and log to format a directory with. `found`: the metadata on the same disk, read to its end. */
-export function adoptedBase(disk: DiskReader, found: KafkaMetadata): Omit<BaseSnapshot, 'voters'> {
-  const { end, state, lastAppendMs } = readKafkaMetadata(disk, found.tailStart);
-  return {
-    id: moved(end),
-    state,
-    lastContainedLogTimestampMs: lastAppendMs,
-    tail: tailOf(disk, found.tailStart, state),
-  };
+/** A quorum that moved its voters from the configuration into the log began with the same ones. */
+function firstVotersInLog(disk: DiskReader): readonly Voter[] | null {
+  for (const batch of logBatches(disk)) {
+    const voters = batch.control ? votersOf(batch.records) : null;
+    if (voters !== null) return voters;
+  }
+  return null;
 }
 
-function* tailOf(disk: DiskReader, tailStart: number, state: KafkaMetadata['state']): Generator<TailRecord> {
-  const { metadataVersion } = state.features;
-  for (const record of readKafkaTail(disk, { tailStart, metadataVersion }))
-    yield { ...record, ...moved({ offset: offset(record.offset), epoch: epoch(record.epoch) }) };
+function convertVoters(voters: readonly Voter[], { nodeId, kafkaListenerName }: AdoptedNode): Voter[] {
+  const names = [...new Set([QUORATE, kafkaListenerName])];
+  return voters
+    .map(({ id, endpoints }) => {
+      const address = endpoints.find(({ name }) => name === kafkaListenerName) ?? endpoints[0];
+      const realId = id === idForBroker(nodeId, nodeId) ? nodeId : id;
+      return unrecordedVoter(realId, address === undefined ? [] : names.map((name) => ({ ...address, name })));
+    })
+    .sort((a, b) => a.id - b.id);
+}
+
+/** The first leader records the directory id of each voter. */
+function unrecordedVoter(id: number, endpoints: Voter['endpoints']): Voter {
+  return { id, directoryId: null, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
+}
+
+/** Converts the records from `start` on. `firstLevel`: the metadata.version there. */
+function* convertTail(disk: DiskReader, start: number, firstLevel: number, node: AdoptedNode): Generator<TailRecord> {
+  let [metadataVersion, isOpen] = [firstLevel, false];
+  let levelAtBegin = firstLevel;
+  for (const batch of logBatches(disk)) {
+    if (batch.endOffset <= start) continue;
+    const records = batch.control
+      ? batch.records.map((record) => convertControlRecord(record, node))
+      : batch.records.map(metadataRecordOf);
+    for (const [index, record] of records.entries()) {
+      const position = moved({ offset: offset(batch.baseOffset + index), epoch: epoch(batch.epoch) });
+      if (record.kind === 'BeginTransaction') [isOpen, levelAtBegin] = [true, metadataVersion];
+      yield { ...position, appendTimeMs: batch.appendTimeMs, metadataVersion, transactional: isOpen, record };
+      if (record.kind === 'FeatureLevel' && record.name === METADATA_VERSION) metadataVersion = record.level;
+      if (record.kind === 'AbortTransaction') metadataVersion = levelAtBegin;
+      if (record.kind === 'EndTransaction' || record.kind === 'AbortTransaction') isOpen = false;
+    }
+  }
+}
+
+/** Kafka's other control records mean nothing here, but an empty record must take their offset. */
+function convertControlRecord(record: KafkaControlRecord, node: AdoptedNode): TailRecord['record'] {
+  const voters = votersOf([record]);
+  return voters === null ? { kind: 'NoOp' } : { kind: 'Voters', voters: convertVoters(voters, node), removed: [] };
 }

@@ -2,7 +2,7 @@
  * Writes metadata for a controller of Apache Kafka: a snapshot, into a directory that Kafka's own tool has formatted and no
  * controller has used. Kafka's controllers begin their log after it.
  */
-import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
 import { splitLog } from '../../engine/storage/folded-directory.ts';
@@ -25,6 +25,7 @@ import type { Voter } from '../../raft/voters.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
 import { stateError } from '../errors.ts';
+import { MISSED_ELECTIONS } from './kafka-adoption.ts';
 import { batchesOf, votersOf } from './kafka-log.ts';
 
 /** Id of the snapshot that `kafka-storage format` writes if the voters are in the log. */
@@ -116,23 +117,31 @@ export function writeLogForKafka(
     disk.runSync([{ kind: 'write', path, position, chunks: [batch.bytes] }]);
     position += batch.bytes.length;
   }
-  // The node may have voted in its last epoch, so it may vote only in later ones.
-  const leaderEpoch = (loadQuorumState(from)?.leaderEpoch ?? 0) + 1;
-  const currentVoters = current.map(({ id }) => ({ voterId: id }));
+  if (position > 0) disk.runSync([{ kind: 'flush', path }]);
+  writeKafkaBallot(disk, firstKafkaEpochOf(from), current);
+  return leftOut;
+}
+
+/**
+ * The epoch in which a controller goes on under Kafka. It is above all epochs in which this node may have voted, and
+ * all that Quorate's other controllers may have reached. So a record of this epoch or a later one is Kafka's.
+ */
+export function firstKafkaEpochOf(quorate: Disk): Epoch {
+  return epoch((loadQuorumState(quorate)?.leaderEpoch ?? 0) + MISSED_ELECTIONS);
+}
+
+/** Writes Kafka's quorum-state file, for a controller that has no leader and has not voted in this epoch. */
+export function writeKafkaBallot(disk: Disk, leaderEpoch: Epoch, voters: readonly Voter[]): void {
   const ballot = {
     clusterId: '',
     leaderId: -1,
     leaderEpoch,
     votedId: -1,
     appliedOffset: 0,
-    currentVoters,
+    currentVoters: voters.map(({ id }) => ({ voterId: id })),
     data_version: 0,
   };
-  disk.runSync([
-    ...(position === 0 ? [] : [{ kind: 'flush', path } as const]),
-    ...replaceFileOps(QUORUM_STATE, new TextEncoder().encode(JSON.stringify(ballot))),
-  ]);
-  return leftOut;
+  disk.runSync(replaceFileOps(QUORUM_STATE, JSON.stringify(ballot)));
 }
 
 function* storedBytes(encoder: SnapshotEncoder, state: MetadataState): Generator<Uint8Array> {

@@ -2,15 +2,25 @@
 import { QuorateError } from '../../base/error.ts';
 import { ChunkedFile } from '../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
+import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { type DecodedKafkaBatch, readBatches } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
 import type { Voter } from '../../raft/voters.ts';
 import { caught } from '../errors.ts';
 
+/** Folder in the log directory of a node with a controller, in which the broker keeps its copy of the metadata. */
+export const BROKER_COPY_FOLDER = '__cluster_metadata-3';
+
 /** Offset and length, which come before the rest of a batch. */
 const PREFIX_BYTES = 12;
 /** Number of bytes that are read at once. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
+
+/** The batches of all segments, including those that a snapshot covers. Throws CORRUPT. */
+export function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
+  const segments = disk.list(LOG_DIRECTORY).filter((name) => segmentBaseOffset(name) !== null);
+  for (const name of segments) yield* batchesOf(disk, `${LOG_DIRECTORY}/${name}`, name === segments.at(-1));
+}
 
 /**
  * The batches of one file. `mayBeTorn`: the file is the end of the log, where the last write may be incomplete. Then the rest after
@@ -23,7 +33,8 @@ export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean): 
     const isWhole = length !== null && position + length <= file.size;
     const batches = isWhole ? caught(() => readBatches(file.at(position, length))) : null;
     if (batches === null || batches instanceof QuorateError) {
-      const isLast = !isWhole || position + length === file.size;
+      // After a power loss, and with log.preallocate, zeros follow what was written.
+      const isLast = !isWhole || file.nextNonZero(position + length) === null;
       if (mayBeTorn && isLast) return;
       const why = batches?.message ?? 'the file ends within a batch';
       throw new QuorateError('CORRUPT', `${path}, position ${position}: ${why}`);

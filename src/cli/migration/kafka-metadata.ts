@@ -6,21 +6,17 @@ import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
-import type { TailRecord } from '../../engine/storage/log-tail.ts';
 import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
-import { METADATA_VERSION } from '../../metadata/features.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { PartitionChangeRecord } from '../../metadata/records.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
-import { rowOf } from '../../metadata/topics.ts';
-import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import type { SingleRecord } from '../../metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
 import type { Voter } from '../../raft/voters.ts';
 import { stateError } from '../errors.ts';
-import { batchesOf, votersOf } from './kafka-log.ts';
+import { BROKER_COPY_FOLDER, batchesOf, logBatches, votersOf } from './kafka-log.ts';
 
 /** The first metadata.version whose records have everything that Quorate stores. */
 const LEAST_METADATA_VERSION = 17;
@@ -39,61 +35,51 @@ export interface KafkaMetadata {
   readonly isMigrating: boolean;
   /** The newest voters in snapshot and log; null: controller.quorum.voters has them. */
   readonly voters: readonly Voter[] | null;
-  /** From this offset on, each record in the log corresponds to exactly one of Quorate's. */
-  readonly tailStart: number;
+  /** The log ends within a transaction. */
+  readonly inTransaction: boolean;
 }
 
+type FoldedLog = Omit<KafkaMetadata, 'clusterId' | 'nodeId'>;
+
 /**
- * Throws STORAGE_STATE for a directory that is not a Kafka controller's, CORRUPT for bad bytes. `end`: the log is
- * ignored from there on.
+ * Reads the directory of a Kafka controller, or a broker's copy of the metadata. Throws STORAGE_STATE for another
+ * directory, CORRUPT for bad bytes.
  */
-export function readKafkaMetadata(disk: DiskReader, end: number = Number.POSITIVE_INFINITY): KafkaMetadata {
-  const properties = loadMetaProperties(disk);
+export function readKafkaMetadata(directory: DiskReader): KafkaMetadata {
+  const properties = loadMetaProperties(directory);
   if (properties === null) throw stateError('it has no meta.properties, so it is not formatted');
-  if (isMadeHere(disk)) {
+  if (isMadeHere(directory)) {
     const what = "it is the directory of one of Quorate's controllers, not of Kafka's";
     throw stateError(`${what}: to save its metadata, use quorate snapshot save`);
   }
-  const names = disk.list(LOG_DIRECTORY);
-  const snapshots = names.map(snapshotIdOf).filter((id) => id !== null);
-  const snapshotId = snapshots.sort((a, b) => a.offset - b.offset).at(-1) ?? null;
-  const segments = names.filter((name) => segmentBaseOffset(name) !== null);
-  if (snapshotId === null && segments.length === 0)
+  const copy = subReader(directory, BROKER_COPY_FOLDER);
+  const disk = copy.list(LOG_DIRECTORY).length > 0 ? copy : directory;
+  if (!disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
     throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
-  const fold = new KafkaFold();
-  if (snapshotId !== null) fold.snapshot(snapshotId, batchesOf(disk, snapshotPath(snapshotId), false));
-  for (const batch of logBatches(disk)) if (batch.endOffset <= end) fold.batch(batch);
+  const fold = foldSnapshot(disk, logBatches(disk).next().done === true);
+  for (const batch of logBatches(disk)) fold.batch(batch);
   const { clusterId, nodeId } = properties;
   return { clusterId, nodeId, ...fold.end() };
 }
 
-function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
-  const segments = disk.list(LOG_DIRECTORY).filter((name) => segmentBaseOffset(name) !== null);
-  for (const name of segments) yield* batchesOf(disk, `${LOG_DIRECTORY}/${name}`, name === segments.at(-1));
+/** Reads only what is known to be committed: the newest snapshot. Without one, the state is empty. Throws CORRUPT. */
+export function readCommittedKafkaMetadata(disk: DiskReader): FoldedLog {
+  return foldSnapshot(disk, false).end();
 }
 
-/** The records from `tailStart` on, with their offsets in Kafka's log. `metadataVersion`: the level at `tailStart`. */
-export function* readKafkaTail(
-  disk: DiskReader,
-  { tailStart, metadataVersion: first }: { readonly tailStart: number; readonly metadataVersion: number },
-): Generator<TailRecord> {
-  let [metadataVersion, isOpen] = [first, false];
-  for (const { baseOffset, endOffset, epoch, appendTimeMs, ...batch } of logBatches(disk)) {
-    if (endOffset <= tailStart) continue;
-    for (const [index, known] of batch.records.entries()) {
-      // Kafka's control records mean nothing here, but an empty record must take their offset.
-      const record = batch.control ? NO_OP : metadataRecordOf(known as KafkaRecord);
-      if (!('kind' in record)) throw new QuorateError('CORRUPT', `offset ${baseOffset + index}: ${record.name}`);
-      const mark = transactionMarkOf([record]);
-      isOpen ||= mark === 'begin';
-      yield { offset: baseOffset + index, epoch, appendTimeMs, metadataVersion, transactional: isOpen, record };
-      isOpen &&= mark === 'none' || mark === 'begin';
-      if (record.kind === 'FeatureLevel' && record.name === METADATA_VERSION) metadataVersion = record.level;
-    }
-  }
+/**
+ * A snapshot at offset 0 holds what `kafka-storage format` was told on this node. The log does not continue its
+ * metadata: the first leader writes its own. So only its voters count, unless `withFormatted` is set.
+ */
+function foldSnapshot(disk: DiskReader, withFormatted: boolean): KafkaFold {
+  const snapshots = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
+  const id = snapshots.sort((a, b) => a.offset - b.offset).at(-1);
+  const fold = new KafkaFold();
+  if (id === undefined) return fold;
+  const batches = batchesOf(disk, snapshotPath(id), false);
+  fold.snapshot(id, id.offset > 0 || withFormatted ? batches : [...batches].filter(({ control }) => control));
+  return fold;
 }
-
-const NO_OP = { kind: 'NoOp' } as const;
 
 /** Throws STORAGE_STATE if the metadata.version is too old, or the move from ZooKeeper is not finished. */
 export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
@@ -108,42 +94,31 @@ export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
 }
 
 /** Reads a single Kafka snapshot. Throws CORRUPT. */
-export function readKafkaSnapshot(disk: DiskReader, path: string): Omit<KafkaMetadata, 'clusterId' | 'nodeId'> {
+export function readKafkaSnapshot(disk: DiskReader, path: string): FoldedLog {
   const fold = new KafkaFold();
   const id = snapshotIdOf(path.slice(path.lastIndexOf('/') + 1));
   fold.snapshot(id ?? { offset: offset(0), epoch: epoch(0) }, batchesOf(disk, path, false));
   return fold.end();
 }
 
-/** Applies Kafka's batches to a state. Offsets in the state differ from Kafka's, because one of Kafka's records may become several. */
+/** Applies Kafka's batches to a state. */
 class KafkaFold {
   readonly #fold = new StateFold();
   #endOffset = 0;
   #epoch: Epoch = epoch(0);
   #lastAppendMs = 0;
-  #stateEnd = 0;
   #isMigrating = false;
   #voters: readonly Voter[] | null = null;
-  #tailStart = 0;
-  /** A record since `#tailStart` does not correspond to exactly one of Quorate's, or the metadata.version is not known yet. */
-  #hasForeign = true;
 
   snapshot(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
     for (const batch of batches) {
       this.#lastAppendMs = batch.appendTimeMs;
       if (batch.control) this.#control(batch.records);
-      else
-        this.#fold.snapshotRecords(
-          batch.records.flatMap((record) => this.#recordsOf(record)),
-          id.offset,
-        );
+      else this.#fold.snapshotRecords(this.#converted(batch.records), id.offset);
     }
     this.#fold.snapshotEnd(id.offset);
     this.#endOffset = id.offset;
-    this.#stateEnd = id.offset;
     this.#epoch = id.epoch;
-    this.#hasForeign = true;
-    this.#settle();
   }
 
   /** Applies the next batch of the log. Batches that the snapshot covers are ignored. */
@@ -158,75 +133,35 @@ class KafkaFold {
     this.#lastAppendMs = batch.appendTimeMs;
     if (batch.control) {
       this.#control(batch.records);
-      this.#settle();
       return;
     }
     // Here, marks of transactions need a batch of their own. Kafka puts them beside other records.
-    for (const record of batch.records)
-      for (const single of this.#recordsOf(record)) {
-        const [baseOffset, endOffset] = [offset(this.#stateEnd), offset(++this.#stateEnd)];
-        const { appendTimeMs } = batch;
-        this.#fold.batch({
-          baseOffset,
-          endOffset,
-          epoch: batch.epoch,
-          appendTimeMs,
-          metadataVersion: 0,
-          records: [single],
-        });
-      }
-    this.#settle();
+    const head = { epoch: batch.epoch, appendTimeMs: batch.appendTimeMs, metadataVersion: 0 };
+    for (const [index, record] of this.#converted(batch.records).entries()) {
+      const at = batch.baseOffset + index;
+      this.#fold.batch({ ...head, baseOffset: offset(at), endOffset: offset(at + 1), records: [record] });
+    }
   }
 
-  #control(records: readonly KafkaControlRecord[]): void {
-    const voters = votersOf(records);
-    if (voters === null) return;
-    this.#voters = voters;
-    this.#hasForeign = true;
-  }
-
-  /** A tail can begin here if no transaction is open, and the metadata.version is known. */
-  #settle(): void {
-    if (!this.#hasForeign || this.#fold.inTransaction) return;
-    this.#tailStart = this.#endOffset;
-    this.#hasForeign = this.#fold.state.features.levelOf(METADATA_VERSION) === 0;
-  }
-
-  end(): Omit<KafkaMetadata, 'clusterId' | 'nodeId'> {
-    const { state } = this.#fold;
+  end(): FoldedLog {
+    const { state, inTransaction } = this.#fold;
     return {
       state,
       end: { offset: offset(this.#endOffset), epoch: this.#epoch },
       lastAppendMs: this.#lastAppendMs,
       isMigrating: this.#isMigrating,
       voters: this.#voters,
-      tailStart: this.#tailStart,
+      inTransaction,
     };
   }
 
-  #recordsOf(record: KafkaRecord): readonly SingleRecord[] {
-    if (record.name === 'ZkMigrationStateRecord')
-      this.#isMigrating = MIGRATING_STATES.includes(record.fields.zkMigrationState);
-    const known = metadataRecordOf(record);
-    if ('kind' in known) return [known];
-    this.#hasForeign = true;
-    return clearedElrs(this.#fold.state, known.fields.topicName);
+  #control(records: readonly KafkaControlRecord[]): void {
+    this.#voters = votersOf(records) ?? this.#voters;
   }
-}
 
-/** Changes that clear the eligible leader replicas of partitions. `topicName`: only of this topic; empty: of all topics. */
-function clearedElrs(state: MetadataState, topicName: string): PartitionChangeRecord[] {
-  const named = state.topics.byName(topicName);
-  const topics = topicName === '' ? state.topics.all() : named === undefined ? [] : [named];
-  const unchanged = { isr: null, leader: null, replicas: null, removingReplicas: null, addingReplicas: null };
-  const changes: PartitionChangeRecord[] = [];
-  for (const topic of topics) {
-    for (let partition = 0; partition < topic.partitionCount; partition++) {
-      const row = rowOf(topic, partition);
-      if (state.partitions.elrOf(row).length + state.partitions.lastKnownElrOf(row).length === 0) continue;
-      const more = { leaderRecoveryState: null, directories: null, elr: [], lastKnownElr: [] };
-      changes.push({ kind: 'PartitionChange', topicId: topic.id, partition, ...unchanged, ...more });
-    }
+  #converted(records: readonly KafkaRecord[]): SingleRecord[] {
+    const migration = records.findLast((record) => record.name === 'ZkMigrationStateRecord');
+    if (migration !== undefined) this.#isMigrating = MIGRATING_STATES.includes(migration.fields.zkMigrationState);
+    return records.map(metadataRecordOf);
   }
-  return changes;
 }

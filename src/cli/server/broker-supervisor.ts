@@ -10,8 +10,9 @@ import type { KafkaBroker } from '../../config/kafka-broker.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { DevChild } from '../dev/dev-child.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
-import { BROKER_PROPERTIES, brokerHolder } from '../storage/broker-directories.ts';
+import { brokerHolder } from '../storage/broker-directories.ts';
 import type { BrokerCommand } from './kafka-program.ts';
+import { BROKER_PROPERTIES } from './node-layout.ts';
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 60_000;

@@ -1,5 +1,6 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
 import { once } from 'node:events';
+import { must } from '../../base/assert.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
 import { variableName } from '../../config/environment-names.ts';
@@ -7,6 +8,7 @@ import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts'
 import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import { thisMachine } from '../../config/surroundings.ts';
+import type { MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { bindError } from '../bind-error.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -16,6 +18,8 @@ import { type ControllerOptions, RUN, runController } from '../quorum/controller
 import { brokerHolder, formatBroker, formattedDirs } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
+import { LocalFiles } from './file-tree.ts';
+import { prepareGuardedBroker, refuseInterruptedMove } from './kafka-guard.ts';
 import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
 
 /** How long to wait for a broker whose supervisor was killed to end. */
@@ -38,16 +42,23 @@ async function run(context: CliContext, options: ControllerOptions): Promise<voi
     return runBroker(io, broker, program);
   }
   // Warnings about the configuration are printed when the controller starts.
-  const { dir } = nodeConfig(loadConfigOrDefault(options.config).config, options.nodeId ?? null);
+  const { dir, file } = nodeConfig(loadConfigOrDefault(options.config).config, options.nodeId ?? null);
+  const layout = { files: new LocalFiles(), home: broker.dirs[0], dir };
+  refuseInterruptedMove(layout, file);
   const identity = readIdentity(dir);
   // If the controller's directory is not formatted, `runController` formats it or says so.
   if (identity !== null) checkFormatted(broker, identity.clusterId, options);
   await checkUnused(io, broker);
+  const prepareBroker = (owner: MetaProperties): KafkaBroker => {
+    if (options.formatIfEmpty === true) formatBroker(broker, owner.clusterId, io.random);
+    return prepareGuardedBroker(layout, broker, owner, io.random);
+  };
+  // Kafka must be locked out before the controller can commit anything.
+  const prepared = identity === null ? null : prepareBroker(identity);
   return runController(context, options, (logger, controller) => {
-    const clusterId = readIdentity(dir)?.clusterId;
-    if (options.formatIfEmpty === true && clusterId !== undefined) formatBroker(broker, clusterId, io.random);
+    const guarded = prepared ?? prepareBroker(must(readIdentity(dir), 'a running controller is formatted'));
     const directories = broker.dirs.flatMap((one) => readIdentity(one)?.directoryId ?? []);
-    return new BrokerSupervisor(broker, program, logger, () =>
+    return new BrokerSupervisor(guarded, program, logger, () =>
       controller.noteBrokerEnded({ kind: 'processEnded', brokerId: broker.nodeId, directories }),
     );
   });

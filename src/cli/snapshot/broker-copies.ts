@@ -4,15 +4,13 @@ import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
-import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
 import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { missingSecrets } from '../../metadata/record-secrets.ts';
-import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
 import { caught, stateError, usageError } from '../errors.ts';
-import { checkLevel, type KafkaMetadata, readKafkaMetadata, readKafkaTail } from '../migration/kafka-metadata.ts';
+import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkDirectory } from '../new-file.ts';
 import { inDirectory } from '../storage/format-node.ts';
 import { textTable } from '../text-table.ts';
@@ -55,7 +53,7 @@ export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
     if (best === null || newestFirst(copy, best.newest) < 0) best = { newest: copy, metadata };
   }
   if (best === null) throw usageError('give the directory of at least one broker');
-  const { newest, metadata } = best;
+  const { metadata } = best;
   if (metadata.state.features.metadataVersion === 0)
     throw stateError('none of these brokers has ever received metadata: give other directories, or restore a backup');
   checkLevel(metadata);
@@ -63,7 +61,7 @@ export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
   return {
     ...best,
     all: all.sort(newestFirst),
-    inTransaction: inDirectory(newest.dir, (disk) => endsInTransaction(disk, metadata)),
+    inTransaction: metadata.inTransaction,
     missingBrokers: registered.filter((id) => !all.some(({ brokerId }) => brokerId === id)).sort((a, b) => a - b),
   };
 }
@@ -90,15 +88,6 @@ function summarize(dir: string, { nodeId, end, lastAppendMs, state }: KafkaMetad
 /** The order does not depend on the command line, so that all voters choose the same copy. */
 function newestFirst(a: BrokerCopy, b: BrokerCopy): number {
   return compareOffsetAndEpoch(b.end, a.end) || a.missingSecrets - b.missingSecrets || a.brokerId - b.brokerId;
-}
-
-function endsInTransaction(disk: DiskReader, { tailStart, state }: KafkaMetadata): boolean {
-  let isOpen = false;
-  for (const { record } of readKafkaTail(disk, { tailStart, metadataVersion: state.features.metadataVersion })) {
-    const mark = transactionMarkOf([record]);
-    if (mark !== 'none') isOpen = mark === 'begin';
-  }
-  return isOpen;
 }
 
 export function copiesTable({ all, newest }: BrokerCopies): string[] {

@@ -31,6 +31,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   const lines = new ChangeLines(log);
   const refusals = new Refusals(log);
   const heldBack = new HeldBack(log);
+  const registrationRate = new LogRate();
   return {
     submit(command, done, origin, parts) {
       const tellAndDone = (result: CommandResult): void => {
@@ -66,6 +67,8 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   };
 
   function tell(command: Command, result: CommandResult, origin: Origin): void {
+    if (command.kind === 'RegisterBroker' && result.kind === 'failed')
+      logRejectedRegistration(command.brokerId, result.failure, origin);
     const { changes: changesOf } = declarationOf(command.kind);
     if (changesOf === null) return;
     if (result.kind === 'failed') {
@@ -75,6 +78,14 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     const changes = changesOf(result.reply, command);
     lines.tell(command.kind, changes, origin);
     refusals.tell(command.kind, changes.items, origin);
+  }
+
+  /** A Kafka broker gets only the error code, so the reason is found nowhere else. */
+  function logRejectedRegistration(brokerId: number, { code, message }: Failure, origin: Origin): void {
+    const untold = PASSING.has(code) ? null : registrationRate.admit(performance.now());
+    if (untold === null) return;
+    const detail = { brokerId, code, reason: message, ...origin, ...(untold === 0 ? {} : { untold }) };
+    log('warn', 'broker-registration-rejected', detail);
   }
 }
 

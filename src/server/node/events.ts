@@ -14,6 +14,8 @@ export const LOG_EVENTS = {
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
+  'broker-registration-rejected':
+    'A broker could not register: its id, the error code and the reason. At most ten lines a second; `untold` counts the others.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',
   'broker-unfenced': 'A broker is active, or active again.',
   'broker-unregistered': 'A broker was removed from the cluster.',

@@ -2,18 +2,21 @@
 
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import { adoptedBase, lastEpochOf } from '../../../src/cli/migration/kafka-adoption.ts';
-import { writeLogForKafka } from '../../../src/cli/migration/kafka-controller.ts';
+import { adoptionRequest, lastEpochOf } from '../../../src/cli/migration/kafka-adoption.ts';
+import { writeForKafka, writeLogForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
+import { readAdoptable } from '../../../src/cli/server/adopt-node.ts';
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { loadQuorumState } from '../../../src/engine/storage/quorum-state-file.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
+import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { formattedOnly, META, topic, write } from './kafka-files.ts';
+import { adoptedNode, type Entry, kafkaVoter, segmentBytes, stateOf, writeKafkaFiles } from './kafka-log-files.ts';
 
 const LEVEL = 33;
 const VOTERS = [{ id: 3, directoryId: null, endpoints: [], kraftVersion: { min: 0, max: 1 } }];
@@ -57,17 +60,9 @@ function kafkaDirectory(batches: Batches = TWO_LEADERS): MemoryDisk {
 }
 
 function adopt(kafka: MemoryDisk): MemoryDisk {
-  const found = readKafkaMetadata(kafka);
   const disk = new MemoryDisk();
-  formatDirectory(disk, {
-    properties: { clusterId: 'the-cluster', nodeId: 3, directoryId: 'kNKVMSSPSBCWNs_EbeSDVA' as never },
-    bootstrapRecords: [{ kind: 'FeatureLevel', name: 'metadata.version', level: LEVEL }],
-    metadataVersion: LEVEL,
-    voters: VOTERS,
-    wallMs: 1,
-    base: adoptedBase(kafka, found),
-    lastEpoch: lastEpochOf(kafka, found),
-  });
+  const ids = { directoryId: 'kNKVMSSPSBCWNs_EbeSDVA' as never, wallMs: 1 };
+  formatDirectory(disk, adoptionRequest(kafka, readKafkaMetadata(kafka), adoptedNode(3), ids));
   return disk;
 }
 
@@ -79,10 +74,10 @@ test('the state is the same, each record keeps its place in the log, and no epoc
   expect([...after.state.topics.all()].map(({ name }) => name)).toEqual(['a', 'b']);
   const distance = 2 ** 20;
   expect(after.end).toEqual({ offset: before.end.offset + distance, epoch: before.end.epoch + 1000 });
-  // The snapshot has only what comes before the level is known: all behind it can still be cut.
+  // Kafka has no snapshot, so every record can still be truncated.
   expect(after.report).toMatchObject({
-    logStartOffset: distance + 2,
-    snapshotId: { offset: distance + 2, epoch: 1001 },
+    logStartOffset: distance,
+    snapshotId: { offset: distance, epoch: 1000 },
   });
   expect(loadQuorumState(disk)).toEqual({ leaderId: null, leaderEpoch: 2006, votedId: null, votedDirectoryId: null });
 });
@@ -98,18 +93,19 @@ test('and back: the same state at the same places, for static and for other vote
     const found = readKafkaMetadata(kafka);
     expect(imageHash(found.state)).toEqual(imageHash(state));
     expect([found.end, found.voters?.map(({ id }) => id)]).toEqual([end, voters?.map(({ id }) => id)]);
-    expect(lastEpochOf(kafka, found)).toBe(2007 + 2000);
+    expect(lastEpochOf(kafka, found)).toBe(3006 + 2000);
   }
 });
 
 test('back, with a transaction right behind the snapshot: it becomes part of it, because Kafka cannot read it there', () => {
   const records = [BEGIN, topic('b'), { kind: 'EndTransaction' }, { kind: 'NoOp' }] as const;
-  const disk = adopt(
-    kafkaDirectory([
-      [1, [SET_LEVEL]],
-      [1, records],
-    ]),
-  );
+  const adopted = kafkaDirectory([
+    [1, [SET_LEVEL]],
+    [1, records],
+  ]);
+  const state = stateOf(logOf(SET_LEVEL));
+  writeForKafka(adopted, { id: { offset: offset(1), epoch: epoch(1) }, state, lastContainedLogTimestampMs: 1 });
+  const disk = adopt(adopted);
   const { snapshotId } = foldDirectory(disk).report;
   const kafka = new MemoryDisk();
   writeLogForKafka(kafka, disk, null, VOTERS);
@@ -128,4 +124,83 @@ test('a controller that has a log, and has forgotten in which epoch it voted: is
   expect(
     lastEpochOf(new MemoryDisk(), { ...readKafkaMetadata(kafka), end: { offset: offset(0), epoch: epoch(0) } }),
   ).toBe(2000);
+});
+
+function logOf(...records: readonly Entry['record'][]): Entry[] {
+  return records.map((record) => ({ epoch: 1, record }));
+}
+
+function directoryWith(log: readonly Entry[], snapshotEnd = 0): MemoryDisk {
+  const disk = new MemoryDisk();
+  writeKafkaFiles(disk, 3, log, snapshotEnd);
+  return disk;
+}
+
+test('converts a record to the same bytes wherever the snapshot of a node ends', () => {
+  const log = logOf(SET_LEVEL, topic('a'), topic('b'), topic('c'));
+  const [long, short] = [1, 3].map((snapshotEnd) => {
+    const disk = adopt(directoryWith(log, snapshotEnd));
+    return disk.raw(`__cluster_metadata-0/${String(2 ** 20 + snapshotEnd).padStart(20, '0')}.log`);
+  }) as [Uint8Array, Uint8Array];
+  expect(long.subarray(-short.length)).toEqual(short);
+});
+
+test('keeps a ClearElrRecord and a VotersRecord in the log, where they can be truncated', () => {
+  const voters = { kind: 'Voters', voters: [1, 2, 3, 4].map(kafkaVoter), removed: [] } as const;
+  const log = logOf(SET_LEVEL, topic('a'), { kind: 'ClearElr', topicName: '' }, voters);
+  const found = foldDirectory(adopt(directoryWith(log, 2)));
+  expect([found.report.snapshotId?.offset, found.voters.length]).toEqual([2 ** 20 + 2, 4]);
+});
+
+test('ignores the metadata that a node was formatted with, unless its log is empty', () => {
+  const state = stateOf(logOf(SET_LEVEL, { kind: 'FeatureLevel', name: 'group.version', level: 1 }));
+  const levels = [logOf(SET_LEVEL), []].map((log) => {
+    const kafka = directoryWith(log);
+    const id = { offset: offset(0), epoch: epoch(0) };
+    writeForKafka(kafka, { id, state, lastContainedLogTimestampMs: 1, voters: [kafkaVoter(3)] });
+    const adopted = foldDirectory(adopt(kafka));
+    expect([adopted.state.features.levelOf('group.version'), adopted.voters.length]).toEqual([0, 1]);
+    return readKafkaMetadata(kafka).state.features.levelOf('group.version');
+  });
+  expect(levels).toEqual([0, 1]);
+});
+
+test("does not convert a log that Kafka has fetched from Quorate's controllers", () => {
+  const voters = { kind: 'Voters', voters: [1, 2, 2 ** 31 - 1 - 3].map(kafkaVoter), removed: [] } as const;
+  expect(foldDirectory(adopt(directoryWith(logOf(SET_LEVEL, voters), 2))).end.offset).toBe(0);
+});
+
+test('names the brokers that are too old, except those beside a controller', () => {
+  const broker = (brokerId: number, ...names: readonly string[]): SingleRecord => ({
+    kind: 'RegisterBroker',
+    brokerId,
+    incarnationId: 'kNKVMSSPSBCWNs_EbeSDVA' as never,
+    brokerEpoch: 1,
+    listeners: [],
+    features: ['metadata.version', ...names].map((name) => ({ name, minVersion: 0, maxVersion: LEVEL })),
+    rack: null,
+    fenced: false,
+    inControlledShutdown: false,
+    logDirs: [],
+    cordonedLogDirs: [],
+  });
+  const kafka = directoryWith(logOf(SET_LEVEL, broker(2), broker(7), broker(8, 'kraft.version')));
+  expect(() => readAdoptable(kafka, adoptedNode(3))).toThrow('would reject these at their next start: 7.');
+});
+
+test('ignores a torn batch that is followed by zeros', () => {
+  const kafka = directoryWith([]);
+  const bytes = segmentBytes(logOf(SET_LEVEL, topic('a'), topic('b')));
+  const torn = Buffer.concat([bytes.subarray(0, -10), new Uint8Array(4096)]);
+  write(kafka, '__cluster_metadata-0/00000000000000000000.log', torn);
+  expect(readKafkaMetadata(kafka).end.offset).toBe(2);
+});
+
+test('reads a delegation token whose lifetime ends after 2^53', () => {
+  const batch = new BatchWriter({ baseOffset: 0, epoch: 1, appendTimeMs: 1, control: false });
+  const late = [0x40, 0, 0, 0, 0, 0, 0, 1];
+  // Frame, type and version; owner, requester and no renewers; three times; the id and no tagged fields.
+  const value = [1, 10, 0, 2, 97, 2, 97, 1, ...new Uint8Array(8), ...late, ...late, 2, 97, 0];
+  batch.add((writer) => writer.data(Uint8Array.from(value)));
+  expect(readBatches(batch.finish())[0]?.records[0]?.fields).toMatchObject({ maxTimestamp: Number.MAX_SAFE_INTEGER });
 });

@@ -19,6 +19,9 @@ interface NodeAddress {
   readonly controller: number;
 }
 
+/** More lines for the file of a node. `dir`: a folder for that node. */
+type MoreLines = (id: number, dir: string) => readonly string[];
+
 export class CombinedNodes {
   readonly ids: readonly number[] = IDS;
   readonly #dir = mkdtempSync(join(tmpdir(), 'quorate-nodes-'));
@@ -27,11 +30,11 @@ export class CombinedNodes {
   readonly #processes = new Map<number, ChildProcess>();
 
   /** Uses the files of Kafka's own release. Only addresses, replication and settings for small brokers differ. */
-  static async create(): Promise<CombinedNodes> {
-    return new CombinedNodes(await freePorts(2 * IDS.length), await kafkaClassPath(KAFKA_VERSION));
+  static async create(more: MoreLines = () => []): Promise<CombinedNodes> {
+    return new CombinedNodes(await freePorts(2 * IDS.length), await kafkaClassPath(KAFKA_VERSION), more);
   }
 
-  private constructor(ports: readonly number[], classPath: string) {
+  private constructor(ports: readonly number[], classPath: string, more: MoreLines) {
     this.#classPath = classPath;
     this.#addresses = new Map(
       IDS.map((id, index) => {
@@ -57,6 +60,7 @@ export class CombinedNodes {
         'offsets.topic.num.partitions=3',
         'log.cleaner.dedupe.buffer.size=2097152',
         'group.initial.rebalance.delay.ms=0',
+        ...more(id, join(this.#dir, `node-${id}`)),
       ];
       writeFileSync(this.file(id), `${lines.join('\n')}\n`);
     }
@@ -64,6 +68,11 @@ export class CombinedNodes {
 
   get brokers(): string[] {
     return [...this.#addresses.values()].map(({ host, broker }) => `${host}:${broker}`);
+  }
+
+  controller(id: number): string {
+    const address = this.#addresses.get(id);
+    return `${address?.host}:${address?.controller}`;
   }
 
   file(id: number): string {
@@ -84,6 +93,17 @@ export class CombinedNodes {
 
   startByKafka(id: number): void {
     this.#spawn(id, 'java', [...JVM, '-cp', this.#classPath, 'kafka.Kafka', this.file(id)]);
+  }
+
+  /** Starts Kafka as a service script does, with a format first. Returns the output of a Kafka that has failed. */
+  async failToStartByKafka(id: number, clusterId: string): Promise<string> {
+    const java = [...JVM, '-cp', this.#classPath];
+    const format = ['format', '-t', clusterId, '-c', this.file(id), '--standalone', '--ignore-formatted'];
+    await run('java', [...java, 'kafka.tools.StorageTool', ...format]);
+    return run('java', [...java, 'kafka.Kafka', this.file(id)], { timeout: 120_000, killSignal: 'SIGKILL' }).then(
+      () => 'Kafka has ended without an error',
+      (failure: { readonly stdout: string; readonly stderr: string }) => failure.stdout + failure.stderr,
+    );
   }
 
   startByQuorate(id: number): void {

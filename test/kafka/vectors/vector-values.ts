@@ -48,6 +48,7 @@ function scalarOf(camelCase: string, type: ScalarName, index: number): unknown {
     case 'uint32':
       return number;
     case 'int64':
+    case 'timestamp':
       return number * 1_000_003;
     case 'float64':
       return number / 8;

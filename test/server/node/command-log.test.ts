@@ -152,3 +152,18 @@ test('command log: a client that is to wait for its quota: who, and how long', a
   for (let at = 0; at < 100; at++) measures.logged('client-held-back', { ...held, user: `more ${at}` });
   expect(measures.heldBack.series().at(-1)).toEqual([{ user: '(others)' }, 51]);
 });
+
+test('logs a rejected registration with its reason, but not one that was sent to a standby', async () => {
+  const lines: unknown[] = [];
+  const service = new FakeService();
+  const logged = withCommandLog(service, (level, event, detail) => void lines.push([level, event, detail]));
+  const reason = 'the cluster has kraft.version at level 1, this broker supports 0 to 0';
+  for (const code of ['NOT_CONTROLLER', 'UNSUPPORTED_VERSION'] as const) {
+    service.answer = () => ({ kind: 'failed', failure: failure(code, reason), leader: null });
+    const command = { kind: 'RegisterBroker', brokerId: 7 } as Command;
+    await new Promise<void>((resolve) => logged.submit(command, () => resolve(), ORIGIN));
+  }
+  expect(lines).toEqual([
+    ['warn', 'broker-registration-rejected', { brokerId: 7, code: 'UNSUPPORTED_VERSION', reason, ...ORIGIN }],
+  ]);
+});

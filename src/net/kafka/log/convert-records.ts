@@ -221,18 +221,10 @@ export function toKafka(kind: SingleKind): (record: SingleRecord) => object {
   return to as (record: SingleRecord) => object;
 }
 
-/** Records of Kafka without an equivalent in this log. */
-export type ForeignRecord = Extract<KafkaRecord, { name: 'ClearElrRecord' }>;
-
-/**
- * The equivalent of Kafka's record in any version that its controllers have written; a {@link ForeignRecord} is returned
- * unchanged. Throws a WireError for unknown numbers.
- */
-export function metadataRecordOf(record: KafkaRecord): SingleRecord | ForeignRecord {
+/** The equivalent of Kafka's record in any version that its controllers have written. Throws a WireError for unknown numbers. */
+export function metadataRecordOf(record: KafkaRecord): SingleRecord {
   const { name, fields } = record;
   switch (name) {
-    case 'ClearElrRecord':
-      return record;
     case 'FenceBrokerRecord':
     case 'UnfenceBrokerRecord': {
       const broker = { brokerId: fields.id, brokerEpoch: fields.epoch, fenced: name === 'FenceBrokerRecord' };

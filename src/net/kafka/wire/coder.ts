@@ -36,6 +36,12 @@ const FIXED = {
   int32: { leastBytes: 4, zero: 0, read: (from) => from.int32(), write: (to, value) => to.int32(value as number) },
   uint32: { leastBytes: 4, zero: 0, read: (from) => from.uint32(), write: (to, value) => to.uint32(value as number) },
   int64: { leastBytes: 8, zero: 0, read: (from) => from.int64(), write: (to, value) => to.int64(value as number) },
+  timestamp: {
+    leastBytes: 8,
+    zero: 0,
+    read: (from) => from.timestamp(),
+    write: (to, value) => to.int64(value as number),
+  },
   float64: {
     leastBytes: 8,
     zero: 0,

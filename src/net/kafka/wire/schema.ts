@@ -32,6 +32,8 @@ interface Scalars {
   readonly uint32: number;
   /** Within 2^53, or `MAX_INT64`. */
   readonly int64: number;
+  /** An int64 of milliseconds since 1970. A time beyond 2^53 is read as 2^53 − 1. */
+  readonly timestamp: number;
   readonly float64: number;
   readonly string: string;
   /** A string for people. If it is too long for Kafka it is cut, because the message that it explains must arrive. */

@@ -104,6 +104,7 @@ type Record struct {
 	//	*Record_EndTransaction
 	//	*Record_AbortTransaction
 	//	*Record_RemoveDelegationToken
+	//	*Record_ClearElr
 	//	*Record_Partitions
 	//	*Record_PartitionChanges
 	//	*Record_LeaderChange
@@ -342,6 +343,15 @@ func (x *Record) GetRemoveDelegationToken() *RemoveDelegationTokenRecord {
 	return nil
 }
 
+func (x *Record) GetClearElr() *ClearElrRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_ClearElr); ok {
+			return x.ClearElr
+		}
+	}
+	return nil
+}
+
 func (x *Record) GetPartitions() *PartitionsRecord {
 	if x != nil {
 		if x, ok := x.Kind.(*Record_Partitions); ok {
@@ -493,6 +503,10 @@ type Record_RemoveDelegationToken struct {
 	RemoveDelegationToken *RemoveDelegationTokenRecord `protobuf:"bytes,27,opt,name=remove_delegation_token,json=removeDelegationToken,proto3,oneof"`
 }
 
+type Record_ClearElr struct {
+	ClearElr *ClearElrRecord `protobuf:"bytes,29,opt,name=clear_elr,json=clearElr,proto3,oneof"`
+}
+
 type Record_Partitions struct {
 	Partitions *PartitionsRecord `protobuf:"bytes,40,opt,name=partitions,proto3,oneof"`
 }
@@ -562,6 +576,8 @@ func (*Record_EndTransaction) isRecord_Kind() {}
 func (*Record_AbortTransaction) isRecord_Kind() {}
 
 func (*Record_RemoveDelegationToken) isRecord_Kind() {}
+
+func (*Record_ClearElr) isRecord_Kind() {}
 
 func (*Record_Partitions) isRecord_Kind() {}
 
@@ -981,6 +997,53 @@ func (x *RemoveTopicRecord) GetTopicId() []byte {
 	return nil
 }
 
+// Clears the eligible leader replicas of partitions, and raises the partition epoch of each that had some. It occurs
+// only in a log that was adopted from Kafka's controllers.
+type ClearElrRecord struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty: all topics.
+	TopicName     string `protobuf:"bytes,1,opt,name=topic_name,json=topicName,proto3" json:"topic_name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClearElrRecord) Reset() {
+	*x = ClearElrRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClearElrRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClearElrRecord) ProtoMessage() {}
+
+func (x *ClearElrRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClearElrRecord.ProtoReflect.Descriptor instead.
+func (*ClearElrRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ClearElrRecord) GetTopicName() string {
+	if x != nil {
+		return x.TopicName
+	}
+	return ""
+}
+
 // One partition, whole.
 type PartitionRecord struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1007,7 +1070,7 @@ type PartitionRecord struct {
 
 func (x *PartitionRecord) Reset() {
 	*x = PartitionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	mi := &file_quorate_v1_records_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1019,7 +1082,7 @@ func (x *PartitionRecord) String() string {
 func (*PartitionRecord) ProtoMessage() {}
 
 func (x *PartitionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	mi := &file_quorate_v1_records_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1032,7 +1095,7 @@ func (x *PartitionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionRecord.ProtoReflect.Descriptor instead.
 func (*PartitionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{8}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *PartitionRecord) GetTopicId() []byte {
@@ -1148,7 +1211,7 @@ type PartitionChangeRecord struct {
 
 func (x *PartitionChangeRecord) Reset() {
 	*x = PartitionChangeRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[9]
+	mi := &file_quorate_v1_records_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1160,7 +1223,7 @@ func (x *PartitionChangeRecord) String() string {
 func (*PartitionChangeRecord) ProtoMessage() {}
 
 func (x *PartitionChangeRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[9]
+	mi := &file_quorate_v1_records_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1173,7 +1236,7 @@ func (x *PartitionChangeRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionChangeRecord.ProtoReflect.Descriptor instead.
 func (*PartitionChangeRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{9}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PartitionChangeRecord) GetTopicId() []byte {
@@ -1263,7 +1326,7 @@ type BrokerIds struct {
 
 func (x *BrokerIds) Reset() {
 	*x = BrokerIds{}
-	mi := &file_quorate_v1_records_proto_msgTypes[10]
+	mi := &file_quorate_v1_records_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1275,7 +1338,7 @@ func (x *BrokerIds) String() string {
 func (*BrokerIds) ProtoMessage() {}
 
 func (x *BrokerIds) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[10]
+	mi := &file_quorate_v1_records_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1288,7 +1351,7 @@ func (x *BrokerIds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerIds.ProtoReflect.Descriptor instead.
 func (*BrokerIds) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{10}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *BrokerIds) GetIds() []int32 {
@@ -1333,7 +1396,7 @@ type PartitionsRecord struct {
 
 func (x *PartitionsRecord) Reset() {
 	*x = PartitionsRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[11]
+	mi := &file_quorate_v1_records_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1345,7 +1408,7 @@ func (x *PartitionsRecord) String() string {
 func (*PartitionsRecord) ProtoMessage() {}
 
 func (x *PartitionsRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[11]
+	mi := &file_quorate_v1_records_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1358,7 +1421,7 @@ func (x *PartitionsRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionsRecord.ProtoReflect.Descriptor instead.
 func (*PartitionsRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{11}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PartitionsRecord) GetTopicId() []byte {
@@ -1477,7 +1540,7 @@ type PartitionChangesRecord struct {
 
 func (x *PartitionChangesRecord) Reset() {
 	*x = PartitionChangesRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[12]
+	mi := &file_quorate_v1_records_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1489,7 +1552,7 @@ func (x *PartitionChangesRecord) String() string {
 func (*PartitionChangesRecord) ProtoMessage() {}
 
 func (x *PartitionChangesRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[12]
+	mi := &file_quorate_v1_records_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1502,7 +1565,7 @@ func (x *PartitionChangesRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionChangesRecord.ProtoReflect.Descriptor instead.
 func (*PartitionChangesRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{12}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *PartitionChangesRecord) GetTopicIds() [][]byte {
@@ -1570,7 +1633,7 @@ type ConfigRecord struct {
 
 func (x *ConfigRecord) Reset() {
 	*x = ConfigRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[13]
+	mi := &file_quorate_v1_records_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1582,7 +1645,7 @@ func (x *ConfigRecord) String() string {
 func (*ConfigRecord) ProtoMessage() {}
 
 func (x *ConfigRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[13]
+	mi := &file_quorate_v1_records_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1595,7 +1658,7 @@ func (x *ConfigRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigRecord.ProtoReflect.Descriptor instead.
 func (*ConfigRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{13}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ConfigRecord) GetResourceType() uint32 {
@@ -1637,7 +1700,7 @@ type FeatureLevelRecord struct {
 
 func (x *FeatureLevelRecord) Reset() {
 	*x = FeatureLevelRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[14]
+	mi := &file_quorate_v1_records_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1649,7 +1712,7 @@ func (x *FeatureLevelRecord) String() string {
 func (*FeatureLevelRecord) ProtoMessage() {}
 
 func (x *FeatureLevelRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[14]
+	mi := &file_quorate_v1_records_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1662,7 +1725,7 @@ func (x *FeatureLevelRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FeatureLevelRecord.ProtoReflect.Descriptor instead.
 func (*FeatureLevelRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{14}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *FeatureLevelRecord) GetName() string {
@@ -1693,7 +1756,7 @@ type ProducerIdsRecord struct {
 
 func (x *ProducerIdsRecord) Reset() {
 	*x = ProducerIdsRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[15]
+	mi := &file_quorate_v1_records_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1705,7 +1768,7 @@ func (x *ProducerIdsRecord) String() string {
 func (*ProducerIdsRecord) ProtoMessage() {}
 
 func (x *ProducerIdsRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[15]
+	mi := &file_quorate_v1_records_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1718,7 +1781,7 @@ func (x *ProducerIdsRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProducerIdsRecord.ProtoReflect.Descriptor instead.
 func (*ProducerIdsRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{15}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ProducerIdsRecord) GetBrokerId() int32 {
@@ -1767,7 +1830,7 @@ type AccessControlEntryRecord struct {
 
 func (x *AccessControlEntryRecord) Reset() {
 	*x = AccessControlEntryRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[16]
+	mi := &file_quorate_v1_records_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1779,7 +1842,7 @@ func (x *AccessControlEntryRecord) String() string {
 func (*AccessControlEntryRecord) ProtoMessage() {}
 
 func (x *AccessControlEntryRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[16]
+	mi := &file_quorate_v1_records_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1792,7 +1855,7 @@ func (x *AccessControlEntryRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessControlEntryRecord.ProtoReflect.Descriptor instead.
 func (*AccessControlEntryRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{16}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *AccessControlEntryRecord) GetId() []byte {
@@ -1860,7 +1923,7 @@ type RemoveAccessControlEntryRecord struct {
 
 func (x *RemoveAccessControlEntryRecord) Reset() {
 	*x = RemoveAccessControlEntryRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[17]
+	mi := &file_quorate_v1_records_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1872,7 +1935,7 @@ func (x *RemoveAccessControlEntryRecord) String() string {
 func (*RemoveAccessControlEntryRecord) ProtoMessage() {}
 
 func (x *RemoveAccessControlEntryRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[17]
+	mi := &file_quorate_v1_records_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1885,7 +1948,7 @@ func (x *RemoveAccessControlEntryRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveAccessControlEntryRecord.ProtoReflect.Descriptor instead.
 func (*RemoveAccessControlEntryRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{17}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RemoveAccessControlEntryRecord) GetId() []byte {
@@ -1910,7 +1973,7 @@ type ClientQuotaRecord struct {
 
 func (x *ClientQuotaRecord) Reset() {
 	*x = ClientQuotaRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[18]
+	mi := &file_quorate_v1_records_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1922,7 +1985,7 @@ func (x *ClientQuotaRecord) String() string {
 func (*ClientQuotaRecord) ProtoMessage() {}
 
 func (x *ClientQuotaRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[18]
+	mi := &file_quorate_v1_records_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1935,7 +1998,7 @@ func (x *ClientQuotaRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientQuotaRecord.ProtoReflect.Descriptor instead.
 func (*ClientQuotaRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ClientQuotaRecord) GetEntity() []*ClientQuotaRecord_EntityPart {
@@ -1976,7 +2039,7 @@ type UserScramCredentialRecord struct {
 
 func (x *UserScramCredentialRecord) Reset() {
 	*x = UserScramCredentialRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[19]
+	mi := &file_quorate_v1_records_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1988,7 +2051,7 @@ func (x *UserScramCredentialRecord) String() string {
 func (*UserScramCredentialRecord) ProtoMessage() {}
 
 func (x *UserScramCredentialRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[19]
+	mi := &file_quorate_v1_records_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2001,7 +2064,7 @@ func (x *UserScramCredentialRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserScramCredentialRecord.ProtoReflect.Descriptor instead.
 func (*UserScramCredentialRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *UserScramCredentialRecord) GetName() string {
@@ -2056,7 +2119,7 @@ type RemoveUserScramCredentialRecord struct {
 
 func (x *RemoveUserScramCredentialRecord) Reset() {
 	*x = RemoveUserScramCredentialRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[20]
+	mi := &file_quorate_v1_records_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2068,7 +2131,7 @@ func (x *RemoveUserScramCredentialRecord) String() string {
 func (*RemoveUserScramCredentialRecord) ProtoMessage() {}
 
 func (x *RemoveUserScramCredentialRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[20]
+	mi := &file_quorate_v1_records_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2081,7 +2144,7 @@ func (x *RemoveUserScramCredentialRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveUserScramCredentialRecord.ProtoReflect.Descriptor instead.
 func (*RemoveUserScramCredentialRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{20}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *RemoveUserScramCredentialRecord) GetName() string {
@@ -2119,7 +2182,7 @@ type DelegationTokenRecord struct {
 
 func (x *DelegationTokenRecord) Reset() {
 	*x = DelegationTokenRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[21]
+	mi := &file_quorate_v1_records_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2131,7 +2194,7 @@ func (x *DelegationTokenRecord) String() string {
 func (*DelegationTokenRecord) ProtoMessage() {}
 
 func (x *DelegationTokenRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[21]
+	mi := &file_quorate_v1_records_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2144,7 +2207,7 @@ func (x *DelegationTokenRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationTokenRecord.ProtoReflect.Descriptor instead.
 func (*DelegationTokenRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{21}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *DelegationTokenRecord) GetTokenId() string {
@@ -2205,7 +2268,7 @@ type RemoveDelegationTokenRecord struct {
 
 func (x *RemoveDelegationTokenRecord) Reset() {
 	*x = RemoveDelegationTokenRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[22]
+	mi := &file_quorate_v1_records_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2217,7 +2280,7 @@ func (x *RemoveDelegationTokenRecord) String() string {
 func (*RemoveDelegationTokenRecord) ProtoMessage() {}
 
 func (x *RemoveDelegationTokenRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[22]
+	mi := &file_quorate_v1_records_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2230,7 +2293,7 @@ func (x *RemoveDelegationTokenRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDelegationTokenRecord.ProtoReflect.Descriptor instead.
 func (*RemoveDelegationTokenRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{22}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *RemoveDelegationTokenRecord) GetTokenId() string {
@@ -2248,7 +2311,7 @@ type NoOpRecord struct {
 
 func (x *NoOpRecord) Reset() {
 	*x = NoOpRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[23]
+	mi := &file_quorate_v1_records_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2260,7 +2323,7 @@ func (x *NoOpRecord) String() string {
 func (*NoOpRecord) ProtoMessage() {}
 
 func (x *NoOpRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[23]
+	mi := &file_quorate_v1_records_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2273,7 +2336,7 @@ func (x *NoOpRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoOpRecord.ProtoReflect.Descriptor instead.
 func (*NoOpRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{23}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{24}
 }
 
 type BeginTransactionRecord struct {
@@ -2285,7 +2348,7 @@ type BeginTransactionRecord struct {
 
 func (x *BeginTransactionRecord) Reset() {
 	*x = BeginTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[24]
+	mi := &file_quorate_v1_records_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2297,7 +2360,7 @@ func (x *BeginTransactionRecord) String() string {
 func (*BeginTransactionRecord) ProtoMessage() {}
 
 func (x *BeginTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[24]
+	mi := &file_quorate_v1_records_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2310,7 +2373,7 @@ func (x *BeginTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginTransactionRecord.ProtoReflect.Descriptor instead.
 func (*BeginTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{24}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *BeginTransactionRecord) GetName() string {
@@ -2328,7 +2391,7 @@ type EndTransactionRecord struct {
 
 func (x *EndTransactionRecord) Reset() {
 	*x = EndTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[25]
+	mi := &file_quorate_v1_records_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2340,7 +2403,7 @@ func (x *EndTransactionRecord) String() string {
 func (*EndTransactionRecord) ProtoMessage() {}
 
 func (x *EndTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[25]
+	mi := &file_quorate_v1_records_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2353,7 +2416,7 @@ func (x *EndTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndTransactionRecord.ProtoReflect.Descriptor instead.
 func (*EndTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{25}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{26}
 }
 
 type AbortTransactionRecord struct {
@@ -2365,7 +2428,7 @@ type AbortTransactionRecord struct {
 
 func (x *AbortTransactionRecord) Reset() {
 	*x = AbortTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[26]
+	mi := &file_quorate_v1_records_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2377,7 +2440,7 @@ func (x *AbortTransactionRecord) String() string {
 func (*AbortTransactionRecord) ProtoMessage() {}
 
 func (x *AbortTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[26]
+	mi := &file_quorate_v1_records_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2390,7 +2453,7 @@ func (x *AbortTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortTransactionRecord.ProtoReflect.Descriptor instead.
 func (*AbortTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{26}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *AbortTransactionRecord) GetReason() string {
@@ -2412,7 +2475,7 @@ type VoterKey struct {
 
 func (x *VoterKey) Reset() {
 	*x = VoterKey{}
-	mi := &file_quorate_v1_records_proto_msgTypes[27]
+	mi := &file_quorate_v1_records_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2424,7 +2487,7 @@ func (x *VoterKey) String() string {
 func (*VoterKey) ProtoMessage() {}
 
 func (x *VoterKey) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[27]
+	mi := &file_quorate_v1_records_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2437,7 +2500,7 @@ func (x *VoterKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VoterKey.ProtoReflect.Descriptor instead.
 func (*VoterKey) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{27}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *VoterKey) GetId() int32 {
@@ -2467,7 +2530,7 @@ type LeaderChangeRecord struct {
 
 func (x *LeaderChangeRecord) Reset() {
 	*x = LeaderChangeRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[28]
+	mi := &file_quorate_v1_records_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2479,7 +2542,7 @@ func (x *LeaderChangeRecord) String() string {
 func (*LeaderChangeRecord) ProtoMessage() {}
 
 func (x *LeaderChangeRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[28]
+	mi := &file_quorate_v1_records_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2492,7 +2555,7 @@ func (x *LeaderChangeRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderChangeRecord.ProtoReflect.Descriptor instead.
 func (*LeaderChangeRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{28}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *LeaderChangeRecord) GetLeaderId() int32 {
@@ -2531,7 +2594,7 @@ type SnapshotHeaderRecord struct {
 
 func (x *SnapshotHeaderRecord) Reset() {
 	*x = SnapshotHeaderRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[29]
+	mi := &file_quorate_v1_records_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2543,7 +2606,7 @@ func (x *SnapshotHeaderRecord) String() string {
 func (*SnapshotHeaderRecord) ProtoMessage() {}
 
 func (x *SnapshotHeaderRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[29]
+	mi := &file_quorate_v1_records_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2556,7 +2619,7 @@ func (x *SnapshotHeaderRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotHeaderRecord.ProtoReflect.Descriptor instead.
 func (*SnapshotHeaderRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{29}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *SnapshotHeaderRecord) GetLastContainedLogTimestampMs() uint64 {
@@ -2589,7 +2652,7 @@ type SnapshotFooterRecord struct {
 
 func (x *SnapshotFooterRecord) Reset() {
 	*x = SnapshotFooterRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[30]
+	mi := &file_quorate_v1_records_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2601,7 +2664,7 @@ func (x *SnapshotFooterRecord) String() string {
 func (*SnapshotFooterRecord) ProtoMessage() {}
 
 func (x *SnapshotFooterRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[30]
+	mi := &file_quorate_v1_records_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2614,7 +2677,7 @@ func (x *SnapshotFooterRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotFooterRecord.ProtoReflect.Descriptor instead.
 func (*SnapshotFooterRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{30}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{31}
 }
 
 type KRaftVersionRecord struct {
@@ -2626,7 +2689,7 @@ type KRaftVersionRecord struct {
 
 func (x *KRaftVersionRecord) Reset() {
 	*x = KRaftVersionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[31]
+	mi := &file_quorate_v1_records_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2638,7 +2701,7 @@ func (x *KRaftVersionRecord) String() string {
 func (*KRaftVersionRecord) ProtoMessage() {}
 
 func (x *KRaftVersionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[31]
+	mi := &file_quorate_v1_records_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2651,7 +2714,7 @@ func (x *KRaftVersionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KRaftVersionRecord.ProtoReflect.Descriptor instead.
 func (*KRaftVersionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{31}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *KRaftVersionRecord) GetKraftVersion() uint32 {
@@ -2673,7 +2736,7 @@ type VotersRecord struct {
 
 func (x *VotersRecord) Reset() {
 	*x = VotersRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[32]
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2685,7 +2748,7 @@ func (x *VotersRecord) String() string {
 func (*VotersRecord) ProtoMessage() {}
 
 func (x *VotersRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[32]
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2698,7 +2761,7 @@ func (x *VotersRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord.ProtoReflect.Descriptor instead.
 func (*VotersRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *VotersRecord) GetVoters() []*VotersRecord_Voter {
@@ -2729,7 +2792,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2741,7 +2804,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2797,7 +2860,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2809,7 +2872,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2858,7 +2921,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2870,7 +2933,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2883,7 +2946,7 @@ func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientQuotaRecord_EntityPart.ProtoReflect.Descriptor instead.
 func (*ClientQuotaRecord_EntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19, 0}
 }
 
 func (x *ClientQuotaRecord_EntityPart) GetType() uint32 {
@@ -2915,7 +2978,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2927,7 +2990,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2940,7 +3003,7 @@ func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord_Voter.ProtoReflect.Descriptor instead.
 func (*VotersRecord_Voter) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33, 0}
 }
 
 func (x *VotersRecord_Voter) GetId() int32 {
@@ -2990,7 +3053,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3002,7 +3065,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3015,7 +3078,7 @@ func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord_Endpoint.ProtoReflect.Descriptor instead.
 func (*VotersRecord_Endpoint) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32, 1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33, 1}
 }
 
 func (x *VotersRecord_Endpoint) GetName() string {
@@ -3046,7 +3109,7 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x18quorate/v1/records.proto\x12\n" +
 	"quorate.v1\"7\n" +
 	"\aRecords\x12,\n" +
-	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xf9\x10\n" +
+	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xb4\x11\n" +
 	"\x06Record\x12K\n" +
 	"\x0fregister_broker\x18\x01 \x01(\v2 .quorate.v1.RegisterBrokerRecordH\x00R\x0eregisterBroker\x12Q\n" +
 	"\x11unregister_broker\x18\x02 \x01(\v2\".quorate.v1.UnregisterBrokerRecordH\x00R\x10unregisterBroker\x12/\n" +
@@ -3069,7 +3132,8 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x11begin_transaction\x18\x18 \x01(\v2\".quorate.v1.BeginTransactionRecordH\x00R\x10beginTransaction\x12K\n" +
 	"\x0fend_transaction\x18\x19 \x01(\v2 .quorate.v1.EndTransactionRecordH\x00R\x0eendTransaction\x12Q\n" +
 	"\x11abort_transaction\x18\x1a \x01(\v2\".quorate.v1.AbortTransactionRecordH\x00R\x10abortTransaction\x12a\n" +
-	"\x17remove_delegation_token\x18\x1b \x01(\v2'.quorate.v1.RemoveDelegationTokenRecordH\x00R\x15removeDelegationToken\x12>\n" +
+	"\x17remove_delegation_token\x18\x1b \x01(\v2'.quorate.v1.RemoveDelegationTokenRecordH\x00R\x15removeDelegationToken\x129\n" +
+	"\tclear_elr\x18\x1d \x01(\v2\x1a.quorate.v1.ClearElrRecordH\x00R\bclearElr\x12>\n" +
 	"\n" +
 	"partitions\x18( \x01(\v2\x1c.quorate.v1.PartitionsRecordH\x00R\n" +
 	"partitions\x12Q\n" +
@@ -3121,7 +3185,10 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x19\n" +
 	"\btopic_id\x18\x02 \x01(\fR\atopicId\".\n" +
 	"\x11RemoveTopicRecord\x12\x19\n" +
-	"\btopic_id\x18\x01 \x01(\fR\atopicId\"\xac\x03\n" +
+	"\btopic_id\x18\x01 \x01(\fR\atopicId\"/\n" +
+	"\x0eClearElrRecord\x12\x1d\n" +
+	"\n" +
+	"topic_name\x18\x01 \x01(\tR\ttopicName\"\xac\x03\n" +
 	"\x0fPartitionRecord\x12\x19\n" +
 	"\btopic_id\x18\x01 \x01(\fR\atopicId\x12\x1c\n" +
 	"\tpartition\x18\x02 \x01(\rR\tpartition\x12\x1a\n" +
@@ -3305,7 +3372,7 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_records_proto_rawDescData
 }
 
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 38)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_quorate_v1_records_proto_goTypes = []any{
 	(*Records)(nil),                         // 0: quorate.v1.Records
 	(*Record)(nil),                          // 1: quorate.v1.Record
@@ -3315,89 +3382,91 @@ var file_quorate_v1_records_proto_goTypes = []any{
 	(*DirectoryIds)(nil),                    // 5: quorate.v1.DirectoryIds
 	(*TopicRecord)(nil),                     // 6: quorate.v1.TopicRecord
 	(*RemoveTopicRecord)(nil),               // 7: quorate.v1.RemoveTopicRecord
-	(*PartitionRecord)(nil),                 // 8: quorate.v1.PartitionRecord
-	(*PartitionChangeRecord)(nil),           // 9: quorate.v1.PartitionChangeRecord
-	(*BrokerIds)(nil),                       // 10: quorate.v1.BrokerIds
-	(*PartitionsRecord)(nil),                // 11: quorate.v1.PartitionsRecord
-	(*PartitionChangesRecord)(nil),          // 12: quorate.v1.PartitionChangesRecord
-	(*ConfigRecord)(nil),                    // 13: quorate.v1.ConfigRecord
-	(*FeatureLevelRecord)(nil),              // 14: quorate.v1.FeatureLevelRecord
-	(*ProducerIdsRecord)(nil),               // 15: quorate.v1.ProducerIdsRecord
-	(*AccessControlEntryRecord)(nil),        // 16: quorate.v1.AccessControlEntryRecord
-	(*RemoveAccessControlEntryRecord)(nil),  // 17: quorate.v1.RemoveAccessControlEntryRecord
-	(*ClientQuotaRecord)(nil),               // 18: quorate.v1.ClientQuotaRecord
-	(*UserScramCredentialRecord)(nil),       // 19: quorate.v1.UserScramCredentialRecord
-	(*RemoveUserScramCredentialRecord)(nil), // 20: quorate.v1.RemoveUserScramCredentialRecord
-	(*DelegationTokenRecord)(nil),           // 21: quorate.v1.DelegationTokenRecord
-	(*RemoveDelegationTokenRecord)(nil),     // 22: quorate.v1.RemoveDelegationTokenRecord
-	(*NoOpRecord)(nil),                      // 23: quorate.v1.NoOpRecord
-	(*BeginTransactionRecord)(nil),          // 24: quorate.v1.BeginTransactionRecord
-	(*EndTransactionRecord)(nil),            // 25: quorate.v1.EndTransactionRecord
-	(*AbortTransactionRecord)(nil),          // 26: quorate.v1.AbortTransactionRecord
-	(*VoterKey)(nil),                        // 27: quorate.v1.VoterKey
-	(*LeaderChangeRecord)(nil),              // 28: quorate.v1.LeaderChangeRecord
-	(*SnapshotHeaderRecord)(nil),            // 29: quorate.v1.SnapshotHeaderRecord
-	(*SnapshotFooterRecord)(nil),            // 30: quorate.v1.SnapshotFooterRecord
-	(*KRaftVersionRecord)(nil),              // 31: quorate.v1.KRaftVersionRecord
-	(*VotersRecord)(nil),                    // 32: quorate.v1.VotersRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 33: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 34: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 35: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 36: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 37: quorate.v1.VotersRecord.Endpoint
+	(*ClearElrRecord)(nil),                  // 8: quorate.v1.ClearElrRecord
+	(*PartitionRecord)(nil),                 // 9: quorate.v1.PartitionRecord
+	(*PartitionChangeRecord)(nil),           // 10: quorate.v1.PartitionChangeRecord
+	(*BrokerIds)(nil),                       // 11: quorate.v1.BrokerIds
+	(*PartitionsRecord)(nil),                // 12: quorate.v1.PartitionsRecord
+	(*PartitionChangesRecord)(nil),          // 13: quorate.v1.PartitionChangesRecord
+	(*ConfigRecord)(nil),                    // 14: quorate.v1.ConfigRecord
+	(*FeatureLevelRecord)(nil),              // 15: quorate.v1.FeatureLevelRecord
+	(*ProducerIdsRecord)(nil),               // 16: quorate.v1.ProducerIdsRecord
+	(*AccessControlEntryRecord)(nil),        // 17: quorate.v1.AccessControlEntryRecord
+	(*RemoveAccessControlEntryRecord)(nil),  // 18: quorate.v1.RemoveAccessControlEntryRecord
+	(*ClientQuotaRecord)(nil),               // 19: quorate.v1.ClientQuotaRecord
+	(*UserScramCredentialRecord)(nil),       // 20: quorate.v1.UserScramCredentialRecord
+	(*RemoveUserScramCredentialRecord)(nil), // 21: quorate.v1.RemoveUserScramCredentialRecord
+	(*DelegationTokenRecord)(nil),           // 22: quorate.v1.DelegationTokenRecord
+	(*RemoveDelegationTokenRecord)(nil),     // 23: quorate.v1.RemoveDelegationTokenRecord
+	(*NoOpRecord)(nil),                      // 24: quorate.v1.NoOpRecord
+	(*BeginTransactionRecord)(nil),          // 25: quorate.v1.BeginTransactionRecord
+	(*EndTransactionRecord)(nil),            // 26: quorate.v1.EndTransactionRecord
+	(*AbortTransactionRecord)(nil),          // 27: quorate.v1.AbortTransactionRecord
+	(*VoterKey)(nil),                        // 28: quorate.v1.VoterKey
+	(*LeaderChangeRecord)(nil),              // 29: quorate.v1.LeaderChangeRecord
+	(*SnapshotHeaderRecord)(nil),            // 30: quorate.v1.SnapshotHeaderRecord
+	(*SnapshotFooterRecord)(nil),            // 31: quorate.v1.SnapshotFooterRecord
+	(*KRaftVersionRecord)(nil),              // 32: quorate.v1.KRaftVersionRecord
+	(*VotersRecord)(nil),                    // 33: quorate.v1.VotersRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 34: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 35: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 36: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 37: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 38: quorate.v1.VotersRecord.Endpoint
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
 	1,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
 	2,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
 	3,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
 	6,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
-	8,  // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
-	13, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
-	9,  // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
+	9,  // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
+	14, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
+	10, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
 	7,  // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
-	21, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
-	19, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
-	14, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
-	18, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
-	15, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
+	22, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
+	20, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
+	15, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
+	19, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
+	16, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
 	4,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
-	16, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
-	17, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
-	23, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
-	20, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
-	24, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
-	25, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
-	26, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
-	22, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
-	11, // 22: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
-	12, // 23: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
-	28, // 24: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
-	29, // 25: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
-	30, // 26: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
-	31, // 27: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
-	32, // 28: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	33, // 29: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	34, // 30: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
-	5,  // 31: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
-	5,  // 32: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
-	10, // 33: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
-	10, // 34: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
-	10, // 35: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
-	10, // 36: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
-	5,  // 37: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
-	10, // 38: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
-	10, // 39: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	35, // 40: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
-	27, // 41: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
-	27, // 42: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	36, // 43: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
-	27, // 44: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
-	37, // 45: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	46, // [46:46] is the sub-list for method output_type
-	46, // [46:46] is the sub-list for method input_type
-	46, // [46:46] is the sub-list for extension type_name
-	46, // [46:46] is the sub-list for extension extendee
-	0,  // [0:46] is the sub-list for field type_name
+	17, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
+	18, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
+	24, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
+	21, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
+	25, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
+	26, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
+	27, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
+	23, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
+	8,  // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
+	12, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
+	13, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
+	29, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
+	30, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
+	31, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
+	32, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
+	33, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
+	34, // 30: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	35, // 31: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	5,  // 32: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
+	5,  // 33: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
+	11, // 34: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
+	11, // 35: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
+	11, // 36: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
+	11, // 37: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
+	5,  // 38: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
+	11, // 39: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
+	11, // 40: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
+	36, // 41: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	28, // 42: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
+	28, // 43: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
+	37, // 44: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	28, // 45: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
+	38, // 46: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	47, // [47:47] is the sub-list for method output_type
+	47, // [47:47] is the sub-list for method input_type
+	47, // [47:47] is the sub-list for extension type_name
+	47, // [47:47] is the sub-list for extension extendee
+	0,  // [0:47] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -3427,6 +3496,7 @@ func file_quorate_v1_records_proto_init() {
 		(*Record_EndTransaction)(nil),
 		(*Record_AbortTransaction)(nil),
 		(*Record_RemoveDelegationToken)(nil),
+		(*Record_ClearElr)(nil),
 		(*Record_Partitions)(nil),
 		(*Record_PartitionChanges)(nil),
 		(*Record_LeaderChange)(nil),
@@ -3437,23 +3507,23 @@ func file_quorate_v1_records_proto_init() {
 	}
 	file_quorate_v1_records_proto_msgTypes[2].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[4].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[9].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[13].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[15].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[18].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[24].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[26].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[10].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[14].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[16].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[19].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[25].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[29].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[35].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[28].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[30].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[36].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[37].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   38,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

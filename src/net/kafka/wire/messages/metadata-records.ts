@@ -86,8 +86,8 @@ export const DelegationTokenRecord = {
     requester: 'string',
     renewers: '[]string',
     issueTimestamp: 'int64',
-    maxTimestamp: 'int64',
-    expirationTimestamp: 'int64',
+    maxTimestamp: 'timestamp',
+    expirationTimestamp: 'timestamp',
     tokenId: 'string',
   },
 } as const;

@@ -1,0 +1,162 @@
+/**
+ * Moves a node's files from Kafka's controller to Quorate's. It may be interrupted at any step, and run again.
+ *
+ * Invariants:
+ * 1. Kafka's log leaves its place only behind the guard, and is never changed.
+ * 2. Quorate's controller cannot start before all its files are durable: `bootstrap.checkpoint` is moved in last.
+ */
+import { join } from 'node:path';
+import type { Random } from '../../base/random.ts';
+import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
+import type { Disk } from '../../engine/storage/disk.ts';
+import { formatDirectory } from '../../engine/storage/format.ts';
+import {
+  BOOTSTRAP_CHECKPOINT,
+  LOCK_FILE,
+  LOG_DIRECTORY,
+  META_PROPERTIES,
+  QUORUM_STATE,
+} from '../../engine/storage/layout.ts';
+import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
+import { formatQuorumState, INITIAL_QUORUM_STATE, loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
+import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { KRAFT_VERSION } from '../../metadata/features.ts';
+import { stateError } from '../errors.ts';
+import { type AdoptedNode, adoptionRequest, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
+import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { newDirectoryId } from '../storage/format-plan.ts';
+import { copy, exists, makeFolder, move, readFile, remove, writeFile } from './file-tree.ts';
+import { guardState, setGuard } from './kafka-guard.ts';
+import {
+  BROKER_PROPERTIES,
+  flushLayout,
+  HAND_BACK_EPOCH,
+  hasIdentity,
+  KAFKA_FOLDER,
+  kafkaLogOf,
+  type NodeLayout,
+  QUORATE_FOLDER,
+  STAGING_FOLDER,
+} from './node-layout.ts';
+
+/** Whether Quorate's controller can start on this node. */
+export function hasQuorateController(layout: NodeLayout): boolean {
+  const { files, home, dir } = layout;
+  if (!hasIdentity(files, dir)) return false;
+  if (home === dir) return guardState(layout) === null && isMadeHere(subReader(files, dir));
+  return guardState(layout) !== 'adopting' || exists(files, join(dir, BOOTSTRAP_CHECKPOINT));
+}
+
+/** The directory with the metadata of Kafka's controller that is still to be adopted; null: there is none. */
+export function kafkaMetadataIn(layout: NodeLayout): string | null {
+  const { files, home, dir } = layout;
+  if (hasQuorateController(layout) || guardState(layout) === 'adopted') return null;
+  const kept = join(dir, KAFKA_FOLDER);
+  if (exists(files, join(kept, LOG_DIRECTORY))) return kept;
+  // Beside the file that this program writes for a broker, the log is the broker's copy.
+  return exists(files, kafkaLogOf(layout)) && !exists(files, join(home, BROKER_PROPERTIES)) ? home : null;
+}
+
+/** Reads Kafka's metadata, and throws if Quorate cannot go on with it. */
+export function readAdoptable(disk: Disk, node: AdoptedNode): KafkaMetadata {
+  const found = readKafkaMetadata(disk);
+  // A controller without any metadata is only behind the others.
+  if (found.state.features.metadataVersion > 0) checkLevel(found);
+  lastEpochOf(disk, found);
+  checkBrokers(found, node);
+  return found;
+}
+
+/** Quorate runs at kraft.version 1. Brokers beside a controller are exempt: `quorate server` checks their release. */
+function checkBrokers({ state, voters }: KafkaMetadata, { nodeId, controllers }: AdoptedNode): void {
+  const exempt = new Set([nodeId, ...(voters ?? controllers).map(({ id }) => id)]);
+  const rejected = state.brokers
+    .all()
+    .filter(({ features }) => !features.some(({ name, maxVersion }) => name === KRAFT_VERSION && maxVersion >= 1))
+    .flatMap(({ brokerId }) => (exempt.has(brokerId) ? [] : [brokerId]));
+  if (rejected.length === 0) return;
+  const what = `Quorate needs brokers of Kafka 3.9 or newer, and would reject these at their next start: ${rejected.join(', ')}`;
+  throw stateError(`${what}. While Kafka's controllers run, upgrade and restart them, or unregister them`);
+}
+
+export interface AdoptionContext {
+  readonly node: AdoptedNode;
+  readonly random: Random;
+  readonly wallMs: number;
+  /** Throws if Kafka runs on this node. */
+  readonly checkStopped: () => void;
+}
+
+/** Does the steps that are still missing. The node must have something to adopt, or be adopted already. */
+export function adoptNode(layout: NodeLayout, context: AdoptionContext): void {
+  const { files, home, dir } = layout;
+  flushLayout(layout);
+  if (!hasQuorateController(layout)) {
+    setGuard(layout, 'adopting');
+    // Kafka may have been started since the command began.
+    context.checkStopped();
+    keepKafkaLog(layout);
+    const staging = join(dir, STAGING_FOLDER);
+    remove(files, staging);
+    makeFolder(files, staging);
+    writeController(layout, staging, context);
+    install(layout, staging);
+  }
+  remove(files, join(dir, STAGING_FOLDER));
+  if (home !== dir) setGuard(layout, 'adopted');
+}
+
+function keepKafkaLog(layout: NodeLayout): void {
+  const { files, home, dir } = layout;
+  const kept = join(dir, KAFKA_FOLDER);
+  if (!exists(files, join(kept, LOG_DIRECTORY))) {
+    makeFolder(files, dir);
+    makeFolder(files, kept);
+    remove(files, join(kept, META_PROPERTIES));
+    copy(files, join(home, META_PROPERTIES), join(kept, META_PROPERTIES));
+    move(files, kafkaLogOf(layout), join(kept, LOG_DIRECTORY));
+  }
+  if (home === dir) return;
+  // Kafka locks its directories seconds after it has passed the guard. Such a process must not create an empty log.
+  remove(files, kafkaLogOf(layout));
+  writeFile(files, kafkaLogOf(layout), '');
+}
+
+function writeController(layout: NodeLayout, staging: string, { node, random, wallMs }: AdoptionContext): void {
+  const { files, dir } = layout;
+  const [kafka, staged] = [subDisk(files, join(dir, KAFKA_FOLDER)), subDisk(files, staging)];
+  const found = readKafkaMetadata(kafka);
+  if (!isUnusedHandBack(layout, kafka, found)) {
+    formatDirectory(staged, adoptionRequest(kafka, found, node, { directoryId: newDirectoryId(random), wallMs }));
+    return;
+  }
+  const kept = join(dir, QUORATE_FOLDER);
+  for (const name of files.list(kept).filter((each) => each !== HAND_BACK_EPOCH && each !== LOCK_FILE))
+    copy(files, join(kept, name), join(staging, name));
+  // The node may have voted for a leader of Kafka, whose records must not outrank those that Quorate writes next.
+  const leaderEpoch = lastEpochOf(kafka, found);
+  if (leaderEpoch > (loadQuorumState(staged)?.leaderEpoch ?? 0))
+    staged.runSync(replaceFileOps(QUORUM_STATE, formatQuorumState({ ...INITIAL_QUORUM_STATE, leaderEpoch })));
+}
+
+/**
+ * Whether the node was handed back, but has no record from a leader of Kafka. It then gets Quorate's kept files back.
+ * A converted log would have higher epochs, and would replace what the other nodes have committed since.
+ */
+export function isUnusedHandBack({ files, dir }: NodeLayout, kafka: Disk, found: KafkaMetadata): boolean {
+  const kept = join(dir, QUORATE_FOLDER);
+  const firstKafkaEpoch = readFile(files, join(kept, HAND_BACK_EPOCH));
+  const identity = firstKafkaEpoch === null ? null : loadMetaProperties(subReader(files, kept));
+  if (firstKafkaEpoch === null || identity?.clusterId !== found.clusterId) return false;
+  if (isFetchedFromQuorate(kafka, found))
+    return found.voters?.some(({ directoryId }) => directoryId === identity.directoryId) === true;
+  return found.end.epoch < Number(new TextDecoder().decode(firstKafkaEpoch));
+}
+
+/** Files are replaced in one step. Without `meta.properties`, a service script would format the directory anew. */
+function install({ files, dir }: NodeLayout, staging: string): void {
+  remove(files, join(dir, LOG_DIRECTORY));
+  const last = [META_PROPERTIES, BOOTSTRAP_CHECKPOINT];
+  for (const name of [...files.list(staging).filter((each) => !last.includes(each)), ...last])
+    move(files, join(staging, name), join(dir, name));
+}
