@@ -8,6 +8,7 @@ import { type Failure, failure } from '../base/error.ts';
 import type { Uuid } from '../base/uuid.ts';
 import { MAX_REPLICAS } from '../metadata/isr-mask.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
+import { isRestored } from '../metadata/restored-partitions.ts';
 import type { Topic } from '../metadata/topics.ts';
 import type {
   AlterPartitionReassignmentsCommand,
@@ -81,6 +82,10 @@ class Reassignment {
     const partition = findPartition(this.#decision.state, topic, index);
     if ('code' in partition) return partition;
     const name = `${topic.name}-${index}`;
+    if (isRestored(partition)) {
+      const message = `partition ${name} has had no leader since a restore; elect one first (quorate partitions explain ${name})`;
+      return failure('INVALID_REPLICA_ASSIGNMENT', message);
+    }
     const goal = replicas === null ? this.#cancelled(name, topic, partition) : this.#begun(name, partition, replicas);
     if ('code' in goal) return goal;
     const change = buildPartitionChange(

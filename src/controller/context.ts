@@ -5,6 +5,7 @@ import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { BrokerReturns } from './broker-returns.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
 import type { CrashDetector } from './crash-detector.ts';
+import type { LogEndReports } from './log-end-reports.ts';
 import type { MutationQuotas } from './mutation-quotas.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
@@ -21,6 +22,7 @@ export interface ControllerContext {
   readonly returns: BrokerReturns;
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
+  readonly logEnds: LogEndReports;
   /** Asks consensus. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */

@@ -45,12 +45,15 @@ import { describeClientQuotas, describeScramCredentials } from './describe-users
 import { electLeaders } from './elect-leaders.ts';
 import { explain } from './explain.ts';
 import { listPartitionReassignments } from './list-partition-reassignments.ts';
+import { LogEndElections } from './log-end-elections.ts';
+import { LogEndReports, type LogEndRequest, type LogEndResult } from './log-end-reports.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
 import type { ControllerOptions } from './options.ts';
 import { answer, failed, type Now, type Outcome, type TickOutcome } from './outcome.ts';
 import { PeriodicWork } from './periodic-work.ts';
 import { registerBroker } from './register-broker.ts';
 import { TokenHmacs } from './token-hmacs.ts';
+import { canRequestLogEnds } from './topic-settings.ts';
 import { unregisterBroker } from './unregister-broker.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './update-features.ts';
 
@@ -87,6 +90,7 @@ export class Controller {
   readonly #context: ControllerContext;
   /** null while another node is the active controller. */
   #periodic: PeriodicWork | null = null;
+  #logEndElections: LogEndElections | null = null;
 
   constructor(
     state: MetadataState,
@@ -98,7 +102,14 @@ export class Controller {
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
-    const parts = { sessions, crashes, returns: new BrokerReturns(options), mutations, tokenHmacs: new TokenHmacs() };
+    const parts = {
+      sessions,
+      crashes,
+      returns: new BrokerReturns(options),
+      mutations,
+      tokenHmacs: new TokenHmacs(),
+      logEnds: new LogEndReports(),
+    };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
   }
 
@@ -116,6 +127,7 @@ export class Controller {
     );
     this.#context.crashes.activate(state.brokers, now.monotonicMs);
     this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
+    this.#logEndElections = new LogEndElections(this.#context, now.monotonicMs);
     const batches: (readonly MetadataRecord[])[] = [];
     if (openTransaction) {
       batches.push([{ kind: 'AbortTransaction', reason: 'the controller that began it lost the leadership' }]);
@@ -143,6 +155,8 @@ export class Controller {
     this.#context.crashes.deactivate();
     this.#context.returns.clear();
     this.#context.mutations.clear();
+    this.#logEndElections = null;
+    this.#context.logEnds.clear();
   }
 
   /**
@@ -209,17 +223,39 @@ export class Controller {
   /** Notes that records were appended, so no no-op record is due for a while. */
   noteAppend(now: Now): void {
     this.#periodic?.noteAppend(now.monotonicMs);
+    this.#logEndElections?.noteChange(now.monotonicMs);
+  }
+
+  /** The requests for log ends that the caller must send. It passes each result to {@link noteLogEnds}. */
+  takeLogEndRequests(): readonly LogEndRequest[] {
+    return this.#context.logEnds.takeRequests();
+  }
+
+  /** `results`: one for each partition of the request. */
+  noteLogEnds(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
+    this.#context.logEnds.complete(request, results, nowMs);
+    this.#logEndElections?.noteChange(nowMs);
+  }
+
+  /** Requests the log ends that an unclean election needs. The result tells when they are there; null: none is needed. */
+  refreshLogEnds(nowMs: number): (() => boolean) | null {
+    if (this.#context.state.partitions.leaderless === 0 || !canRequestLogEnds(this.#context)) return null;
+    return this.#logEndElections?.refresh(nowMs) ?? null;
   }
 
   /** When {@link tick} has something to do, on the monotonic clock; Infinity while not active. */
   nextDeadlineMs(): number {
-    return this.#periodic?.nextDeadlineMs() ?? Number.POSITIVE_INFINITY;
+    const never = Number.POSITIVE_INFINITY;
+    return Math.min(this.#periodic?.nextDeadlineMs() ?? never, this.#logEndElections?.nextDeadlineMs ?? never);
   }
 
   /** Does one unit of periodic work that is due, or returns null. Call it again until the next deadline is in the future. */
   tick(now: Now, nextOffset: number): TickOutcome | null {
     const periodic = must(this.#periodic, 'only the active controller ticks');
-    return periodic.tick(this.#decision(now, nextOffset));
+    const decision = this.#decision(now, nextOffset);
+    const elections = this.#logEndElections;
+    const isDue = elections !== null && elections.nextDeadlineMs <= now.monotonicMs;
+    return periodic.tick(decision) ?? (isDue ? elections.tick(decision) : null);
   }
 
   #inquiry(now: Now): Inquiry {
@@ -236,6 +272,7 @@ export class Controller {
       returns,
       mutations,
       tokenHmacs,
+      logEnds,
       otherControllers,
       isController,
     } = this.#context;
@@ -248,6 +285,7 @@ export class Controller {
       returns,
       mutations,
       tokenHmacs,
+      logEnds,
       otherControllers,
       isController,
       now,

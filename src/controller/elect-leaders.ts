@@ -1,17 +1,18 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 import { type Failure, failure } from '../base/error.ts';
 import { compareText } from '../base/text-order.ts';
+import { isRestored } from '../metadata/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../metadata/topics.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../schema/commands/commands.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
+import { designateLeader, replicaLogs, uncleanLeader } from './log-end-choice.ts';
 import { partitionAt } from './lookups.ts';
 import { failed, type Outcome, type Steps, unit } from './outcome.ts';
-import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { RowElections } from './row-elections.ts';
 import { lastBatch, leaderless, ledByOthers, visitRows } from './row-scan.ts';
-import { rulesFor } from './topic-settings.ts';
+import { canRequestLogEnds } from './topic-settings.ts';
 
 type Election = ElectLeadersReply['partitions'][number];
 
@@ -37,6 +38,7 @@ class LeaderElections {
   readonly #type: ElectionType;
   readonly #builder: BatchBuilder;
   readonly #elections: RowElections;
+  readonly #acceptable: AcceptableReplicas;
 
   constructor(decision: Decision, type: ElectionType) {
     this.#decision = decision;
@@ -45,6 +47,7 @@ class LeaderElections {
     const election = type === 'PREFERRED' ? type : 'UNCLEAN';
     const plan = { changed: null, leaving: -1, unclean: false, election } as const;
     this.#elections = new RowElections(decision, plan, this.#builder);
+    this.#acceptable = new AcceptableReplicas(decision.state, null);
   }
 
   *named(partitions: NonNullable<ElectLeadersCommand['partitions']>): Steps {
@@ -78,7 +81,11 @@ class LeaderElections {
         const topic = topics.byNumber(partitions.topicNumberOf(row));
         if (topic === undefined) continue;
         const partition = partitionOf(topic, row);
-        this.results.push({ topic: topic.name, partition, failure: this.#elect(row, `${topic.name}-${partition}`) });
+        this.results.push({
+          topic: topic.name,
+          partition,
+          failure: this.#elect(topic, row, `${topic.name}-${partition}`),
+        });
       }
     };
     const search = this.#type === 'UNCLEAN' ? leaderless(partitions, VISIT_COST) : ledByOthers(partitions, VISIT_COST);
@@ -93,7 +100,7 @@ class LeaderElections {
     if (row < 0) return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topicName}' has no partition ${partition}`);
     const name = `${topicName}-${partition}`;
     if (this.#isNeeded(row)) {
-      return this.#type === 'DESIGNATED' ? this.#designate(topic, row, name, leader) : this.#elect(row, name);
+      return this.#type === 'DESIGNATED' ? this.#designate(topic, row, name, leader) : this.#elect(topic, row, name);
     }
     const leads = this.#decision.state.partitions.leaderOf(row);
     const why = this.#type === 'PREFERRED' ? 'the preferred replica leads already' : `broker ${leads} leads`;
@@ -110,13 +117,13 @@ class LeaderElections {
       const message = `partition ${name}: ${leader === undefined ? 'nobody is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
       return failure('INVALID_REQUEST', message);
     }
-    const { accepts } = new AcceptableReplicas(state, null);
+    const { accepts } = this.#acceptable;
     if (!accepts(leader, directory)) {
       const message = `partition ${name}: broker ${leader} is not active, or its directory is not online`;
       return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', message);
     }
-    const rules = rulesFor(this.#decision, topic.name, (brokerId) => brokerId === leader);
-    const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
+    const logs = replicaLogs(this.#decision, partition, accepts);
+    const change = designateLeader(this.#decision, topic.name, partition, leader, logs);
     if (change !== null) this.#builder.addChange(change);
     return null;
   }
@@ -127,7 +134,12 @@ class LeaderElections {
     return this.#type === 'PREFERRED' ? leader !== partitions.replicaAt(row, 0) : leader < 0;
   }
 
-  #elect(row: number, name: string): Failure | null {
+  #elect(topic: Topic, row: number, name: string): Failure | null {
+    const partition = this.#type === 'UNCLEAN' ? partitionAt(this.#decision.state, topic, row) : null;
+    if (partition !== null && (isRestored(partition) || canRequestLogEnds(this.#decision))) {
+      const leader = uncleanLeader(partition, replicaLogs(this.#decision, partition, this.#acceptable.accepts));
+      return leader === null ? this.#unavailable(row, name) : this.#designate(topic, row, name, leader);
+    }
     // A change without a new leader may complete a reassignment.
     const before = this.#builder.elected;
     this.#elections.decideRow(row);

@@ -2,7 +2,9 @@
  * Explains why a partition has no leader or too few in-sync replicas, which replicas could lead it, and what an election
  * would do. The latter comes from the code that decides elections.
  */
+import { electionLoss, type ReplicaLog } from '../metadata/log-end.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
+import { isRestored } from '../metadata/restored-partitions.ts';
 import type { Topic } from '../metadata/topics.ts';
 import type {
   ElectionForecast,
@@ -14,9 +16,10 @@ import type {
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import type { Inquiry } from './context.ts';
 import { counted, fencingOf } from './explain-broker.ts';
+import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 import { partitionAt } from './lookups.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
-import { neededInSync, rulesFor } from './topic-settings.ts';
+import { canRequestLogEnds, neededInSync, rulesFor } from './topic-settings.ts';
 
 /** Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`: include the cause. */
 type WhyAway = (brokerId: number, inFull?: true) => string | null;
@@ -35,33 +38,88 @@ export function explainPartition(context: Inquiry, topic: Topic, row: number): P
     const isOnline = directory === undefined || rules.isAcceptable(brokerId, directory);
     return isOnline ? null : 'has lost the log directory of this replica';
   };
-  const replicas = partition.replicas.map((brokerId) => explainReplica(partition, brokerId, whyAway(brokerId)));
+  const logs = replicaLogs(context, partition, rules.isAcceptable);
+  const replicas = logs.map((log) => explainReplica(context, partition, log, whyAway(log.brokerId)));
+  const name = `${topic.name}-${partition.partition}`;
   return {
     topic: topic.name,
     partition: partition.partition,
-    ...explainState(`${topic.name}-${partition.partition}`, partition, needed, replicas, whyAway),
+    ...explainState(name, partition, needed, replicas, whyAway),
+    ...(isRestored(partition) && explainRestored(context, partition, logs)),
     replicas,
     preferredElection: preferredElection(partition, rules, whyAway),
-    uncleanElection: uncleanElection(partition, rules, replicas),
+    uncleanElection: uncleanElection(partition, rules, logs),
   };
 }
 
-function explainReplica(partition: PartitionRecord, brokerId: number, away: string | null): ReplicaExplanation {
+function explainReplica(
+  context: Inquiry,
+  partition: PartitionRecord,
+  { brokerId, logEnd }: ReplicaLog,
+  away: string | null,
+): ReplicaExplanation {
   const standing = standingOf(partition, brokerId);
+  const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
+  const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
+  const report = isUnknown ? ` Its log end is not known: ${whyNoReport(context, partition, brokerId)}.` : '';
+  return { brokerId, standing, isAvailable: away === null, words: role + report, ...(logEnd !== null && { logEnd }) };
+}
+
+function whyNoReport({ state, logEnds, isActive }: Inquiry, partition: PartitionRecord, brokerId: number): string {
+  if (!isActive) return 'only the active controller asks the brokers';
+  const broker = state.brokers.get(brokerId);
+  return (broker && logEnds.get(partition, broker)?.failure?.reason) ?? 'the controller is asking for it';
+}
+
+function restoredText(
+  { lastKnownElr, removingReplicas }: PartitionRecord,
+  brokerId: number,
+  away: string | null,
+): string {
+  const now = away === null ? '.' : `. It ${away}.`;
+  if (lastKnownElr.includes(brokerId)) return `Was in sync in the restored metadata${now}`;
+  if (removingReplicas.includes(brokerId)) return `Listed in case the partition was moved to it${now}`;
+  return `Was out of sync in the restored metadata${now}`;
+}
+
+function explainRestored(
+  context: Inquiry,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+): Pick<Explanation<string>, 'reason' | 'remedy'> {
+  const reason = 'Its metadata was restored, so no replica is known to be in sync.';
+  const decide = 'elect a leader yourself with an unclean election';
+  if (!canRequestLogEnds(context))
+    return {
+      reason: `${reason} These brokers cannot report their logs.`,
+      remedy: `Start all brokers, then ${decide}.`,
+    };
+  const verdict = restoreVerdict(context, partition, logs);
+  if (verdict.kind === 'elect') return { reason, remedy: `Nothing: broker ${verdict.leader} is about to lead.` };
+  if (verdict.kind === 'maybe-moved') {
+    return {
+      reason: `${reason} A replica is empty, so the partition may have been moved to a broker that is not listed here.`,
+      remedy: `Restore from a broker's copy of the metadata. If the partition was not moved, ${decide}.`,
+    };
+  }
+  return {
+    reason: `${reason} The election waits for ${brokers(verdict.brokerIds).toLowerCase()}.`,
+    remedy: `When all replicas serve and have reported their logs, the most complete one leads. If one cannot, ${decide}.`,
+  };
+}
+
+function replicaText(partition: PartitionRecord, brokerId: number, away: string | null): string {
   const moves = partition.addingReplicas.includes(brokerId)
     ? ' It is being added.'
     : partition.removingReplicas.includes(brokerId)
       ? ' It goes once the new replicas are in sync.'
       : '';
-  return {
-    brokerId,
-    standing,
-    isAvailable: away === null,
-    words: `${standingText(partition, standing, away)}.${moves}`,
-  };
+  return `${standingText(partition, standingOf(partition, brokerId), away)}.${moves}`;
 }
 
-function standingOf({ leader, isr, elr, lastKnownElr }: PartitionRecord, brokerId: number): ReplicaStanding {
+function standingOf(partition: PartitionRecord, brokerId: number): ReplicaStanding {
+  const { leader, isr, elr, lastKnownElr } = partition;
+  if (isRestored(partition)) return 'out-of-sync';
   if (leader === brokerId) return 'leader';
   if (isr.includes(brokerId)) return 'in-sync';
   if (elr.includes(brokerId)) return 'eligible';
@@ -158,15 +216,22 @@ function preferredElection(partition: PartitionRecord, rules: ElectionRules, why
 function uncleanElection(
   partition: PartitionRecord,
   rules: ElectionRules,
-  replicas: readonly ReplicaExplanation[],
+  replicas: readonly ReplicaLog[],
 ): ElectionForecast {
   if (partition.leader >= 0) return noChange(`broker ${partition.leader} leads`);
   const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
-  const leader = change?.leader ?? -1;
-  if (leader < 0) return noChange('no replica is on a broker that serves');
-  if (change?.leaderRecoveryState !== 'RECOVERING' && partition.leaderRecoveryState !== 'RECOVERING') {
-    return { leader, mayLoseRecords: false, words: `Broker ${leader} would lead. It has every committed record.` };
+  const clean = change?.leader ?? -1;
+  if (clean >= 0 && change?.leaderRecoveryState !== 'RECOVERING' && partition.leaderRecoveryState !== 'RECOVERING') {
+    return {
+      leader: clean,
+      mayLoseRecords: false,
+      words: `Broker ${clean} would lead. It has every committed record.`,
+    };
   }
+  const leader = uncleanLeader(partition, replicas);
+  if (leader === null) return noChange('no replica is on a broker that serves');
+  const loss = electionLoss(leader, replicas);
+  if (loss !== null) return loss;
   const others = replicas.flatMap(({ brokerId, isAvailable }) =>
     isAvailable && brokerId !== leader ? [brokerId] : [],
   );

@@ -6,6 +6,7 @@ import type { ConfigsView } from '../metadata/configs.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { PartitionRows, ScanStep } from '../metadata/partition-rows.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../metadata/records.ts';
+import { isRestored } from '../metadata/restored-partitions.ts';
 import { partitionOf } from '../metadata/topics.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import type { BatchBuilder } from './batch-builder.ts';
@@ -22,7 +23,7 @@ const VISIT_COST = 400;
 
 /** Decides all partitions with an ELR again, with the settings `after` the unit. */
 export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'valueOf'>, builder: BatchBuilder): Steps {
-  const settings = { options: decision.options, state: { configs: after } };
+  const settings = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
   const { accepts: isAcceptable } = new AcceptableReplicas(decision.state, null);
   return changeElrs(decision, builder, (partition, topicName) => {
     const rules = { elrEnabled: true, minIsr: minInsyncReplicas(settings, topicName), isAcceptable };
@@ -35,8 +36,9 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
  * or another replica that is known to have every committed record.
  */
 export function* dropElrs(decision: Decision, builder: BatchBuilder): Steps {
-  yield* changeElrs(decision, builder, ({ topicId, partition, isr, elr, lastKnownElr }) => {
-    if (elr.length === 0 && lastKnownElr.length === 0) return null;
+  yield* changeElrs(decision, builder, (before) => {
+    const { topicId, partition, isr, elr, lastKnownElr } = before;
+    if ((elr.length === 0 && lastKnownElr.length === 0) || isRestored(before)) return null;
     const [last] = lastKnownElr;
     const member = last !== undefined && (elr.length === 0 || elr.includes(last)) ? last : elr[0];
     return {

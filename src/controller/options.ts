@@ -73,6 +73,8 @@ const DEFAULTS = {
   leaderImbalanceCheckIntervalMs: 300_000,
   /** Milliseconds between checks for leaderless partitions that may elect uncleanly; 0: never. */
   uncleanElectionIntervalMs: 300_000,
+  /** Whether the host can ask Kafka's brokers where their logs end. */
+  requestsLogEnds: false,
   /** The most elections in one periodic unit, so that commands can run in between. */
   maxElectionsPerTick: 1000,
   ...TOKEN_DEFAULTS,

@@ -4,16 +4,21 @@
  *
  * Invariants: (1) The leader is −1 or in the ISR. (2) Without ELR, the ISR never becomes empty: the last member stays, with leader −1.
  * (3) If nothing changes, there is no record. (4) Only an unclean election leads to RECOVERING, with the leader alone in the ISR. (5)
- * ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
+ * ISR and ELR are disjoint. An ISR of the minimum size empties the ELR. (6) A restored partition has an empty ISR, also
+ * without ELR, and only a DESIGNATED election gives it a leader.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this never happens.
  */
 import { sometimes } from '../base/coverage.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../metadata/records.ts';
+import { isRestored } from '../metadata/restored-partitions.ts';
 
-/** ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR if there is no other. */
-export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN';
+/**
+ * ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR if
+ * there is no other. DESIGNATED is an unclean election whose rules accept only the replica that the caller has chosen.
+ */
+export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
 
 /** The state and settings of the cluster that elections depend on. */
 export interface ElectionRules {
@@ -59,6 +64,8 @@ export function buildPartitionChange(
   wanted: PartitionGoal,
   rules: ElectionRules,
 ): PartitionChangeRecord | null {
+  if (wanted.election !== 'DESIGNATED' && isRestored(partition))
+    return changeBetween(partition, { ...partition, directories: wanted.directories });
   const goal = completeReassignment(wanted);
   const elr = eligibleAfter(partition, goal, rules);
   const elected = electLeader(partition, goal, elr, rules);
@@ -141,7 +148,8 @@ function electLeader(
   const lastKnownCounts = rules.elrEnabled && candidates.length === 0 && partition.lastKnownElr.length === 1;
   if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
 
-  const anyone = goal.election === 'UNCLEAN' ? goal.replicas.find(acceptable) : undefined;
+  const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
+  const anyone = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
   return anyone === undefined ? { leader: -1, unclean: false } : { leader: anyone, unclean: true };
 }
 
@@ -175,9 +183,10 @@ function lastKnownAfter(
   return partition.lastKnownElr;
 }
 
-type PartitionAfter = PartitionGoal & Pick<PartitionRecord, 'leader' | 'elr' | 'lastKnownElr'>;
+type PartitionAfter = Omit<PartitionRecord, 'kind' | 'topicId' | 'partition' | 'leaderEpoch' | 'partitionEpoch'>;
 
-function changeBetween(before: PartitionRecord, after: PartitionAfter): PartitionChangeRecord | null {
+/** The record that changes `before` to `after` without an election, or null if they are the same. */
+export function changeBetween(before: PartitionRecord, after: PartitionAfter): PartitionChangeRecord | null {
   const replicaLeft = before.replicas.some((broker) => !after.replicas.includes(broker));
   const isr = inReplicaOrder(after.isr, after.replicas);
   const change: PartitionChangeRecord = {

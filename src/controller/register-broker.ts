@@ -9,6 +9,7 @@ import { featureProblem, featureRangeProblem, registeredFeatures } from './broke
 import { departureSteps, directoryLossSteps } from './broker-moves.ts';
 import type { Decision } from './context.ts';
 import { failed, type Outcome, unit } from './outcome.ts';
+import { firstRegistrationSteps } from './restored-replicas.ts';
 
 const MAX_BROKER_ID = 2 ** 31 - 1;
 
@@ -43,7 +44,7 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   const reply = registered(decision, brokerEpoch);
   if (existing === undefined) {
     decision.returns.noteNewBroker(command.brokerId);
-    return { kind: 'records', records: [record], reply };
+    return unit(name, firstRegistrationSteps(decision, record), () => reply);
   }
   if (decision.state.brokers.isActive(command.brokerId))
     decision.returns.noteCrash(command.brokerId, decision.now.monotonicMs);

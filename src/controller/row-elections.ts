@@ -13,7 +13,7 @@ import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from './bat
 import type { ControllerContext } from './context.ts';
 import { partitionAt } from './lookups.ts';
 import { buildPartitionChange, type Election, goalOf } from './partition-change.ts';
-import { electsUncleanly, elrEnabled, minInsyncReplicas } from './topic-settings.ts';
+import { electionFor, elrEnabled, minInsyncReplicas } from './topic-settings.ts';
 
 /** The reason for the elections. */
 export interface RowElectionsPlan {
@@ -157,7 +157,7 @@ export class RowElections {
 
   #mayBeUnclean(row: number): boolean {
     if (this.#plan.election !== 'ONLINE') return this.#plan.election === 'UNCLEAN';
-    return electsUncleanly(this.#context, this.#topicOf(row).name);
+    return electionFor(this.#context, this.#topicOf(row).name) === 'UNCLEAN';
   }
 
   // --- order ---------------------------------------------------------------------------------------------------------

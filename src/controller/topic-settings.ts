@@ -41,9 +41,23 @@ export function electsUncleanly(context: SettingsContext, topicName: string): bo
   return value === null ? context.options.uncleanLeaderElection : value.trim().toLowerCase() === 'true';
 }
 
-/** The election that follows when a partition of this topic changes. */
-export function electionFor(context: SettingsContext, topicName: string): Election {
-  return electsUncleanly(context, topicName) ? 'UNCLEAN' : 'ONLINE';
+/** What decides between a clean and an unclean election. */
+export interface ElectionContext extends SettingsContext {
+  readonly options: SettingsContext['options'] & Pick<ControllerOptions, 'requestsLogEnds'>;
+  readonly state: SettingsContext['state'] & { readonly brokers: Pick<BrokersView, 'clusterKind'> };
+}
+
+/** Whether the controller asks the brokers for their log ends. Native brokers have no request for that. */
+export function canRequestLogEnds({ options, state }: ElectionContext): boolean {
+  return options.requestsLogEnds && state.brokers.clusterKind() === 'kafka';
+}
+
+/**
+ * The election that follows when a partition of this topic changes. Where brokers report their log ends, an unclean
+ * election comes later, in `log-end-elections.ts`.
+ */
+export function electionFor(context: ElectionContext, topicName: string): Election {
+  return electsUncleanly(context, topicName) && !canRequestLogEnds(context) ? 'UNCLEAN' : 'ONLINE';
 }
 
 /** The rules for elections in this topic. */

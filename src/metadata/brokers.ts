@@ -21,7 +21,7 @@ export function hasRoomForReplicas({ logDirs, cordonedLogDirs }: BrokerRegistrat
 }
 
 /** The protocol between this broker and the controller. */
-export function brokerKindOf(registration: BrokerRegistration): 'native' | 'kafka' {
+export function brokerKindOf(registration: Pick<BrokerRegistration, 'features'>): 'native' | 'kafka' {
   return registration.features.some((feature) => feature.name === NATIVE_BROKER_FEATURE) ? 'native' : 'kafka';
 }
 

@@ -5,6 +5,7 @@ import { ELR_FEATURE, KRAFT_VERSION } from './features.ts';
 import { effectiveTopicConfig } from './image-readers.ts';
 import { maskSize } from './isr-mask.ts';
 import { NO_LEADER } from './records.ts';
+import { isRestored } from './restored-partitions.ts';
 import type { StateParts } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
 import { collisionKey, type Topic } from './topics.ts';
@@ -83,7 +84,10 @@ export function membersAreActive(state: CheckedState, partitions: Checked = part
   return found;
 }
 
-/** M3: ISR and ELR are disjoint sets of replicas. An ELR exists only below min ISR. Without the feature there is no ELR and no empty ISR. */
+/**
+ * M3: ISR and ELR are disjoint sets of replicas. An ELR exists only below min ISR. Without the feature there is no ELR and no
+ * empty ISR, except in a restored partition.
+ */
 export function setsAreDisjoint(state: CheckedState, partitions: Checked = partitionsOf(state)): string[] {
   const found: string[] = [];
   const elrEnabled = state.features.levelOf(ELR_FEATURE) > 0;
@@ -97,6 +101,9 @@ export function setsAreDisjoint(state: CheckedState, partitions: Checked = parti
     const wrong = (what: string): number => found.push(`${nameOf(checked)}: ${what}`);
     if ((isr & elr) !== 0) wrong('a broker is in ISR and ELR');
     if (count < 32 && (isr | elr) >>> 0 >= 2 ** count) wrong('ISR or ELR reach beyond the replicas');
+    const leaderRecoveryState = rows.isRecovering(row) ? 'RECOVERING' : 'RECOVERED';
+    const leaderEpoch = rows.leaderEpochOf(row);
+    if (elr === 0 && isRestored({ isr: checked.isr, elr: [], leaderRecoveryState, leaderEpoch })) continue;
     if (!elrEnabled) {
       if (isr === 0) wrong('the ISR is empty');
       if (elr !== 0 || lastKnown.length > 0) wrong('it has an ELR though the feature is off');

@@ -7,6 +7,7 @@ import { departureSteps } from '../../src/controller/broker-moves.ts';
 import { BrokerReturns } from '../../src/controller/broker-returns.ts';
 import { BrokerSessions } from '../../src/controller/broker-sessions.ts';
 import { CrashDetector } from '../../src/controller/crash-detector.ts';
+import { LogEndReports } from '../../src/controller/log-end-reports.ts';
 import { partitionAt } from '../../src/controller/lookups.ts';
 import { MutationQuotas } from '../../src/controller/mutation-quotas.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../src/controller/partition-change.ts';
@@ -127,6 +128,7 @@ function contextOf(world: World) {
     otherControllers: () => [],
     isController: () => false,
     tokenHmacs: new TokenHmacs(),
+    logEnds: new LogEndReports(),
   };
 }
 

@@ -2,7 +2,9 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { succeeded } from '../../src/base/error.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
+import type { PartitionDescription } from '../../src/schema/commands/commands.ts';
 import type { Cluster } from './cluster.ts';
 import { createTopic } from './paper-broker.ts';
 import { run, runJson } from './program.ts';
@@ -74,7 +76,10 @@ test('a saved snapshot: restored on three empty directories, it is the same clus
   expect(status).toMatchObject({ endOffset: saved.endOffset, topics: 3, partitions: 12, brokers: 3 });
   await createTopic(admin, 'too-late', 1, 1);
 
-  const described = async (): Promise<unknown> => (await admin.describeTopics(names.map((name) => ({ name })))).topics;
+  const described = async (): Promise<readonly PartitionDescription[]> =>
+    (await admin.describeTopics(names.map((name) => ({ name })))).topics.flatMap(
+      (topic) => succeeded(topic).partitions,
+    );
   const before = await described();
   const restore = (id: number): string[] => ['snapshot', 'restore', file, '-t', cluster.clusterId, ...config(id)];
   for (const id of cluster.ids) await cluster.kill(id);
@@ -85,6 +90,11 @@ test('a saved snapshot: restored on three empty directories, it is the same clus
   }
   cluster.startAll();
   expect(await topicNames(admin)).toEqual(names);
-  expect(await described()).toEqual(before);
+  expect(await described()).toMatchObject(before.map(({ replicas }) => ({ replicas, leader: -1, isr: [] })));
+  // Native brokers cannot report their logs, so the operator elects.
+  expect(await run(['partitions', 'elect', '--type', 'unclean', '--all', '--yes', '-c', cluster.config])).toMatchObject(
+    { code: 0 },
+  );
+  expect(await described()).toMatchObject(before.map(({ leader }) => ({ leader })));
   await createTopic(admin, 'after', 1, 3);
 });

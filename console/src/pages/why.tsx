@@ -1,5 +1,6 @@
 /** Explains the state of a broker or a partition, how to fix it, and what elections would do. The texts come from the active controller. */
 import type { JSX } from 'preact';
+import { logEndText } from '../../../src/metadata/log-end.ts';
 import type { Explained, ExplainedBroker, ExplainedPartition } from '../../../src/server/console/api.ts';
 import type { MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
@@ -31,6 +32,11 @@ const REPLICAS: readonly Column<ExplainedPartition['replicas'][number]>[] = [
   { head: 'Standing', cell: ({ standing }) => STANDINGS[standing] },
   { head: 'In words', cell: ({ words }) => words },
 ];
+
+const LOG_END: Column<ExplainedPartition['replicas'][number]> = {
+  head: 'Log ends at',
+  cell: ({ logEnd }) => (logEnd === undefined ? 'not known' : logEndText(logEnd)),
+};
 
 const PARTITION_VIEWS = [
   [null, 'Replicas'],
@@ -86,7 +92,11 @@ export function OnePartition(props: {
       {(explained) => (
         <>
           <Why explained={explained} />
-          <Table items={explained.replicas} columns={REPLICAS} keyOf={({ brokerId }) => brokerId} />
+          <Table
+            items={explained.replicas}
+            columns={explained.state === 'offline' ? REPLICAS.toSpliced(2, 0, LOG_END) : REPLICAS}
+            keyOf={({ brokerId }) => brokerId}
+          />
           <div class="filters">
             <MovePartition
               topic={topic}

@@ -14,6 +14,7 @@ import { confirm, YES } from '../confirm.ts';
 import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { ALLOW_OLDER, checkLocalBroker } from '../snapshot/local-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { refuseIfLed } from './living-quorum.ts';
@@ -23,6 +24,7 @@ export const RECOVER = [
   option('--node-id <id>', 'the controller that survived; it must be stopped', idNumber),
   option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
   ALLOW_OLDER,
+  TRUST_ISR,
   option('--accept-data-loss', 'do it, and lose what only the lost controllers had'),
 ] as const;
 
@@ -48,12 +50,13 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
     if (done) {
       const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;
       await confirm(io, options, `${what}. Changes after offset ${plan.found.end.offset} will be lost`, true);
-      recoverQuorum(new NodeDisk(node.dir), plan, io.wallMs());
+      recoverQuorum(new NodeDisk(node.dir), plan, io.wallMs(), options.trustIsr === true);
     }
     print(planData(node, plan, done), () => [
       ...foundText(node, plan),
       ...lossText(plan),
       ...(done ? doneText(plan) : todoText(plan)),
+      ...(done ? restoredPartitionsText(plan.found.state, options) : []),
     ]);
   } finally {
     lock.release();

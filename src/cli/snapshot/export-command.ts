@@ -3,11 +3,12 @@ import { resolve } from 'node:path';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
-import { baseSnapshotId } from '../../engine/storage/base-snapshot.ts';
+import { baseSnapshotId, stateAfterRestore } from '../../engine/storage/base-snapshot.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
+import { firstRestoredPartition } from '../../metadata/restored-partitions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -53,6 +54,11 @@ export async function exportToKafka(
     const clusters = `${from} belongs to cluster ${source.clusterId}, the other directory to ${clusterId}`;
     throw stateError(`${clusters}: format that with -t ${shellWord(source.clusterId)}`);
   }
+  const waiting = firstRestoredPartition(state);
+  if (waiting !== null) {
+    const what = `partition ${waiting} has had no leader since a restore, and Kafka's controllers cannot compare its replicas`;
+    throw stateError(`${what}: run Quorate until all partitions have leaders, then export`);
+  }
   if (mayBeStale !== null) {
     const risk =
       "Kafka's controllers trust its ISRs, replicas and epochs: if these have changed since, messages can be lost";
@@ -80,7 +86,8 @@ function ofFile(path: string): Source {
     cause: `${path} has the metadata of ${timeText(lastContainedLogTimestampMs)}`,
     todo: "It is safer to restore the file with Quorate, wait until all partitions have leaders, and export the leader's directory",
   };
-  return { id, clusterId, seen, state, lastContainedLogTimestampMs, mayBeStale };
+  const raised = stateAfterRestore(state, id, { from: seen, trustIsr: true });
+  return { id, clusterId, seen, state: raised, lastContainedLogTimestampMs, mayBeStale };
 }
 
 function ofController(directory: string): Source {

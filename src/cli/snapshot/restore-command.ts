@@ -20,6 +20,7 @@ import { stateError, usageError } from '../errors.ts';
 import { argument, idNumber, NODE, option } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readNode } from '../read-config.ts';
+import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { checkIdentity, checkWritable, formatRequest, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
 import { contentText } from '../storage/state-text.ts';
@@ -42,6 +43,7 @@ export const RESTORE = [
   ),
   option('--without-secrets', 'accept metadata that lacks passwords; set them again afterwards'),
   ALLOW_OLDER,
+  TRUST_ISR,
   option('--dry-run', 'check everything, write nothing'),
 ] as const;
 type RestoreOptions = OptionsOf<typeof RESTORE>;
@@ -73,7 +75,11 @@ export async function restore(
   const { metadataVersion } = state.features;
   const plan = { ...planFormat({ ...options, clusterId }, node, io.random, source.voters), metadataVersion };
   const saved = { id: source.end, state, lastContainedLogTimestampMs: source.lastAppendMs };
-  const base = baseOf(saved, highest([source.end, ...source.seen, options.above ?? source.end]));
+  const base = baseOf(
+    saved,
+    highest([source.end, ...source.seen, options.above ?? source.end]),
+    options.trustIsr === true,
+  );
   checkWritable(plan.dir);
   const wasInterrupted = checkEmpty(plan.dir, base.id, broker);
   const isAwaited = await refuseIfLed(io, options, node, {
@@ -103,6 +109,7 @@ export async function restore(
     `Formatted ${dir} for controller ${nodeId} with ${contentText(state)}.`,
     `The log begins ${begins}`,
     ...source.nextSteps,
+    ...restoredPartitionsText(state, options),
     ...toSet,
   ]);
 }

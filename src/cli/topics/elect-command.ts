@@ -2,6 +2,7 @@
 
 import { succeeded } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
+import { electionLoss } from '../../metadata/log-end.ts';
 import type {
   ElectedPartition,
   ElectionForecast,
@@ -18,6 +19,7 @@ import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
+import { BROKER_COMMAND_CONFIG, hasBrokerLogin, withLogEnds } from './log-ends.ts';
 import { readPartitions } from './reassignment-file.ts';
 
 const TYPES = ['preferred', 'unclean'] as const;
@@ -32,6 +34,7 @@ export const ELECT = [
   option('--path-to-json-file <file>', 'a file with {"partitions": [{"topic": "t", "partition": 0}, …]}'),
   option('--all', 'all partitions of the cluster'),
   option('--all-topic-partitions', 'the same as --all'),
+  BROKER_COMMAND_CONFIG,
   option('--dry-run', 'show the new leaders and possible losses, change nothing'),
 ] as const;
 type ElectOptions = OptionsOf<typeof ELECT>;
@@ -47,27 +50,45 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
   const { io, print } = context;
   await withAdmin(io, options, async (admin) => {
     const partitions = typeof wanted === 'string' ? await partitionsOf(admin, wanted) : wanted;
+    const forecast = (): Promise<readonly Forecast[]> =>
+      forecastsOf(admin, electionType, partitions, (explained) => withLogEnds(io, admin, options, explained));
     if (options.dryRun === true) {
-      const forecasts = await forecastsOf(admin, electionType, partitions);
+      const forecasts = await forecast();
       print(forecasts, () => forecastLines(forecasts));
       return;
     }
-    if (electionType === 'UNCLEAN' && options.yes !== true) await confirm(io, options, await costOf(admin, partitions));
+    const isUnclean = electionType === 'UNCLEAN';
+    // The election must stay possible if the list of all partitions is too large, or the user may not read it.
+    const needsForecasts = isUnclean && (options.yes !== true || hasBrokerLogin(options));
+    const forecasts = !needsForecasts ? [] : partitions === null ? await orWhy(forecast) : await forecast();
+    if (isUnclean && options.yes !== true) await confirm(io, options, costOf(forecasts, partitions === null));
+    if (typeof forecasts !== 'string' && hasBrokerLogin(options) && forecasts.some(({ leader }) => leader !== null)) {
+      tellOutcome(context, electionType, await electForecast(admin, forecasts));
+      return;
+    }
     const asked = options.leader === undefined ? electionType : 'DESIGNATED';
     tellOutcome(context, electionType, await admin.execute({ kind: 'ElectLeaders', electionType: asked, partitions }));
   });
 }
 
 /** The consequences, shown before the prompt for confirmation. */
-async function costOf(admin: Admin, partitions: readonly ElectedPartition[] | null): Promise<string> {
-  if (partitions === null) {
-    // The election must stay possible if the list is too large, or the user may not read it.
-    const all = await orWhy(() => forecastsOf(admin, 'UNCLEAN', null));
-    const lines = typeof all === 'string' ? [`The partitions cannot be listed: ${all}`] : forecastLines(all);
-    return `${lines.join('\n')}\nevery partition without a leader gets one, and loses all records that this leader lacks`;
-  }
-  const lines = forecastLines(await forecastsOf(admin, 'UNCLEAN', partitions));
-  return `${lines.join('\n')}\nThis cannot be undone`;
+function costOf(forecasts: readonly Forecast[] | string, isForAll: boolean): string {
+  const lines =
+    typeof forecasts === 'string' ? [`The partitions cannot be listed: ${forecasts}`] : forecastLines(forecasts);
+  const all = 'every partition without a leader gets one, and loses all records that this leader lacks';
+  return `${lines.join('\n')}\n${isForAll ? all : 'This cannot be undone'}`;
+}
+
+/** Elects the leaders of the forecasts. The controller may not know the log ends that this command has read. */
+async function electForecast(admin: Admin, forecasts: readonly Forecast[]): Promise<ElectLeadersReply> {
+  const chosen = forecasts.flatMap(({ topic, partition, leader }) =>
+    leader === null ? [] : [{ topic, partition, leader }],
+  );
+  const others = forecasts.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
+  const reply = await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen });
+  if (others.length === 0) return reply;
+  const rest = await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others });
+  return { ...reply, partitions: [...reply.partitions, ...rest.partitions] };
 }
 
 function forecastLines(forecasts: readonly Forecast[]): readonly string[] {
@@ -129,6 +150,7 @@ async function forecastsOf(
   admin: Admin,
   type: ElectionType,
   partitions: readonly ElectedPartition[] | null,
+  addLogEnds: (explained: readonly PartitionExplanation[]) => Promise<readonly PartitionExplanation[]>,
 ): Promise<readonly Forecast[]> {
   const named = partitions ?? (await partitionsInNeed(admin, type));
   const forecasts: Forecast[] = [];
@@ -139,8 +161,8 @@ async function forecastsOf(
       brokerIds: [],
       partitions: asked.map(({ topic, partition }) => ({ topic, partition })),
     });
-    for (const [at, explanation] of reply.partitions.entries()) {
-      const explained = succeeded(explanation);
+    const explanations = reply.partitions.map((explanation) => succeeded(explanation));
+    for (const [at, explained] of (type === 'PREFERRED' ? explanations : await addLogEnds(explanations)).entries()) {
       const { topic, partition, preferredElection, uncleanElection } = explained;
       const leader = asked[at]?.leader;
       const forecast = type === 'PREFERRED' ? preferredElection : uncleanElection;
@@ -169,5 +191,6 @@ function designated({ replicas, uncleanElection }: PartitionExplanation, leader:
   if (!replica.isAvailable) return nothing(`It would fail: broker ${leader} cannot lead now. ${replica.words}`);
   if (uncleanElection.leader === null || uncleanElection.leader === leader) return uncleanElection;
   const words = `Broker ${leader} would lead. Committed records that it lacks would be lost for good, on all replicas.`;
-  return { leader, mayLoseRecords: true, words };
+  const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
+  return electionLoss(leader, logs) ?? { leader, mayLoseRecords: true, words };
 }

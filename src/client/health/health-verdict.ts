@@ -223,7 +223,7 @@ function partitionProblems(proposal: Proposal): HealthProblem[] {
   const add = (code: HealthProblemCode, count: number, what: string): void => {
     if (count > 0) problems.push({ code, message: `${count} ${count === 1 ? 'partition' : 'partitions'} ${what}` });
   };
-  add('offline-partitions', offlinePartitions, 'without a leader: none of the replicas in sync is alive');
+  add('offline-partitions', offlinePartitions, 'without a leader: quorate partitions explain says why');
   const fewer =
     'with fewer replicas in sync than min.insync.replicas asks for: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);

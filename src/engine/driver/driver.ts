@@ -39,6 +39,7 @@ import { DiskTrouble } from './disk-trouble.ts';
 import { FollowStreams } from './follow-streams.ts';
 import { HeldCommands } from './held-commands.ts';
 import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
+import { LogEndRequests } from './log-end-requests.ts';
 import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import { type Done, failed } from './pending-replies.ts';
@@ -63,6 +64,7 @@ export class Driver implements ControllerService {
   readonly #log: Log;
   #machine: Machine;
   readonly #held: HeldCommands;
+  readonly #logEnds: LogEndRequests;
   readonly #stateReads: StateReads;
   readonly #follow: FollowStreams;
   readonly #snapshots: Snapshots;
@@ -123,6 +125,7 @@ export class Driver implements ControllerService {
       clock,
       random,
       observer,
+      replicaLogs: ports.replicaLogs,
       options,
       raft: this.#raft,
       bounds: {
@@ -147,6 +150,7 @@ export class Driver implements ControllerService {
     };
     this.#context = context;
     this.#held = new HeldCommands(clock, maxWaitingCommands);
+    this.#logEnds = new LogEndRequests(context);
     this.#warnings = new QuorumWarnings(context.report);
     this.#trouble = new DiskTrouble(context);
     this.#stateWatch = new StateWatch(context);
@@ -171,6 +175,11 @@ export class Driver implements ControllerService {
   // --- the service ---------------------------------------------------------------------------------------------------
 
   submit(command: Command, done: Done, _origin?: unknown, parts: AnswerParts | null = null): void {
+    if (!this.#stopped && this.#logEnds.hold(command, () => this.#route(command, done, parts))) this.#requestTurn();
+    else this.#route(command, done, parts);
+  }
+
+  #route(command: Command, done: Done, parts: AnswerParts | null): void {
     if (this.#stopped || this.#stopping) {
       this.#answerLater(done, failed(STOPPING, this.#leader()));
     } else if (
@@ -321,6 +330,7 @@ export class Driver implements ControllerService {
     this.#activateIfReady();
     this.#held.run(this.#stopping || this.#raft.hasLeader, this);
     if (this.#machine.active.run(now + STEP_MS)) more = true;
+    this.#logEnds.run();
     this.#resignIfAsked();
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
@@ -340,6 +350,7 @@ export class Driver implements ControllerService {
       this.#raft.nextDeadlineMs,
       this.#machine.active.nextDeadlineMs,
       this.#held.nextDeadlineMs,
+      this.#logEnds.nextDeadlineMs,
       this.#trouble.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
       this.#quorum.nextDeadlineMs,
@@ -510,6 +521,7 @@ export class Driver implements ControllerService {
 
   #close(): void {
     this.#held.run(true, this);
+    this.#logEnds.releaseAll();
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.failAll(failed(STOPPING, this.#leader()));
     // From here on `#answerLater` waits for no turn, so requests that one of the last answers causes are answered too.

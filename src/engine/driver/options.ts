@@ -7,7 +7,7 @@ import type { ControllerOptions, TokenOptions } from '../../controller/options.t
 import type { Endpoint } from '../../raft/voters.ts';
 import type { RoleChange } from '../../schema/descriptions.ts';
 import type { Disk } from '../storage/disk.ts';
-import type { Scheduler, Transport } from './ports.ts';
+import type { ReplicaLogs, Scheduler, Transport } from './ports.ts';
 
 /** Everything outside of one node, real or simulated. */
 export interface DriverPorts {
@@ -17,6 +17,8 @@ export interface DriverPorts {
   readonly clock: Clock;
   readonly random: Random;
   readonly observer: DriverObserver;
+  /** If left out, brokers are not asked for their log ends. */
+  readonly replicaLogs?: ReplicaLogs | undefined;
 }
 
 /** `commit`: from writing a command's records to its committed answer. `queue`: the time that a command waited in the queue. */

@@ -1,6 +1,7 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
+import type { LogEndRequest, LogEndResult } from '../../controller/log-end-reports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
 import type { VoterChange } from '../../raft/voter-changes.ts';
@@ -44,6 +45,12 @@ export interface RaftInbox {
   requestFailed(to: NodeId, correlationId: CorrelationId): void;
   /** The connection broke and one immediate reconnect failed. */
   connectionLost(to: NodeId): void;
+}
+
+/** Asks Kafka's brokers where the logs of their replicas end. */
+export interface ReplicaLogs {
+  /** Calls back exactly once, later, with one result for each partition of the request. */
+  requestLogEnds(request: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void;
 }
 
 /** Timers and turns. */

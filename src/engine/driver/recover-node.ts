@@ -121,6 +121,7 @@ export function recoverNode(
       remoteStorageEnable: options.defaults.remoteStorageEnable ?? false,
       policies: options.policies ?? NO_POLICIES,
       maxKafkaPartitionsPerRequest: options.limits.maxPartitionsPerRequest ?? 10_000,
+      requestsLogEnds: ports.replicaLogs !== undefined,
       ...options.tokens,
     }),
   };

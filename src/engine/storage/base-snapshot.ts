@@ -5,12 +5,14 @@
  */
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { MIN_EPOCH_INCREASE, restoredState } from '../../metadata/restored-partitions.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import type { VoterSet } from '../../raft/voters.ts';
 import { encodeSnapshot, type SnapshotHead } from '../../schema/bytes/snapshot.ts';
 import type { Disk } from './disk.ts';
 import { FLUSH_LOG_DIRECTORY, PART_SUFFIX, snapshotPath } from './layout.ts';
 import { type TailRecord, writeTail } from './log-tail.ts';
+import { writeRestorePoint } from './restore-point.ts';
 
 /** Number of offsets that the lost part of the log may have had. */
 const OFFSET_MARGIN = 2 ** 20;
@@ -31,6 +33,24 @@ export function baseSnapshotId(...seen: readonly OffsetAndEpoch[]): OffsetAndEpo
   return { offset: offset(end + OFFSET_MARGIN), epoch: epoch(newestEpoch + EPOCH_MARGIN) };
 }
 
+/** Metadata that may be older than what the lost quorum had committed. */
+export interface Restore {
+  /** The end of the metadata, in the log of the lost quorum. */
+  readonly from: OffsetAndEpoch;
+  /** Keep leaders, ISRs and replicas. Otherwise the replicas' logs decide who leads. */
+  readonly trustIsr: boolean;
+}
+
+/** The state with which a quorum starts at `id` after a restore. Each election that it may have missed raises the epochs of partitions. */
+export function stateAfterRestore(
+  state: MetadataState,
+  id: OffsetAndEpoch,
+  { from, trustIsr }: Restore,
+): MetadataState {
+  const margins = Math.max(1, (id.epoch - from.epoch) / EPOCH_MARGIN);
+  return restoredState(state, { epochIncrease: Math.round(margins * MIN_EPOCH_INCREASE), trustIsr });
+}
+
 export interface BaseSnapshot {
   readonly id: OffsetAndEpoch;
   readonly voters: VoterSet;
@@ -39,16 +59,20 @@ export interface BaseSnapshot {
   readonly state: MetadataState;
   /** The log behind the snapshot, where it is known. A quorum may still cut it, as any log that was not committed. */
   readonly tail?: Iterable<TailRecord>;
+  /** Left out if the state and its tail are everything that the old quorum had. */
+  readonly restore?: Restore;
 }
 
 /** Writes the file, which gets its name once it is complete and durable. Returns its size in bytes. */
 export function writeBaseSnapshot(disk: Disk, base: BaseSnapshot): number {
-  const { id, tail } = base;
+  const { id, tail, restore } = base;
+  if (restore !== undefined) writeRestorePoint(disk, { from: restore.from, base: id });
+  const state = restore === undefined ? base.state : stateAfterRestore(base.state, id, restore);
   const path = snapshotPath(id);
   const part = `${path}${PART_SUFFIX}`;
   disk.runSync([{ kind: 'remove', path: part }]);
   let position = 0;
-  for (const bytes of snapshotBytes(base)) {
+  for (const bytes of snapshotBytes({ ...base, state })) {
     disk.runSync([{ kind: 'write', path: part, position, chunks: [bytes] }]);
     position += bytes.length;
   }

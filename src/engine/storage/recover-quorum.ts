@@ -43,7 +43,7 @@ export function planRecovery(found: FoldedDirectory, endpoints: readonly Endpoin
 }
 
 /** Carries out the plan. After a crash the quorum is either unchanged or recovered; in the latter case some old files may not have been moved. */
-export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number): void {
+export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number, trustIsr = false): void {
   const { base, voter, found, asideDirectory } = plan;
   const names = disk.list(LOG_DIRECTORY);
   // The marker of a clean stop is moved first: with it, a shorter log would count as damaged.
@@ -58,6 +58,7 @@ export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number): v
     voters: [voter],
     lastContainedLogTimestampMs: found.lastAppendMs ?? wallMs,
     state: found.state,
+    restore: { from: found.end, trustIsr },
   });
   // The newest files first, each move durable before the next: a crash leaves a shorter old log, never one with a gap.
   for (const name of old) {

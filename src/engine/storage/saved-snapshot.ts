@@ -1,6 +1,6 @@
 /** Reads snapshot files outside of a node's directory, as made by `snapshot save`, and makes them the base of a new quorum. */
 import { QuorateError } from '../../base/error.ts';
-import { type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
 import type { VoterSet } from '../../raft/voters.ts';
@@ -55,7 +55,11 @@ export function readAnySnapshot(disk: Disk, path: string): SavedSnapshot {
 export function baseOf(
   saved: Pick<SavedSnapshot, 'id' | 'state' | 'lastContainedLogTimestampMs'>,
   seen: OffsetAndEpoch | null,
+  trustIsr = false,
 ): Omit<BaseSnapshot, 'voters'> {
   const { id, state, lastContainedLogTimestampMs } = saved;
-  return { id: baseSnapshotId(id, seen ?? id), state, lastContainedLogTimestampMs };
+  const above = baseSnapshotId(id, seen ?? id);
+  // Snapshots with the same id must have the same bytes. If only some voters trust the ISRs, the others win the election.
+  const baseId = trustIsr ? { offset: offset(above.offset - 1), epoch: epoch(above.epoch - 1) } : above;
+  return { id: baseId, state, lastContainedLogTimestampMs, restore: { from: id, trustIsr } };
 }

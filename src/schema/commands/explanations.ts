@@ -1,5 +1,6 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
-import { flag, int32, list, listOf, optional, outcome, text, word } from '../fields.ts';
+import type { LogEnd } from '../../metadata/log-end.ts';
+import { flag, int32, list, listOf, maybe, optional, outcome, safe, text, word } from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
@@ -31,12 +32,16 @@ const STANDINGS = ['leader', 'in-sync', 'eligible', 'last-known-leader', 'out-of
 /** `eligible`: not in the ISR, but with every committed record. `last-known-leader`: was the leader when the last in-sync replica failed. */
 export type ReplicaStanding = (typeof STANDINGS)[number];
 
+const logEnd = message<LogEnd>({ offset: [1, safe], epoch: [2, int32] });
+
 const replicaExplanation = message({
   brokerId: [1, int32],
   standing: [2, word(STANDINGS)],
   /** Its broker is in service, and its directory is online. */
   isAvailable: [3, flag],
   words: [4, text],
+  /** Where its log ends, if the partition has no leader and the broker has reported it. */
+  logEnd: [5, maybe(logEnd)],
 });
 export interface ReplicaExplanation extends ValueOf<typeof replicaExplanation> {}
 

@@ -32,6 +32,7 @@ export interface KafkaListenerOptions {
   readonly listenerName: string;
   readonly maxRequestBytes: number;
   readonly log: DriverObserver['log'];
+  readonly admitFetch?: Context['admitFetch'];
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
   /** Timeout for the rest of a request, and for reading an answer (default 30,000). */
@@ -175,6 +176,7 @@ export class KafkaListener {
       ...own,
       service,
       node,
+      admitFetch: this.#options.admitFetch,
       turns: PROCESS_TURNS,
       positions: this.#positions,
       broker,

@@ -1,6 +1,7 @@
 /** The context of a request: who sends it, and how it is answered. */
 
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
+import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
@@ -18,6 +19,12 @@ import { kafkaError } from './errors.ts';
 import type { OwnNode } from './own-node.ts';
 import type { SaslSession } from './sasl-session.ts';
 import type { Turns } from './turns.ts';
+
+/** What a broker's Fetch may get: what follows its position, nothing for now, or a snapshot that ends at `minOffset` or later. */
+export type FetchAdmission =
+  | { readonly kind: 'serve' }
+  | { readonly kind: 'hold' }
+  | { readonly kind: 'snapshot'; readonly minOffset: number };
 
 export interface Context {
   readonly service: ControllerService;
@@ -43,6 +50,8 @@ export interface Context {
   readonly follower: BrokerFollower;
   /** Tells the controller which broker uses this connection. */
   readonly broker: BrokerConnection;
+  /** Decides about a broker's Fetch after a restore. If left out, each is served. */
+  readonly admitFetch?: ((brokerId: number, position: OffsetAndEpoch) => FetchAdmission) | undefined;
   /** Logs why a request is not served. */
   readonly refused: (message: string) => void;
   /** Called if only the leader can answer, and this controller does not lead. */

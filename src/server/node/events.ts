@@ -13,6 +13,10 @@ export const LOG_EVENTS = {
   'authentication-failed':
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
+  'broker-has-newer-metadata':
+    "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",
+  'broker-held-back':
+    'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks: why, and what to do.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':
     'A broker could not register: its id, the error code and the reason. At most ten lines a second; `untold` counts the others.',
@@ -56,6 +60,8 @@ export const LOG_EVENTS = {
   'leaders-moved': 'Partitions have new leaders, or none: how many.',
   'leadership-transferred': 'Leadership was transferred on request: to which controller, by whom, and from where.',
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
+  'log-ends-unavailable':
+    'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',
   'log-lines-dropped': 'Log lines were dropped because their reader was too slow: how many.',
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',

@@ -19,10 +19,12 @@ import type { DriverObserver, DriverOptions } from '../../engine/driver/options.
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type DirectoryLock, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
+import { readRestorePoint } from '../../engine/storage/restore-point.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/tls/token-signer.ts';
+import { BrokerAccess } from '../brokers/broker-access.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
 import { KafkaListener } from '../kafka/listener.ts';
@@ -135,9 +137,12 @@ async function start(
   };
   const scheduler = new NodeScheduler();
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
-  const parts = { transport, scheduler, clock: systemClock, random, observer };
   const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
-  const driver = await onceThereIsSpace(
+  const state = (): MetadataState => driver.inspect().state;
+  const { stopped } = ending;
+  const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
+  const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers };
+  const driver: Driver = await onceThereIsSpace(
     () => Driver.start({ ...parts, disk }, driverOptions(config)),
     logger,
     interrupted,
@@ -152,8 +157,8 @@ async function start(
     listenerName: config.kafkaListenerName,
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
+    admitFetch: brokers.gate?.admit.bind(brokers.gate),
   });
-  const state = (): MetadataState => driver.inspect().state;
   const grpc: GrpcServer = createGrpcServer({
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
@@ -176,7 +181,6 @@ async function start(
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
   const { bounds } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
-  const { stopped } = ending;
   const routes = httpRoutes({ config, driver, service, history, readiness, metrics, log, stopped, bounds });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
   const address = await ports.open({ grpc, kafka, http }, state);

@@ -2,44 +2,26 @@
 import { randomBytes } from 'node:crypto';
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka';
+import { Admin } from '@platformatic/kafka';
 import { expect, onTestFinished, test } from 'vitest';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';
+import { readMessages, writeMessages } from './messages.ts';
 
 const WAIT_MS = 180_000;
 
 /** Creates the topic and writes 100 messages, each acknowledged by all replicas in sync. Returns them. */
 async function write(bootstrapBrokers: string[], topic: string, replicas: number): Promise<string[]> {
-  const options = { clientId: 'writer', bootstrapBrokers };
-  const admin = new Admin(options);
-  const producer = new Producer({ ...options, serializers: stringSerializers, retries: 30 });
+  const admin = new Admin({ clientId: 'writer', bootstrapBrokers });
   const values = Array.from({ length: 100 }, (_, index) => `${topic}-${index}`);
   try {
     const create = () => admin.createTopics({ topics: [topic], partitions: 2, replicas }).then(() => true);
     await until(create, `topic ${topic}`, WAIT_MS);
-    const messages = values.map((value, index) => ({ topic, value, partition: index % 2 }));
-    await until(() => producer.send({ messages, acks: -1 }).then(() => true), 'the acknowledgement', WAIT_MS);
+    await writeMessages(bootstrapBrokers, topic, values, 2);
     return values;
   } finally {
-    await Promise.all([admin.close(), producer.close()]);
-  }
-}
-
-async function readAll(bootstrapBrokers: string[], topics: string[]): Promise<Set<string>> {
-  const groupId = randomBytes(4).toString('hex');
-  const consumer = new Consumer({ clientId: 'reader', groupId, bootstrapBrokers, deserializers: stringDeserializers });
-  try {
-    const ends = await consumer.listOffsets({ topics });
-    const count = [...ends.values()].flat().reduce((sum, end) => sum + Number(end), 0);
-    const values: string[] = [];
-    if (count === 0) return new Set();
-    for await (const { value } of await consumer.consume({ topics, mode: 'earliest', maxWaitTime: 200 }))
-      if (values.push(value) === count) break;
-    return new Set(values);
-  } finally {
-    await consumer.close(true);
+    await admin.close();
   }
 }
 
@@ -73,7 +55,7 @@ test("all controllers are lost, and every message is read after a restore from t
   for (const id of ids) nodes.startByQuorate(id);
   const acknowledged = [...early, ...late, ...(await write(brokers, 'after', 3))];
   const isComplete = async (): Promise<boolean> => {
-    const read = await readAll(brokers, ['early', 'late', 'after']);
+    const read = await readMessages(brokers, ['early', 'late', 'after']);
     return acknowledged.every((value) => read.has(value));
   };
   await until(isComplete, 'all acknowledged messages', WAIT_MS);

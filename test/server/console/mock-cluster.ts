@@ -170,7 +170,7 @@ export class MockCluster {
       if (state === 'fenced') problems.push({ code: 'broker-fenced', message: `broker ${id} is fenced: ${reason}` });
     const canLose = this.leaderId === null ? null : living - majority;
     const offline = this.topics.reduce((sum, topic) => sum + topic.offline, 0);
-    const text = `${offline} partition without a leader: none of the replicas in sync is alive`;
+    const text = `${offline} partition without a leader: quorate partitions explain says why`;
     if (offline > 0) problems.push({ code: 'offline-partitions', message: text });
     return { healthy: problems.length === 0, problems, remarks: [], judgedMs: Date.now() - 400, canLose };
   }

@@ -7,8 +7,8 @@ import type { SaslMechanism } from '../../../base/sasl.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';
+import type { BrokerLogin } from '../../brokers/broker-questions.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
-import type { BrokerLogin } from './broker-questions.ts';
 
 const WITH_PASSWORDS = ['SASL_SSL', 'SASL_PLAINTEXT'];
 const OPEN = ['PLAINTEXT', 'SSL'];
@@ -45,15 +45,15 @@ export function brokerLogin(
   const mechanisms: readonly SaslMechanism[] = isEncrypted ? [...SCRAM, 'PLAIN'] : SCRAM;
   return {
     brokers: listeners.filter(({ name }) => name === chosen.name).map(({ id, host, port }) => ({ id, host, port })),
-    tls: isEncrypted ? { ca: authorities(config) } : null,
+    tls: isEncrypted ? { context: authorities(config), checksHostName: true } : null,
     users: login === null ? [] : mechanisms.map((mechanism) => ({ ...login, mechanism })),
   };
 }
 
 /** The certificate authorities that this controller trusts. They must have issued the brokers' certificates, too. */
-function authorities({ security }: NodeConfig): string | null {
+function authorities({ security }: NodeConfig): { readonly ca?: string } {
   const { caFile } = security.listeners.QUORATE;
-  if (caFile === null) return null;
+  if (caFile === null) return {};
   const { context } = readTlsFiles({ certificateFile: null, keyFile: null, keyPassword: null, caFile }, Date.now());
-  return context.ca === undefined ? null : String(context.ca);
+  return context.ca === undefined ? {} : { ca: String(context.ca) };
 }

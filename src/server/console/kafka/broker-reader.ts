@@ -12,9 +12,9 @@ import {
   type RecordsBatch,
 } from '@platformatic/kafka';
 import { naturalOrder } from '../../../base/natural-order.ts';
+import type { BrokerConnections } from '../../brokers/broker-connections.ts';
+import type { BrokerAddress } from '../../brokers/broker-questions.ts';
 import type { Told } from '../api.ts';
-import type { BrokerConnections } from './broker-connections.ts';
-import type { BrokerAddress } from './broker-questions.ts';
 import { classicMembers, consumerGroupDescribe } from './group-members.ts';
 import type {
   GroupDetail,

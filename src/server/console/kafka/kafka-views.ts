@@ -2,13 +2,13 @@
 import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { addressText } from '../../../config/address.ts';
+import type { BrokerLogin } from '../../brokers/broker-questions.ts';
+import { BrokerThread } from '../../brokers/broker-thread.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import type { TopicRow } from '../api.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
 import { brokerLogin } from './broker-login.ts';
-import type { BrokerLogin } from './broker-questions.ts';
-import { BrokerThread } from './broker-thread.ts';
 import type { GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
 
 const MAX_GROUPS = 100;

@@ -26,6 +26,9 @@ const MAX_WAIT_MS = 30_000;
 /** How soon to check again whether there is another leader. */
 const LEAVING_RETRY_MS = 20;
 
+/** How soon to check again whether a broker that is held back may have the metadata. */
+const HELD_RETRY_MS = 50;
+
 const NOTHING = new Uint8Array();
 
 type AnswerPartition = ResponseFields<'Fetch'>['responses'][number]['partitions'][number];
@@ -87,6 +90,14 @@ function serve(context: Context, question: Question): void {
   const { follower, positions, turns } = context;
   const { replicaId, untilMs, maxBytes } = question;
   const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = question.partition;
+  const position = { offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) };
+  const admission = context.admitFetch?.(replicaId, position);
+  if (admission?.kind === 'hold') {
+    // Without a high watermark, the broker does not apply its own copy of the metadata either.
+    if (turns.nowMs() >= untilMs) question.respond(ERROR_NUMBERS.NONE);
+    else turns.after(HELD_RETRY_MS, () => serve(context, question));
+    return;
+  }
   if (replicaId >= 0) positions.note(replicaId, replicaDirectoryId, fetchOffset, status.stableOffset);
   const stopWaiting = turns.after(Math.max(0, untilMs - turns.nowMs()), () => {
     follower.giveUp();
@@ -106,7 +117,8 @@ function serve(context: Context, question: Question): void {
     else question.disconnect();
   };
   follower.brokerId = replicaId;
-  follower.next({ offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) }, maxBytes, take);
+  if (admission?.kind === 'snapshot') follower.replace(offset(admission.minOffset), maxBytes, take);
+  else follower.next(position, maxBytes, take);
 }
 
 /** The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null: none. */

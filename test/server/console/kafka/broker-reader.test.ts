@@ -9,8 +9,8 @@ import {
   offsetFetchV9,
 } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
-import { BrokerConnections } from '../../../../src/server/console/kafka/broker-connections.ts';
-import type { BrokerAddress } from '../../../../src/server/console/kafka/broker-questions.ts';
+import { BrokerConnections } from '../../../../src/server/brokers/broker-connections.ts';
+import type { BrokerAddress } from '../../../../src/server/brokers/broker-questions.ts';
 import { BrokerReader } from '../../../../src/server/console/kafka/broker-reader.ts';
 import { consumerGroupDescribe } from '../../../../src/server/console/kafka/group-members.ts';
 

@@ -4,10 +4,9 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { ERROR_NUMBERS, type ErrorCode, QuorateError } from '../../../base/error.ts';
-import { packageFile } from '../../../base/package-files.ts';
-import type { Answered, Asked, BrokerLogin, BrokerQuestion } from './broker-questions.ts';
-import type { BrokerReader } from './broker-reader.ts';
+import { ERROR_NUMBERS, type ErrorCode, QuorateError } from '../../base/error.ts';
+import { packageFile } from '../../base/package-files.ts';
+import type { Answered, Asked, BrokerLogin, BrokerQuestion, Readers } from './broker-questions.ts';
 
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/broker-worker.js'));
@@ -38,8 +37,8 @@ export class BrokerThread {
   ask<K extends BrokerQuestion>(
     login: BrokerLogin,
     question: K,
-    asked: Parameters<BrokerReader[K]>[0],
-  ): ReturnType<BrokerReader[K]> {
+    asked: Parameters<Readers[K]>[0],
+  ): ReturnType<Readers[K]> {
     const answer = new Promise<unknown>((resolve, reject) => {
       if (this.#waiting.size >= MAX_QUESTIONS)
         throw new QuorateError('OVERLOADED', `the brokers are being asked ${MAX_QUESTIONS} questions; try again`);
@@ -49,7 +48,7 @@ export class BrokerThread {
       this.#waiting.set(id, { resolve, reject, timer });
       this.#started().postMessage({ id, login, question, asked } satisfies Asked<K>);
     });
-    return answer as ReturnType<BrokerReader[K]>;
+    return answer as ReturnType<Readers[K]>;
   }
 
   #started(): Worker {

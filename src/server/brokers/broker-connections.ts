@@ -5,7 +5,7 @@
 import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
 import type { BrokerAddress } from './broker-questions.ts';
 
-const CLIENT_ID = 'quorate-console';
+const CLIENT_ID = 'quorate';
 const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };
 /** Errors of single topics or partitions, such as a missing leader. The rest of the answer is still valid. */
 const PARTIAL: ReadonlySet<number> = new Set([3, 5, 6, 9, 72]);

@@ -1,10 +1,12 @@
 /** The thread that asks Kafka's brokers. Each question has its own connections, with the login of the user who asks. */
+import type { ConnectionOptions } from 'node:tls';
 import { parentPort } from 'node:worker_threads';
-import { QuorateError } from '../../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
+import { BrokerReader } from '../console/kafka/broker-reader.ts';
+import { improveDecompression } from '../console/kafka/decompression.ts';
 import { BrokerConnections } from './broker-connections.ts';
-import type { Answered, Asked, BrokerLogin } from './broker-questions.ts';
-import { BrokerReader } from './broker-reader.ts';
-import { improveDecompression } from './decompression.ts';
+import type { Answered, Asked, BrokerLogin, BrokerQuestion } from './broker-questions.ts';
+import { ReplicaReader } from './replica-reader.ts';
 
 improveDecompression();
 parentPort?.on('message', (asked: Asked) => {
@@ -13,21 +15,31 @@ parentPort?.on('message', (asked: Asked) => {
 
 async function answered({ id, login, question, asked }: Asked): Promise<Answered> {
   try {
-    return { id, answer: await withReader<unknown>(login, (reader) => reader[question](asked as never)) };
+    return { id, answer: await withConnections(login, (connections) => read(connections, question, asked as never)) };
   } catch (thrown) {
     return { id, failure: failureOf(thrown) };
   }
 }
 
-async function withReader<T>(login: BrokerLogin, ask: (reader: BrokerReader) => Promise<T>): Promise<T> {
+function read(connections: BrokerConnections, question: BrokerQuestion, asked: never): Promise<unknown> {
+  return question === 'logEnds' || question === 'hostedReplicas'
+    ? new ReplicaReader(connections)[question](asked)
+    : new BrokerReader(connections)[question](asked);
+}
+
+function tlsOptions({ context, checksHostName }: NonNullable<BrokerLogin['tls']>): ConnectionOptions {
+  return checksHostName ? context : { ...context, checkServerIdentity: () => undefined };
+}
+
+async function withConnections<T>(login: BrokerLogin, ask: (connections: BrokerConnections) => Promise<T>): Promise<T> {
   const attempts = login.users.length === 0 ? [null] : login.users;
   for (const [index, user] of attempts.entries()) {
     const connections = new BrokerConnections(login.brokers, {
-      ...(login.tls !== null && { tls: login.tls.ca === null ? {} : { ca: login.tls.ca } }),
+      ...(login.tls !== null && { tls: tlsOptions(login.tls) }),
       ...(user !== null && { sasl: { mechanism: user.mechanism, username: user.name, password: user.password } }),
     });
     try {
-      return await ask(new BrokerReader(connections));
+      return await ask(connections);
     } catch (thrown) {
       if (index === attempts.length - 1 || !isLoginFailure(thrown)) throw thrown;
     } finally {

@@ -1,0 +1,68 @@
+/** Reads from a Kafka server's .properties file how its broker connects to other brokers. */
+import { dirname, resolve } from 'node:path';
+import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
+import { configError, shown } from './config-problem.ts';
+import { ENVIRONMENT } from './environment-source.ts';
+import { readJaas } from './jaas.ts';
+import type { KafkaClient } from './kafka-client.ts';
+import { KafkaFile } from './kafka-file.ts';
+import { saidAround } from './kafka-properties.ts';
+import { readStores } from './kafka-stores.ts';
+import { withPaths } from './listeners.ts';
+import { isKafkaFile, readConfigFile } from './load-config.ts';
+import { type Surroundings, thisMachine } from './surroundings.ts';
+
+const LISTENER_KEY = 'inter.broker.listener.name';
+const PROTOCOL_KEY = 'security.inter.broker.protocol';
+const MECHANISM_KEY = 'sasl.mechanism.inter.broker.protocol';
+
+export interface InterBrokerLogin extends KafkaClient {
+  /** The name of the listener that brokers use for each other. */
+  readonly listener: string;
+  /** False if the file turns off the check of host names in certificates. */
+  readonly checksHostName: boolean;
+}
+
+/** `name`: the file of a configuration. null: it says nothing about brokers. Throws INVALID_ARGUMENT. */
+export function loadInterBrokerLogin(name: string, around: Surroundings = thisMachine): InterBrokerLogin | null {
+  const text = name === ENVIRONMENT ? null : readConfigFile(name).text;
+  return text === null || isKafkaFile(name, text) ? readInterBrokerLogin(name, text, around) : null;
+}
+
+/** `text` null: there is no file, but the variables of Kafka's container images. */
+export function readInterBrokerLogin(name: string, text: string | null, around: Surroundings): InterBrokerLogin | null {
+  const file = new KafkaFile(name, text ?? '', saidAround(text, around), around.environment);
+  const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
+  if (named === null && !file.isForBroker) return null;
+  const listener = (named ?? 'PLAINTEXT').toUpperCase();
+  const mappings = file.list('listener.security.protocol.map').map((mapping) => mapping.toUpperCase().split(':'));
+  const protocol = mappings.find(([mapped]) => mapped?.trim() === listener)?.[1]?.trim() ?? listener;
+  const prefix = `listener.name.${listener.toLowerCase()}.`;
+  const keyOf = (key: string): string => (file.has(prefix + key) ? prefix + key : key);
+  const { keys: _, ...stores } = protocol.endsWith('SSL') ? readStores(file, keyOf) : { keys: null };
+  const base = text === null ? process.cwd() : dirname(resolve(name));
+  const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
+  const login = {
+    listener,
+    tls: 'caFile' in stores ? withPaths(stores, base) : null,
+    sasl: protocol.startsWith('SASL') ? readUser(file, prefix) : null,
+    checksHostName: !file.has(hostCheck) || file.isSet(hostCheck),
+  };
+  if (file.problems.length > 0) throw configError(file.source(), file.problems);
+  return login;
+}
+
+function readUser(file: KafkaFile, prefix: string): SaslUser | null {
+  const mechanism = file.value(MECHANISM_KEY) ?? 'GSSAPI';
+  if (!isSaslMechanism(mechanism)) {
+    file.refuse(MECHANISM_KEY, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
+    return null;
+  }
+  const key = `${prefix}${mechanism.toLowerCase()}.sasl.jaas.config`;
+  const module = readJaas(file.value(key) ?? '');
+  const options = typeof module === 'string' ? new Map<string, string>() : module.options;
+  const [name, password] = [options.get('username'), options.get('password')];
+  if (name !== undefined && password !== undefined) return { mechanism, name, password };
+  file.refuse(key, 'has no username and password');
+  return null;
+}

@@ -1,0 +1,66 @@
+/** Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded. */
+import { LOG_END_TIMEOUT_MS } from '../../controller/log-end-elections.ts';
+import type { Command } from '../../schema/commands/commands.ts';
+import type { DriverContext } from './context.ts';
+
+type Dependencies = Pick<DriverContext, 'clock' | 'guard' | 'machine' | 'options' | 'replicaLogs' | 'wake'>;
+
+interface HeldElection {
+  readonly isReady: () => boolean;
+  readonly deadlineMs: number;
+  readonly submit: () => void;
+}
+
+export class LogEndRequests {
+  readonly #context: Dependencies;
+  #held: readonly HeldElection[] = [];
+
+  constructor(context: Dependencies) {
+    this.#context = context;
+  }
+
+  get nextDeadlineMs(): number {
+    return this.#held[0]?.deadlineMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Delays `submit` if the command is an election that needs log ends. False: it can be submitted at once. */
+  hold(command: Command, submit: () => void): boolean {
+    if (command.kind !== 'ElectLeaders' || command.electionType === 'PREFERRED') return false;
+    const { clock, machine, options } = this.#context;
+    if (this.#held.length >= options.limits.maxWaitingCommands) return false;
+    const nowMs = clock.monotonicMs();
+    const isReady = machine().controller.refreshLogEnds(nowMs);
+    if (isReady === null) return false;
+    this.#held = [...this.#held, { isReady, deadlineMs: nowMs + LOG_END_TIMEOUT_MS, submit }];
+    return true;
+  }
+
+  /** Sends the requests that are due, and submits the elections that need not wait any longer. */
+  run(): void {
+    const { clock, guard, machine, replicaLogs, wake } = this.#context;
+    if (replicaLogs === undefined) return;
+    const { controller, active } = machine();
+    for (const request of controller.takeLogEndRequests()) {
+      replicaLogs.requestLogEnds(request, (results) =>
+        guard(() => {
+          controller.noteLogEnds(request, results, clock.monotonicMs());
+          wake();
+        }),
+      );
+    }
+    if (this.#held.length === 0) return;
+    const nowMs = clock.monotonicMs();
+    this.#release(({ isReady, deadlineMs }) => !active.active || deadlineMs <= nowMs || isReady());
+  }
+
+  /** Submits all held elections, so that a controller that stops can respond to them. */
+  releaseAll(): void {
+    this.#release(() => true);
+  }
+
+  #release(isDue: (election: HeldElection) => boolean): void {
+    const due = new Set(this.#held.filter(isDue));
+    this.#held = this.#held.filter((election) => !due.has(election));
+    for (const { submit } of due) submit();
+  }
+}

@@ -1,0 +1,67 @@
+/** Everything for which a controller asks Kafka's brokers on its own: log ends, and their replicas after a restore. */
+import type { NodeConfig } from '../../config/config.ts';
+import type { LogEndRequest, LogEndResult } from '../../controller/log-end-reports.ts';
+import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { ReplicaLogs } from '../../engine/driver/ports.ts';
+import type { RestorePoint } from '../../engine/storage/restore-point.ts';
+import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { BrokerThread } from './broker-thread.ts';
+import { controllerLogin } from './choose-login.ts';
+import { requestLogEnds } from './request-log-ends.ts';
+import { RestoreGate } from './restore-gate.ts';
+
+export interface BrokerAccessOptions {
+  readonly config: NodeConfig;
+  /** null: this directory was never restored. */
+  readonly restorePoint: RestorePoint | null;
+  readonly state: () => MetadataState;
+  readonly log: DriverObserver['log'];
+  /** Settles when the controller stops. */
+  readonly stopped: Promise<unknown>;
+}
+
+export class BrokerAccess implements ReplicaLogs {
+  /** null: all brokers may have the metadata. */
+  readonly gate: RestoreGate | null;
+  readonly #options: BrokerAccessOptions;
+  readonly #thread: BrokerThread;
+  /** The last failure that was logged for each broker. */
+  readonly #logged = new Map<number, string>();
+
+  constructor(options: BrokerAccessOptions) {
+    const { config, restorePoint: point, state, log, stopped } = options;
+    this.#options = options;
+    this.#thread = new BrokerThread(stopped);
+    this.gate =
+      point &&
+      new RestoreGate({
+        point,
+        state,
+        log,
+        nowMs: () => performance.now(),
+        hostedReplicas: (broker) => this.#thread.ask(controllerLogin(broker, config), 'hostedReplicas', null),
+      });
+  }
+
+  requestLogEnds({ broker, partitions }: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void {
+    const reason = this.gate?.reasonFor(broker) ?? null;
+    const results =
+      reason === null
+        ? requestLogEnds(this.#thread, () => controllerLogin(broker, this.#options.config), partitions)
+        : Promise.resolve(
+            partitions.map(() => ({ reason: `it gets no metadata, because ${reason}`, isPermanent: false })),
+          );
+    void results.then((received) => {
+      this.#logFailure(broker.brokerId, received);
+      done(received);
+    });
+  }
+
+  /** Other failures are usual while a broker starts. `partitions explain` shows them. */
+  #logFailure(brokerId: number, results: readonly LogEndResult[]): void {
+    const [reason] = results.flatMap((result) => ('reason' in result && result.isPermanent ? [result.reason] : []));
+    if (reason === undefined || reason === this.#logged.get(brokerId)) return;
+    this.#logged.set(brokerId, reason);
+    this.#options.log('warn', 'log-ends-unavailable', { brokerId, reason });
+  }
+}
