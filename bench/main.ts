@@ -21,10 +21,12 @@ import {
 } from './fixture.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
+import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile } from './table.ts';
 import { topics } from './topics.ts';
 
+const [outageOptions, chosen] = readArguments();
 const figures: Figure[] = [];
 const note = (what: string, value: string, goal = ''): void => {
   figures.push({ what, value, goal });
@@ -40,6 +42,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   million,
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
+  outage: () => outage(outageOptions, note),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
@@ -202,13 +205,23 @@ function range(values: readonly number[]): string {
   return `${ms(quantile(values, 0.5))} (${Math.round(Math.min(...values))} to ${Math.round(Math.max(...values))})`;
 }
 
-const chosen = process.argv.slice(2);
+function readArguments(): ReturnType<typeof parseOutageOptions> {
+  try {
+    return parseOutageOptions(process.argv.slice(2));
+  } catch (thrown) {
+    if (!(thrown instanceof TypeError)) throw thrown;
+    console.error(`${thrown.message}\n${OUTAGE_USAGE}`);
+    process.exit(2);
+  }
+}
+
 const unknown = chosen.filter((name) => !(name in BENCHMARKS));
 if (unknown.length > 0) {
   console.error(`no such benchmark: ${unknown.join(', ')}; there are ${Object.keys(BENCHMARKS).join(', ')}`);
   process.exit(2);
 }
 for (const [name, run] of Object.entries(BENCHMARKS)) {
-  if (chosen.length === 0 || chosen.includes(name)) await run();
+  // The outages take half an hour, so they run only on request.
+  if (chosen.length === 0 ? name !== 'outage' : chosen.includes(name)) await run();
 }
 printTable(figures);

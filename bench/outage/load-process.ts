@@ -1,0 +1,84 @@
+/** A client process that writes numbered messages to 12 partitions, and responds to commands. */
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { KAFKA_VERSION, kafkaClassPath } from '../../src/cli/storage/kafka-release.ts';
+
+const SOURCES = join(process.cwd(), 'bench', 'outage');
+const PYTHON = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
+const COMMAND_TIMEOUT_MS = 300_000;
+const MAX_ERROR_CHARACTERS = 4_000;
+
+export const LOAD_PARTITIONS = 12;
+
+export interface Waits {
+  /** The longest time from `send` to its result. */
+  readonly longestAckMs: number;
+  /** The wall time at which that wait ended. */
+  readonly resumedAtMs: number;
+  /** The longest time from `send` to the consumer. Only the Java client has one. */
+  readonly longestReadMs?: number;
+}
+
+interface Responses {
+  /** Java only: creates a topic with three replicas. Takes its name and number of partitions. */
+  readonly create: unknown;
+  /** Starts to write. */
+  readonly start: unknown;
+  /** Java only: elects the preferred leaders once all replicas and controllers have caught up. */
+  readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
+  /** Waits for the results of all messages so far and of the next half second. Returns the waits since the last `settle`. */
+  readonly settle: Waits;
+  /** Reads the topic from its beginning, and looks for every acknowledged message. */
+  readonly verify: { readonly acknowledged: number; readonly lost: number; readonly failed: number };
+}
+
+/** Why the client on librdkafka cannot run; null: it can. */
+export function librdkafkaProblem(): string | null {
+  if (spawnSync(PYTHON, ['-c', 'import confluent_kafka']).status === 0) return null;
+  return `${PYTHON} cannot import confluent_kafka. Run "pip install confluent-kafka", or set QUORATE_BENCH_PYTHON`;
+}
+
+export class LoadProcess {
+  readonly name: string;
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #lines: AsyncIterator<string>;
+  #errors = '';
+
+  /** Kafka's own clients, on the topic `java`. `settings`: of the producer, as `key=value`. */
+  static async java(brokers: string, settings: readonly string[], isVerbose: boolean): Promise<LoadProcess> {
+    const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+    const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), join(SOURCES, 'Load.java')];
+    return new LoadProcess('java', 'java', [...flags, ...program, brokers, 'java', ...settings], isVerbose);
+  }
+
+  /** A producer on librdkafka, on the topic `librdkafka`. */
+  static librdkafka(brokers: string, isVerbose: boolean): LoadProcess {
+    return new LoadProcess('librdkafka', PYTHON, [join(SOURCES, 'load.py'), brokers, 'librdkafka'], isVerbose);
+  }
+
+  private constructor(name: string, command: string, args: readonly string[], isVerbose: boolean) {
+    this.name = name;
+    this.#child = spawn(command, args);
+    this.#lines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
+    const keep = (text: unknown): void => {
+      this.#errors = `${this.#errors}${text}`.slice(-MAX_ERROR_CHARACTERS);
+      if (isVerbose) process.stderr.write(`${text}`);
+    };
+    this.#child.stderr.on('data', keep);
+    this.#child.stdin.on('error', keep);
+  }
+
+  async execute<Name extends keyof Responses>(command: Name, ...args: (string | number)[]): Promise<Responses[Name]> {
+    this.#child.stdin.write(`${[command, ...args].join(' ')}\n`);
+    const timer = setTimeout(() => this.stop(), COMMAND_TIMEOUT_MS);
+    const line = await this.#lines.next();
+    clearTimeout(timer);
+    if (line.done === true) throw new Error(`the ${this.name} client did not complete "${command}":\n${this.#errors}`);
+    return JSON.parse(line.value);
+  }
+
+  stop(): void {
+    this.#child.kill('SIGKILL');
+  }
+}
