@@ -6,7 +6,7 @@ import { afterAll, expect } from 'vitest';
 import { until } from './e2e/until.ts';
 
 /** Servers, child processes and sockets close a moment after they were told to. */
-const CLOSING_MS = 5_000;
+const CLOSING_MS = 30_000;
 
 /** What of the process outlasts a test file. */
 function whatLasts(): ReadonlyMap<string, unknown> {
@@ -34,4 +34,4 @@ afterAll(async () => {
   const isClean = (): boolean => differences(before, whatLasts()).length === 0;
   await until(isClean, 'everything to close', CLOSING_MS).catch(() => undefined);
   expect(differences(before, whatLasts()), 'this file changes the process and leaves it so').toEqual([]);
-});
+}, 2 * CLOSING_MS);

@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { processorMs } from '../fixtures/processor-time.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { runOn } from './fake-admin.ts';
 import { madeUpCluster } from './made-up-cluster.ts';
@@ -23,8 +24,8 @@ test('a partition that is named twice: usage', async () => {
 });
 
 test('as many partitions as one message holds: read in no time', async () => {
-  const begunMs = performance.now();
+  const begunMs = processorMs();
   const many = Array.from({ length: 200_000 }, (_, partition) => ({ topic: 'a-topic', partition }));
   expect((await elect(many)).exitCode).toBe(0);
-  expect(performance.now() - begunMs).toBeLessThan(20_000);
+  expect(processorMs() - begunMs).toBeLessThan(20_000);
 });

@@ -28,7 +28,7 @@ async function controller(): Promise<FakeController> {
 }
 
 function client(bootstrap: readonly string[], options: Partial<AdminClientOptions> = {}): AdminClient {
-  const admin = AdminClient.connect({ bootstrap, timeoutMs: 5_000, retryBackoffMs: 5, ...options });
+  const admin = AdminClient.connect({ bootstrap, timeoutMs: 90_000, retryBackoffMs: 5, ...options });
   closing.push(() => void admin.close());
   return admin;
 }

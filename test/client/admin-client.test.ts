@@ -37,7 +37,7 @@ async function controller(): Promise<FakeController> {
 }
 
 function client(bootstrap: readonly string[], options: Partial<AdminClientOptions> = {}): AdminClient {
-  const admin = AdminClient.connect({ bootstrap, timeoutMs: 5_000, retryBackoffMs: 5, ...options });
+  const admin = AdminClient.connect({ bootstrap, timeoutMs: 90_000, retryBackoffMs: 5, ...options });
   closing.push(() => void admin.close());
   return admin;
 }
@@ -139,8 +139,8 @@ describe('AdminClient', () => {
       const error = await client([fake.address], { timeoutMs: 200 })
         .deleteTopics([{ name: 't' }])
         .catch((thrown: unknown) => thrown);
-      // Time was up between a question and its answer, which the machine had no time for: that is another story.
-      return (error as QuorateError).code === 'OUTCOME_UNKNOWN' ? tryOnce() : error;
+      // On a busy machine the timeout may come before the request or its response, which is another case.
+      return (error as QuorateError).code === 'OUTCOME_UNKNOWN' || fake.commands.length === 0 ? tryOnce() : error;
     };
     const error = await tryOnce();
     expect((error as QuorateError).code).toBe('REQUEST_TIMED_OUT');

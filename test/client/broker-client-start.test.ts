@@ -1,7 +1,7 @@
 /** A broker that has no cluster id of its own and does not get as far as to register. */
 import { createServer } from 'node:net';
 import { Server, ServerCredentials, type ServerDuplexStream, type sendUnaryData } from '@grpc/grpc-js';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { failure } from '../../src/base/error.ts';
 import { BrokerClient, type BrokerClientOptions } from '../../src/client/broker-client.ts';
 import { ADMIN_SERVICE } from '../../src/net/channel/service-definitions.ts';
@@ -53,12 +53,13 @@ test('cluster id: closed while it is asked for: start and ready end at once', as
   const port = await new Promise<number>((resolve) =>
     server.listen(0, '127.0.0.1', () => resolve((server.address() as { port: number }).port)),
   );
+  // No timer fires, so the test hangs if closing waits for a timeout.
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const client = broker(`127.0.0.1:${port}`);
   const ends = Promise.all([codeOf(client.start()), codeOf(client.ready())]);
-  const begunMs = performance.now();
   await client.close();
   expect(await ends).toEqual(['SHUTTING_DOWN', 'SHUTTING_DOWN']);
-  expect(performance.now() - begunMs).toBeLessThan(1_000);
 });
 
 test('cluster id: closed between two attempts to ask for it: start ends at once', async () => {

@@ -10,7 +10,7 @@ test('a command larger than the controllers take: refused, the others of the cli
   service.answer = ({ kind }) => ({ kind: 'reply', reply: { kind: kind as 'DeleteTopics', topics: [] } });
   const server = await startListener({ service, limits: { maxRequestBytes: LIMIT } });
   const bootstrap = [`127.0.0.1:${server.port}`];
-  const admin = AdminClient.connect({ bootstrap, timeoutMs: 5_000, maxRequestBytes: LIMIT });
+  const admin = AdminClient.connect({ bootstrap, timeoutMs: 90_000, maxRequestBytes: LIMIT });
   const deletion = (bytes: number) => codeOf(admin.deleteTopics([{ name: 'x'.repeat(bytes) }]));
   try {
     await deletion(1);

@@ -1,10 +1,10 @@
 /** No step is long, however much is asked for: between steps the controller does other things. */
 
-import { performance } from 'node:perf_hooks';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
+import { processorMs } from '../fixtures/processor-time.ts';
 import { heartbeat, registration, topic, worldOf } from './requests.ts';
 import { activeWorld } from './world.ts';
 
@@ -33,9 +33,9 @@ test('broker heartbeat: thousands of directories registered, thousands offline: 
   const world = activeWorld();
   world.run(registration(1, { logDirs }));
   const [kept, ...offline] = logDirs;
-  const startMs = performance.now();
+  const startMs = processorMs();
   const { batches } = world.run(heartbeat(world, 1, { offlineLogDirs: [...others, ...offline] }));
-  // Every pair looked at takes many seconds; the bound leaves room for a busy machine.
-  expect(performance.now() - startMs).toBeLessThan(1_000);
+  // Comparing every pair would take many seconds.
+  expect(processorMs() - startMs).toBeLessThan(1_000);
   expect(batches.flat()).toMatchObject([{ kind: 'BrokerRegistrationChange', fenced: false, logDirs: [kept] }]);
 });

@@ -39,11 +39,13 @@ test('paused: stands still; resumed: goes on', async () => {
   await until(() => log().includes('3\n'), 'numbers');
   expect(supervised.pause()).toBe(true);
   expect(supervised.pause()).toBe(false);
-  // Wait a moment for output that is still being written to the file.
-  await pause(50);
-  const before = log();
-  await pause(100);
-  expect(log()).toBe(before);
+  // Output from before the pause may still arrive.
+  let before = '';
+  await until(async () => {
+    before = log();
+    await pause(100);
+    return log() === before;
+  }, 'the output to stop');
   supervised.resume();
   await until(() => log().length > before.length, 'more numbers');
   expect(ends).toEqual([]);

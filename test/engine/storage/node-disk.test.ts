@@ -21,6 +21,7 @@ import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import { Log } from '../../../src/engine/storage/log.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { until } from '../../e2e/until.ts';
 import { format } from '../../fixtures/stored.ts';
 import { at, common, draft, SMALL } from './log-harness.ts';
 
@@ -183,9 +184,9 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
       const [output] = (await once(parent.stdout, 'data')) as [Buffer];
       const pid = Number(output);
       // Until it has become `sleep`, the shell would collect its child.
-      await expect.poll(() => readFileSync(`/proc/${parent.pid}/comm`, 'utf8')).toBe('sleep\n');
+      await until(() => readFileSync(`/proc/${parent.pid}/comm`, 'utf8') === 'sleep\n', 'the shell to become sleep');
       process.kill(pid, 'SIGKILL');
-      await expect.poll(() => readFileSync(`/proc/${pid}/stat`, 'utf8')).toContain(') Z ');
+      await until(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z '), 'a zombie');
       writeFileSync(join(directory, '.lock'), `${pid} 0\n`);
       expect(holderOf(directory)).toBeNull();
       lockDirectory(directory, method).release();

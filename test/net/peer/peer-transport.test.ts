@@ -28,6 +28,7 @@ import {
 } from '../../server/grpc/fake-service.ts';
 import { someBatches } from './arbitraries.ts';
 
+const HOUR_MS = 3_600_000;
 const cleanUps: (() => unknown)[] = [];
 
 afterEach(async () => {
@@ -49,7 +50,12 @@ interface Node {
 
 function node(options: Partial<PeerOptions> = {}): Node {
   const inbox = new FakeInbox();
-  const transport = new GrpcTransport({ log: quiet, ...options });
+  const transport = new GrpcTransport({
+    log: quiet,
+    connectTimeoutMs: HOUR_MS,
+    keepaliveTimeoutMs: HOUR_MS,
+    ...options,
+  });
   transport.attach(inbox);
   cleanUps.push(() => transport.close());
   return { inbox, transport };
@@ -234,15 +240,13 @@ test('nobody listens: the request fails soon, and no connection was lost', async
   expect(inbox.count('connectionLost')).toBe(0);
 });
 
-test('the other node dies: the parked fetch fails and the loss is told within 300 ms, once', async () => {
-  const { a, b, wire } = await parkedFetch();
+test('fails the parked fetch and reports the loss once, without a timeout, when the other node dies', async () => {
+  const { a, b, wire } = await parkedFetch({ reconnectTimeoutMs: HOUR_MS, keepaliveIntervalMs: HOUR_MS });
   const cancelled = b.inbox.next('requestCancelled');
   const [failed, lost] = [a.inbox.next('requestFailed'), a.inbox.next('connectionLost')];
-  const start = performance.now();
   wire.close();
   expect(await failed).toMatchObject({ to: 2, correlationId: 1 });
   expect(await lost).toEqual({ kind: 'connectionLost', to: 2 });
-  expect(performance.now() - start).toBeLessThan(300);
   await cancelled;
   const again = a.inbox.next('requestFailed');
   a.transport.request(2, at(wire.port), correlation(2), VOTE);
@@ -251,7 +255,7 @@ test('the other node dies: the parked fetch fails and the loss is told within 30
 });
 
 test('a connection breaks and can be made again at once: the fetch fails, nothing else is said', async () => {
-  const { a, b, wire } = await parkedFetch({ reconnectTimeoutMs: 5000 });
+  const { a, b, wire } = await parkedFetch({ reconnectTimeoutMs: HOUR_MS });
   const failed = a.inbox.next('requestFailed');
   wire.cut();
   await failed;

@@ -1,5 +1,5 @@
 import { createSecureContext } from 'node:tls';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { CertificateAndKey } from '../../../src/net/tls/authority.ts';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
@@ -77,9 +77,12 @@ test('a key that TLS does not take: refused, the old one stays in use', async ()
 });
 
 test('a certificate that is not valid yet: refused once, and taken when its time has come', async () => {
-  const early = await certificates.issue('early', 1, new Date(Date.now() + 1500));
+  const validFrom = new Date(Date.now() + 3_600_000);
+  const early = await certificates.issue('early', 1, validFrom);
   certificates.put('node', early);
   await until(() => told.length > 0, 'a refusal');
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['Date'], now: validFrom });
   await until(() => told.length > 1, 'a reload');
   expect(told).toEqual([expect.stringContaining('is valid only from'), 'reloaded CN=early']);
 });

@@ -3,6 +3,7 @@ import { accessSync, constants, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
+import { PATIENCE_MS } from '../../e2e/until.ts';
 
 /** Names a browser that is not on the PATH. */
 const SETTING = 'QUORATE_CHROMIUM';
@@ -49,7 +50,7 @@ export class TestBrowser {
   /** Tabs of one context share their worker. */
   async context(width: number): Promise<BrowserContext> {
     const context = await this.#browser.newContext({ viewport: { width, height: 800 }, reducedMotion: 'reduce' });
-    context.setDefaultTimeout(15_000);
+    context.setDefaultTimeout(PATIENCE_MS);
     context.on('page', (page) => {
       page.on('pageerror', (error) => this.errors.push(`${page.url()}: ${error.message}`));
       page.on('console', (message) => {

@@ -49,7 +49,6 @@ test.each([
   const outcome = await new Promise((resolve) => {
     stream.on('data', () => resolve('served'));
     stream.on('error', (error) => resolve(callFailureOf(error as never).failure.code));
-    void setTimeout(5_000, null, { ref: false }).then(() => resolve('kept'));
   });
   expect(outcome).toBe('INVALID_REQUEST');
   expect(service.follows).toEqual([]);

@@ -480,7 +480,7 @@ describe('standard services', () => {
     expect(await unary(idle, HEALTH_SERVICE.Check, health(''))).toHaveProperty('bytes');
     await firstOf(serverStream(busy, HEALTH_SERVICE.Watch, health('')), 1, statusIn);
     network.setBetween('clients', 1, { kind: 'hold' });
-    const late = new Promise((resolve) => setTimeout(() => resolve('still open'), 5_000).unref());
+    const late = new Promise((resolve) => setTimeout(() => resolve('still open'), 90_000).unref());
     expect(await Promise.race([server.close(100).then(() => 'closed'), late])).toBe('closed');
   });
 

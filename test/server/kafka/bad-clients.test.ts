@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
@@ -20,6 +20,8 @@ let lines: string[];
 let sockets: Socket[];
 
 beforeEach(async () => {
+  // Timeouts expire only when a test says so.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   lines = [];
   sockets = [];
   listener = new KafkaListener({
@@ -39,6 +41,7 @@ afterEach(async () => {
   for (const socket of sockets) socket.destroy();
   listener.close();
   server.close();
+  vi.useRealTimers();
   await once(server, 'close');
 });
 
@@ -70,6 +73,12 @@ async function closed(socket: Socket): Promise<void> {
   if (!socket.closed) await once(socket, 'close');
 }
 
+/** Lets timeouts expire until the sockets are closed. */
+async function timeOut(slow: readonly Socket[]): Promise<void> {
+  const clock = setInterval(() => vi.advanceTimersByTime(PATIENCE_MS), 1);
+  await Promise.all(slow.map(closed)).finally(() => clearInterval(clock));
+}
+
 async function isServed(socket: Socket): Promise<void> {
   socket.write(VERSIONS);
   const [answer] = (await once(socket, 'data')) as [Buffer];
@@ -94,7 +103,7 @@ test.each([
 test('a request begins and never ends: it is cut off, while whoever is only silent stays', async () => {
   const silent = await client(null);
   await isServed(silent);
-  await Promise.all([closed(await client(VERSIONS.subarray(0, 9))), closed(await client(VERSIONS.subarray(0, 2)))]);
+  await timeOut([await client(VERSIONS.subarray(0, 9)), await client(VERSIONS.subarray(0, 2))]);
   expect(lines).toEqual(['a client that has not sent a whole request in time']);
   await isServed(silent);
 });
