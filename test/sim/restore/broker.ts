@@ -1,0 +1,76 @@
+/** A model of what a Kafka broker does with messages. It acts on its own copy of the metadata, which may be stale. */
+import type { LogEnd } from '../../../src/metadata/log-end.ts';
+import type { PartitionRecord } from '../../../src/metadata/records.ts';
+
+export interface Entry {
+  readonly epoch: number;
+  readonly message: number;
+}
+
+export class Broker {
+  readonly id: number;
+  /** Of its process; −1: it is stopped. */
+  brokerEpoch = -1;
+  /** It sends heartbeats and gets metadata. */
+  isConnected = false;
+  failsToReport = false;
+  #partitions: readonly PartitionRecord[] = [];
+  readonly #logs = new Map<number, Entry[]>();
+
+  constructor(id: number) {
+    this.id = id;
+  }
+
+  /** Its logs stay on its disk. */
+  stop(): void {
+    this.brokerEpoch = -1;
+    this.isConnected = false;
+    this.#partitions = [];
+  }
+
+  /** Drops the logs of partitions that no longer list this broker. */
+  applyMetadata(partitions: readonly PartitionRecord[]): void {
+    this.#partitions = partitions;
+    for (const { partition, replicas } of partitions) if (!replicas.includes(this.id)) this.#logs.delete(partition);
+  }
+
+  /** The partition, if this broker believes that it leads it. */
+  leading(partition: number): PartitionRecord | null {
+    const known = this.#partitions[partition];
+    return known?.leader === this.id ? known : null;
+  }
+
+  /** Whether both brokers run and agree on the leader epoch. A leader follows itself. */
+  follows(leader: Broker, partition: number): boolean {
+    const known = this.#partitions[partition];
+    if (known?.leader !== leader.id || !known.replicas.includes(this.id)) return false;
+    return known.leaderEpoch === leader.leading(partition)?.leaderEpoch;
+  }
+
+  log(partition: number): readonly Entry[] {
+    return this.#logs.get(partition) ?? [];
+  }
+
+  logEnd(partition: number): LogEnd {
+    const log = this.log(partition);
+    return { offset: log.length, epoch: log.at(-1)?.epoch ?? -1 };
+  }
+
+  append(partition: number, entry: Entry): void {
+    this.#logs.set(partition, [...this.log(partition), entry]);
+  }
+
+  /** The length of the prefix that both logs share. As in Kafka, only epochs are compared. */
+  matchedOffset(leader: Broker, partition: number): number {
+    const [own, other] = [this.log(partition), leader.log(partition)];
+    const diverging = own.findIndex(({ epoch }, at) => epoch !== other[at]?.epoch);
+    return diverging < 0 ? own.length : diverging;
+  }
+
+  /** Truncates the log where it diverges from the leader's, and copies up to `maxMessages`. */
+  fetch(leader: Broker, partition: number, maxMessages: number): void {
+    const from = this.matchedOffset(leader, partition);
+    const fetched = leader.log(partition).slice(from, from + maxMessages);
+    this.#logs.set(partition, [...this.log(partition).slice(0, from), ...fetched]);
+  }
+}
