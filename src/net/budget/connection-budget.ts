@@ -8,6 +8,7 @@
  */
 import type { Socket } from 'node:net';
 import { Bound, type BoundUse } from '../../base/bound.ts';
+import { destroySocket } from './destroy-socket.ts';
 import type { BudgetLimits } from './process-limits.ts';
 import { type Step, WorkQueue } from './work-queue.ts';
 
@@ -85,7 +86,7 @@ export class Account {
 
   close(): void {
     this.#budget.remove(this);
-    this.#socket.destroy();
+    destroySocket(this.#socket);
   }
 }
 
@@ -106,6 +107,8 @@ export class ConnectionBudget {
   /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */
   open(socket: Socket): Account {
     if (!this.#connections.admits(this.#accounts.size)) mostIdle([...this.#accounts])?.close();
+    // Node accepts one connection in each turn of the event loop, and more may be waiting.
+    this.clientWork.postpone();
     const account = new Account(this, socket);
     this.#accounts.add(account);
     socket.once('close', () => this.remove(account));

@@ -22,6 +22,13 @@ export class WorkQueue {
   /** When the running work must yield; null: none is running. */
   #yieldAtMs: number | null = null;
   #isScheduled = false;
+  #sliceEndMs = 0;
+  #isPostponed = false;
+
+  /** Skips the next slice, so that the next turn comes sooner. Waiting work still gets about half of the time. */
+  postpone(): void {
+    this.#isPostponed = this.#isScheduled;
+  }
 
   /** Repeats `step` until it returns false: now, or in later turns. */
   run(worker: Worker, step: Step): void {
@@ -64,12 +71,19 @@ export class WorkQueue {
   }
 
   #runSlice(): void {
+    const isSkipped = this.#isPostponed && performance.now() < this.#sliceEndMs + SLICE_MS;
+    this.#isPostponed = false;
+    if (isSkipped) {
+      setImmediate(() => this.#runSlice());
+      return;
+    }
     this.#spentMs = 0;
     for (const [step, worker] of [...this.#waiting].sort(([, a], [, b]) => a.dueMs - b.dueMs)) {
       if (this.#spentMs >= SLICE_MS) break;
       this.#waiting.delete(step);
       if (this.#runQuantum(worker, step)) this.#enqueue(worker, step);
     }
+    this.#sliceEndMs = performance.now();
     this.#isScheduled = false;
     if (this.#waiting.size > 0) this.#schedule();
   }

@@ -9,6 +9,8 @@ const DEFAULT_LIMITS = {
   maxAnswerBytes: 16 * 1024 * 1024,
   /** Commands in flight on one pipelined stream; beyond it a command is answered OVERLOADED. */
   maxCommandsPerStream: 4096,
+  /** Reads in flight on one pipelined stream; the next read, and all commands behind it, wait for an answer. */
+  maxReadsPerStream: 16,
   /** Pipelined command streams on the whole listener; beyond it a stream ends with OVERLOADED. */
   maxCommandStreams: 10_000,
   /** Unary calls in flight on the whole listener; beyond it a call is answered OVERLOADED. */

@@ -4,6 +4,7 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { Failure } from '../../base/error.ts';
 import { type Account, accountOf } from '../budget/connection-budget.ts';
+import { destroySocket } from '../budget/destroy-socket.ts';
 import type { FailedCall } from '../channel/status.ts';
 import { GREETINGS, type Greeting } from '../port/first-words.ts';
 import { type FramedStreamName, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
@@ -32,7 +33,7 @@ export class FramedStreams {
   take(socket: Socket, { greeting, refusal, serve, maxBytes }: Served): void {
     socket.read(greeting.length);
     socket.write(greeting);
-    socket.setTimeout(SILENCE_MS, () => socket.destroy());
+    socket.setTimeout(SILENCE_MS, () => destroySocket(socket));
     const account = accountOf(socket);
     const calls = new Map<FramedStreamName, FramedCall>();
     const frames: PeerFrames = new PeerFrames(

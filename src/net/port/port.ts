@@ -52,6 +52,8 @@ export interface PortOptions {
 }
 
 const PATIENCE_MS = 10_000;
+/** Connections that wait to be accepted. The system ignores further ones, and their clients retry only after seconds. */
+const BACKLOG = 4096;
 
 export class Port {
   readonly #options: PortOptions;
@@ -169,7 +171,7 @@ function isNotHere(thrown: unknown): boolean {
 function listen(server: Server, host: string | null, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(host === null ? { port } : { host, port }, () => {
+    server.listen({ ...(host === null ? {} : { host }), port, backlog: BACKLOG }, () => {
       server.off('error', reject);
       const address = server.address();
       resolve(typeof address === 'object' && address !== null ? address.port : port);

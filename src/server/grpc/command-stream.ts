@@ -9,6 +9,8 @@
  *    their requests, and are never replaced by a false error. An answer that is too large to be sent at all, such as
  *    for elections in a whole cluster, is replaced by an error that says so.
  * 4. Commands are decoded one at a time, in turns with other connections. All that waits counts against the budget.
+ * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small read
+ *    can have a large answer, and this limits the work for a client that does not read, or has gone.
  */
 
 import type { Bound } from '../../base/bound.ts';
@@ -80,6 +82,9 @@ export class CommandStream {
   #submittedBytes = 0;
   #heldBytes = 0;
   #inFlight = 0;
+  #readsInFlight = 0;
+  /** The next command of the first frame, if it is a read that waits for the answer to an earlier one. */
+  #waitingRead: NumberedCommand | null = null;
   #flushScheduled = false;
   /** `draining`: the client sends no more commands, but waits for its answers. */
   #state: 'open' | 'draining' | 'closed' = 'open';
@@ -135,10 +140,15 @@ export class CommandStream {
     if (frame === undefined || this.#writer.full) return false;
     let next: NumberedCommand | null;
     try {
-      next = frame.next();
+      next = this.#waitingRead ?? frame.next();
     } catch (error) {
       this.#call.emit('error', failedCall(failureOf(error)));
       this.#close();
+      return false;
+    }
+    this.#waitingRead = next !== null && this.#mustWait(next.command) ? next : null;
+    if (this.#waitingRead !== null) {
+      this.#settle();
       return false;
     }
     if (next !== null) {
@@ -152,6 +162,10 @@ export class CommandStream {
     return this.#frames.length > 0;
   };
 
+  #mustWait(command: Command | Failure): boolean {
+    return this.#readsInFlight >= this.#limits.maxReadsPerStream && !('code' in command) && isRead(command);
+  }
+
   #take(number: number, command: Command | Failure): void {
     if ('code' in command) {
       this.#answer(number, { kind: 'failed', failure: command, leader: null });
@@ -163,10 +177,13 @@ export class CommandStream {
       return;
     }
     this.#inFlight++;
+    const reads = isRead(command) ? 1 : 0;
+    this.#readsInFlight += reads;
     this.#broker.noteCommand(command);
     const parts = new EncodedParts(part, (reply) => encodeAnswerFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);
+      this.#readsInFlight -= reads;
       this.#broker.noteResult(command, result);
       this.#answer(number, result, parts);
     };
@@ -239,7 +256,9 @@ export class CommandStream {
     this.#heldBytes = this.#state === 'closed' ? 0 : waiting;
     if (this.#heldBytes !== before) this.#account.hold(this.#heldBytes - before);
     if (this.#state === 'closed') return;
-    if (this.#frames.length > 0 || (this.#answers.length > 0 && this.#writer.full)) this.#call.pause();
+    // While a read waits, a few more frames are accepted, so that pings are answered and a disconnect is noticed.
+    const maxFrameBytes = this.#waitingRead === null ? 0 : this.#limits.maxPendingBytes;
+    if (this.#frameBytes > maxFrameBytes || (this.#answers.length > 0 && this.#writer.full)) this.#call.pause();
     else if (this.#call.isPaused()) this.#call.resume();
     this.#endWhenDone();
   }
@@ -260,6 +279,7 @@ export class CommandStream {
     this.#state = 'closed';
     this.#answers = [];
     this.#frames = [];
+    this.#waitingRead = null;
     this.#settle();
     this.#writer.close();
     this.#broker.close();

@@ -216,7 +216,11 @@ describe('bounds of the listener', () => {
 
   test('answer_bytes_per_stream: answers to reads that a client does not take: OVERLOADED, and counted', async () => {
     const name = 'answer_bytes_per_stream';
-    const listener = await Listener.start({ maxWaitingAnswerBytes: 100_000, maxPendingBytes: 1_000 });
+    const listener = await Listener.start({
+      maxWaitingAnswerBytes: 100_000,
+      maxPendingBytes: 1_000,
+      maxReadsPerStream: 30,
+    });
     const { service } = listener;
     const opened = listener.open(ADMIN_SERVICE.Commands, new Array(30).fill(LIST));
     await until(() => service.submitted.length === 30);

@@ -209,7 +209,7 @@ describe('pipelined commands', () => {
   });
 
   test('answers that are ready in one turn: go out in one frame', async () => {
-    const { service, client } = await running();
+    const { service, client } = await running({ maxReadsPerStream: 100 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     for (let i = 0; i < 100; i++) stream.write(asBuffer(encodeCommandFrame(i, { kind: 'ListTopics' })));
     await until(() => service.submitted.length === 100);
@@ -284,7 +284,11 @@ describe('pipelined commands', () => {
   });
 
   test('answers to reads that nobody takes: are OVERLOADED beyond the bound of bytes', async () => {
-    const { service, client } = await running({ maxWaitingAnswerBytes: 100_000, maxPendingBytes: 1000 });
+    const { service, client } = await running({
+      maxWaitingAnswerBytes: 100_000,
+      maxPendingBytes: 1000,
+      maxReadsPerStream: 30,
+    });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     const frames = Array.from({ length: 30 }, (_, number) => encodeCommandFrame(number, { kind: 'ListTopics' }));
     stream.write(Buffer.concat(frames));
