@@ -24,13 +24,7 @@ import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
-import type {
-  CommandResult,
-  FinalizedFeatures,
-  FollowRequest,
-  LeaderAddress,
-  NodeStatus,
-} from '../../schema/descriptions.ts';
+import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
 import type { Log } from '../storage/log.ts';
 import { anotherProcess } from './another-process.ts';
 import { notController } from './command-queue.ts';
@@ -43,7 +37,14 @@ import { LogEndRequests } from './log-end-requests.ts';
 import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import { type Done, failed } from './pending-replies.ts';
-import type { AnswerParts, ControllerService, FollowHandle, FollowSink, RaftInbox } from './ports.ts';
+import type {
+  AnswerParts,
+  ControllerService,
+  FollowHandle,
+  FollowSink,
+  LocalFollowRequest,
+  RaftInbox,
+} from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
 import { RaftAnswers } from './raft-answers.ts';
@@ -210,7 +211,7 @@ export class Driver implements ControllerService {
     this.#quorum.transferLeadership(to, dryRun, done);
   }
 
-  follow(request: FollowRequest, sink: FollowSink): FollowHandle {
+  follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
     if (this.#stopped) {
       this.#ports.scheduler.defer(() => sink.failed(STOPPING));
       return { resume: () => {}, cancel: () => {} };

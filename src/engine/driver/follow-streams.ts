@@ -13,11 +13,10 @@ import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import type { FollowRequest } from '../../schema/descriptions.ts';
 import type { ReadResult } from '../storage/log.ts';
 import type { DriverContext } from './context.ts';
 import { FOLLOW_MESSAGE_BYTES } from './options.ts';
-import type { FollowHandle, FollowSink } from './ports.ts';
+import type { FollowHandle, FollowSink, LocalFollowRequest } from './ports.ts';
 import type { SnapshotFile } from './snapshot-store.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -32,6 +31,7 @@ interface Stream {
   /** The stable offset that was last sent to the follower. */
   told: Offset | null;
   snapshot: (SnapshotFile & { sent: number }) | null;
+  readonly minSnapshotOffset: number;
 }
 
 export class FollowStreams {
@@ -58,7 +58,7 @@ export class FollowStreams {
     return this.#bound.use(this.size);
   }
 
-  add(request: FollowRequest, sink: FollowSink): FollowHandle {
+  add(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
     const stream: Stream = {
       sink,
       position: null,
@@ -67,6 +67,7 @@ export class FollowStreams {
       reading: false,
       told: null,
       snapshot: null,
+      minSnapshotOffset: request.minSnapshotOffset ?? 0,
     };
     if (!this.#bound.admits(this.size)) {
       sink.failed(failure('OVERLOADED', `${this.#bound.limit} followers are served already (limits.maxFollowStreams)`));
@@ -158,7 +159,11 @@ export class FollowStreams {
     const isBefore = claimed !== null && log.startOffset > 0 && claimed.offset <= log.startOffset;
     if (claimed === null || isBefore) {
       stream.reading = true;
-      this.#snapshots.taker.request(this.#context.stableOffset(), (snapshot) => this.#beginAt(stream, snapshot));
+      this.#snapshots.taker.request(
+        this.#context.stableOffset(),
+        (snapshot) => this.#beginAt(stream, snapshot),
+        stream.minSnapshotOffset,
+      );
       return null;
     }
     // The follower is ahead of what this node knows to be stable: it waits until this node has caught up.

@@ -94,12 +94,17 @@ export interface ControllerService {
    */
   transferLeadership(to: NodeId | null, dryRun: boolean, done: LeadershipTransferDone, origin?: Origin): void;
   /** Follows the stable records from a position. Works on any controller. */
-  follow(request: FollowRequest, sink: FollowSink): FollowHandle;
+  follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle;
   /** Takes an observation about a broker's process. Works on any controller. */
   noteEvidence(evidence: BrokerEvidence): void;
   status(): NodeStatus;
   /** The features as of the last record that this node has applied. */
   finalizedFeatures(): FinalizedFeatures;
+}
+
+export interface LocalFollowRequest extends FollowRequest {
+  /** If the newest snapshot ends below this offset, a follower without a position waits for a new one. */
+  readonly minSnapshotOffset?: number;
 }
 
 export type DescribeQuorumDone = (result: QuorumDescription | FailureHere) => void;

@@ -57,11 +57,12 @@ export class SnapshotTaker {
   }
 
   /** Returns a snapshot that is new enough, now or once it has been taken; null: it is better to start from the log. */
-  request(stableOffset: Offset, done: Done): void {
+  request(stableOffset: Offset, done: Done, minOffset = 0): void {
     const { log, options } = this.#context;
     const logOffsetsInstead = options.limits.snapshotLogOffsets ?? SNAPSHOT_LOG_OFFSETS;
     const from = this.#store.latest?.id.offset ?? log.startOffset;
-    if (!this.#isWithinAdopted() && stableOffset - from <= logOffsetsInstead) done(this.#store.latest);
+    const isRecent = from >= minOffset && stableOffset - from <= logOffsetsInstead;
+    if (!this.#isWithinAdopted() && isRecent) done(this.#store.latest);
     else {
       this.#waiting.push(done);
       this.#context.wake();

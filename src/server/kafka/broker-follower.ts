@@ -62,9 +62,9 @@ export class BrokerFollower {
     });
   }
 
-  /** A snapshot instead of the records up to `end`, if the broker cannot read them. Calls back once there is one, like {@link next}. */
+  /** A snapshot instead of the records up to `end`, taken now if there is none. Calls back like {@link next}. */
   replace(end: Offset, maxBytes: number, done: (followed: Followed) => void): void {
-    this.#follow(null, offset(end - 1));
+    this.#follow(null, offset(end - 1), end);
     this.#stream?.ask({ maxBytes, done });
   }
 
@@ -95,9 +95,9 @@ export class BrokerFollower {
     done(piece);
   }
 
-  #follow(position: OffsetAndEpoch | null, beyond: Offset | null): void {
+  #follow(position: OffsetAndEpoch | null, beyond: Offset | null, minSnapshotOffset?: Offset): void {
     this.close();
-    this.#stream = new FollowedStream(this.#service, this.#encoded, this, position, beyond);
+    this.#stream = new FollowedStream(this.#service, this.#encoded, this, position, beyond, minSnapshotOffset);
   }
 
   /** The last request needs no answer any more. The prepared batches are sent next time. */
@@ -143,13 +143,17 @@ class FollowedStream implements FollowSink {
     { name, brokerId }: Pick<BrokerFollower, 'name' | 'brokerId'>,
     position: OffsetAndEpoch | null,
     beyond: Offset | null,
+    minSnapshotOffset: Offset | undefined,
   ) {
     this.#brokerId = brokerId;
     this.#encoded = encoded;
     this.#beyond = beyond;
     this.#has = beyond ?? position?.offset ?? offset(0);
     this.next = this.#has;
-    this.#handle = service.follow({ position, followerName: name }, this);
+    this.#handle = service.follow(
+      { position, followerName: name, ...(minSnapshotOffset && { minSnapshotOffset }) },
+      this,
+    );
   }
 
   ask(question: Question): void {

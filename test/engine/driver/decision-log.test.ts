@@ -32,7 +32,14 @@ test('decision log: a broker is fenced: one line with the reason and its leaders
   log.stableTo(offset(13));
   expect(lines).toEqual([]);
   log.stableTo(offset(14));
-  const detail = { brokerId: 101, cause: 'session-expired', reason: 'broker 101 is silent', tookMs: 9_020, leadersMoved: 2, leadersLost: 1 };
+  const detail = {
+    brokerId: 101,
+    cause: 'session-expired',
+    reason: 'broker 101 is silent',
+    tookMs: 9_020,
+    leadersMoved: 2,
+    leadersLost: 1,
+  };
   expect(lines).toEqual([['broker-fenced', detail]]);
 });
 

@@ -1,8 +1,8 @@
 /** Who may do what by Kafka's protocol on a port with mtls. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
-import { AclTable } from '../../../src/metadata/acls.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
+import { AclTable } from '../../../src/metadata/acls.ts';
 import type { SecurityProtocol } from '../../../src/metadata/records.ts';
 import type { AclOperation, AclResourceType } from '../../../src/metadata/security-records.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';

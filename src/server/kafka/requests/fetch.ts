@@ -101,7 +101,8 @@ function serve(context: Context, question: Question): void {
   if (replicaId >= 0) positions.note(replicaId, replicaDirectoryId, fetchOffset, status.stableOffset);
   const stopWaiting = turns.after(Math.max(0, untilMs - turns.nowMs()), () => {
     follower.giveUp();
-    sendRecords(context, question, []);
+    if (admission?.kind === 'snapshot') question.respond(ERROR_NUMBERS.NONE);
+    else sendRecords(context, question, []);
   });
   const take = (followed: Followed): void => {
     const unreadable = followed.kind === 'batches' ? lastUnreadable(context, followed.batches) : null;
