@@ -32,17 +32,19 @@ const BUILD = 'npm run --silent build && npx tsc -p tsconfig.test.json';
 const program = (path) => `node --enable-source-maps dist-test/test/${path}/main.js`;
 /** Tests with real processes mostly wait. The simulator uses the rest of the time, with low priority. */
 const IN_THE_GAPS = 'nice -n 19';
+/** With the lowest priority, the first seeds would take hours on a machine that has other work. */
+const NOT_STARVED = 'nice -n 2';
 
 /** @param {{ readonly lite: number, readonly swarm: number }} count */
-const simulator = ({ lite, swarm }, first) =>
-  `${IN_THE_GAPS} ${program('sim')} --seeds ${lite} --swarm ${swarm} --seed ${first}`;
+const simulator = ({ lite, swarm }, first, priority = IN_THE_GAPS) =>
+  `${priority} ${program('sim')} --seeds ${lite} --swarm ${swarm} --seed ${first}`;
 
 /** @type {readonly (Step | readonly Step[])[]} */
 export const SHORT = [
   ['build', BUILD],
   [
     ['end to end', 'npx vitest run --project e2e'],
-    ['simulator', simulator(FIRST_SEEDS, FIRST_SEED)],
+    ['simulator', simulator(FIRST_SEEDS, FIRST_SEED, NOT_STARVED)],
   ],
 ];
 

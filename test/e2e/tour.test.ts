@@ -32,8 +32,8 @@ interface QuorumData {
   readonly leaderEpoch: number;
 }
 
-/** Short, so that the test does not wait for the default one. */
-const SESSION_MS = 1500;
+/** No session expires: the test fails if a restart or a fencing has to wait for one. */
+const SESSION_MS = 3_600_000;
 const HEARTBEAT_MS = 300;
 
 /** Runs `quorate dev` in its own directory, and the commands that a user would run in a second shell. */
@@ -148,9 +148,7 @@ afterEach(async (context) => {
 
 test('dev: create, describe, Ctrl-C, start again at once, kill -9 a controller and a broker, restart them: as the README says', async () => {
   dev = await Dev.create();
-  const firstMs = performance.now();
   const first = await dev.start();
-  const firstTookMs = performance.now() - firstMs;
 
   await dev.json('topics', 'create', '--topic', 't', '--partitions', '6', '--replication-factor', '3');
   const created = await dev.topic('t');
@@ -167,15 +165,12 @@ test('dev: create, describe, Ctrl-C, start again at once, kill -9 a controller a
   for (const id of [1, 2, 3]) expect(dev.log(`controller-${id}`)).toMatch(/"process-stopped","exitCode":0/);
   for (const pid of Object.values(first.pids)) expect(isAlive(pid)).toBe(false);
 
-  // Start again at once, in the same directory, with a short session.
+  // Start again at once, in the same directory. The start must not wait for the former sessions.
   appendFileSync(
     dev.config,
     `timers:\n  brokerSessionTimeoutMs: ${SESSION_MS}\n  brokerHeartbeatIntervalMs: ${HEARTBEAT_MS}\n`,
   );
-  const startedMs = performance.now();
   const second = await dev.start();
-  // The start does not wait until the former sessions expire, which takes 9 s.
-  expect(performance.now() - startedMs).toBeLessThan(firstTookMs + 8_000);
   expect(second.clusterId).toBe(first.clusterId);
   expect(await dev.unfencedBrokers()).toEqual(BROKERS);
   expect((await dev.topic('t')).topicId).toBe(created.topicId);
@@ -196,7 +191,6 @@ test('dev: create, describe, Ctrl-C, start again at once, kill -9 a controller a
   await until(
     async () => (await tour.topic('t')).partitions.every(({ isr }) => !isr.includes(102)),
     'the dead broker to be out of all ISRs',
-    SESSION_MS + 8_000,
   );
   const moved = await dev.topic('t');
   for (const { leader, isr } of moved.partitions) {

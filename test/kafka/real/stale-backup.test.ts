@@ -4,22 +4,34 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
-import { quorate } from '../../e2e/cluster.ts';
+import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 import { readMessages, writeMessages } from './messages.ts';
 
 const WAIT_MS = 180_000;
 const [FIRST, SECOND] = [101, 102];
-const properties = ['offsets.topic.replication.factor=1'];
+const JAAS =
+  'org.apache.kafka.common.security.plain.PlainLoginModule required username="kafka" password="pw" user_kafka="pw";';
+/** The brokers log in to each other, and the controller takes that login from its own file. */
+const LOGIN = [
+  'inter.broker.listener.name=INNER',
+  'listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,INNER:SASL_PLAINTEXT',
+  'sasl.mechanism.inter.broker.protocol=PLAIN',
+  'listener.name.inner.sasl.enabled.mechanisms=PLAIN',
+  `listener.name.inner.plain.sasl.jaas.config=${JAAS}`,
+];
+const properties = [...LOGIN, 'offsets.topic.replication.factor=1'];
 
 describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => {
   let cluster: KafkaProcesses;
   const acknowledged: string[] = [];
 
   const ask = (...args: string[]): Promise<string> => quorate(...args, '--bootstrap-server', cluster.controllers);
-  const start = (id: number): Promise<void> =>
-    cluster.startBroker(id, { properties, ...(id === SECOND && { version: '3.9.2' }) });
+  const start = async (id: number): Promise<void> => {
+    const listeners = (await freePorts(1)).map((port) => `INNER://127.0.0.1:${port}`);
+    await cluster.startBroker(id, { listeners, properties, ...(id === SECOND && { version: '3.9.2' }) });
+  };
   const write = async (topic: string, count: number): Promise<void> => {
     const values = Array.from({ length: count }, (_, index) => `${topic}-${acknowledged.length + index}`);
     await writeMessages(cluster.bootstrap.split(','), topic, values);
@@ -46,7 +58,7 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
   }
 
   beforeAll(async () => {
-    cluster = await KafkaProcesses.start(1);
+    cluster = await KafkaProcesses.start(1, LOGIN);
     await Promise.all([FIRST, SECOND].map(start));
   }, 300_000);
   afterAll(() => cluster?.destroy());
@@ -79,8 +91,11 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
     await untilPartition('moved', 'the move back', ({ replicas }) => replicas.join() === `${SECOND}`);
     await expectAllMessages(['shrunk', 'moved']);
 
-    const client = cluster.writeFile('client.properties', 'security.protocol=PLAINTEXT\n');
-    const { replicas } = await explain('shrunk-0', '--command-config', client);
+    const client = cluster.writeFile(
+      'client.properties',
+      `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${JAAS}\n`,
+    );
+    const { replicas } = await explain('shrunk-0', '--broker-command-config', client);
     expect(replicas.map(({ logEnd }) => logEnd?.offset)).toEqual([500, 500]);
   }, 600_000);
 

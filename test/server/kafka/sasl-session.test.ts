@@ -40,7 +40,7 @@ beforeEach(async () => {
     listenerName: 'CONTROLLER',
     maxRequestBytes: 1 << 30,
     log: (_level, event, detail) => lines.push(`${event}: ${detail.message}`),
-    patienceMs: 2000,
+    patienceMs: 3_600_000,
   });
   const users = new KnownUsers([ALICE, { name: 'bob', password: 'bobs' }], null, () => ({
     scramCredentials: { of: () => null },

@@ -109,9 +109,10 @@ test('mtls: a certificate or a password, and not neither', async () => {
 
 test.each(['another password', 'removed'])('a user that gets %s: the open connections end', async (change) => {
   const port = await start('plaintext');
-  const connect = (sasl: SaslUser): AdminClient =>
-    AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs: 500, sasl });
-  const admin = connect(ALICE);
+  // The clients of the changed user report its rejection only when they give up.
+  const connect = (sasl: SaslUser, unreachableAfterMs = 2_000): AdminClient =>
+    AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs, sasl });
+  const admin = connect(ALICE, 3_600_000);
   const bob: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'bob', password: 'of bob' };
   await admin.setPassword('bob', bob.password);
   const client = connect(bob);
