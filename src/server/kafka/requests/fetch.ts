@@ -118,7 +118,7 @@ function serve(context: Context, question: Question): void {
     else question.disconnect();
   };
   follower.brokerId = replicaId;
-  if (admission?.kind === 'snapshot') follower.replace(offset(admission.minOffset), maxBytes, take);
+  if (admission?.kind === 'snapshot') follower.replaceNow(offset(admission.minOffset), maxBytes, take);
   else follower.next(position, maxBytes, take);
 }
 

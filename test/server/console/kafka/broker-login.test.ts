@@ -27,7 +27,7 @@ test('no login: open brokers answer, and only the active ones are asked', () => 
 
 test('a password: goes to the encrypted listener first, and without encryption it is never sent', () => {
   const both = brokerLogin(ALICE, [broker(101, false, 'PLAINTEXT', 'SASL_PLAINTEXT', 'SASL_SSL')], CONFIG);
-  expect([both.brokers[0]?.port, both.tls]).toEqual([9_094, { ca: null }]);
+  expect([both.brokers[0]?.port, both.tls]).toEqual([9_094, { context: {}, checksHostName: true }]);
   expect(both.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN']);
   const plain = brokerLogin(ALICE, [broker(101, false, 'SASL_PLAINTEXT')], CONFIG);
   expect(plain.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256']);
