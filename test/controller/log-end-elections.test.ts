@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { offset } from '../../src/base/ids.ts';
+import { refuseRestoredPartitions } from '../../src/cli/restored-partitions.ts';
 import { LOG_END_TIMEOUT_MS } from '../../src/controller/log-end-elections.ts';
 import type { LogEndResult } from '../../src/controller/log-end-reports.ts';
 import { partitionAt } from '../../src/controller/lookups.ts';
@@ -145,6 +146,13 @@ describe('after a restore', () => {
     const epochs = { leaderEpoch: MIN_EPOCH_INCREASE, partitionEpoch: MIN_EPOCH_INCREASE };
     expect(partitionOf(restore(clusterWith([1, 2])))).toMatchObject(epochs);
     expect(partitionOf(restore(clusterWith([1, 2]), true))).toMatchObject({ ...epochs, leader: 1, isr: [1, 2] });
+  });
+
+  test("the metadata does not go to Kafka's controllers before all partitions have leaders", () => {
+    const world = restore(clusterWith([1]));
+    expect(() => refuseRestoredPartitions(world.state)).toThrow('partition t-0 has had no leader since a restore');
+    pass(world, { 1: EMPTY, 2: EMPTY, 3: EMPTY });
+    expect(() => refuseRestoredPartitions(world.state)).not.toThrow();
   });
 
   test('a partition cannot be reassigned before it has a leader', () => {

@@ -9,6 +9,7 @@ import type { OptionsOf } from '../command.ts';
 import { confirm, type YES } from '../confirm.ts';
 import { stateError, usageError } from '../errors.ts';
 import type { DRY_RUN } from '../options.ts';
+import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
 import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
@@ -53,6 +54,7 @@ export async function handBack(
     checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
   checkStopped(holderOf(dir));
   const { found, restoresKafkaLog } = inDirectory(source, () => planHandBack(layout, source));
+  refuseRestoredPartitions(found.state);
   checkWritable(home, 'write to');
   const { end } = found;
   const { clusterId } = found.metaProperties;

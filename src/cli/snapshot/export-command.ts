@@ -8,7 +8,6 @@ import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
-import { firstRestoredPartition } from '../../metadata/restored-partitions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -16,6 +15,7 @@ import { stateError } from '../errors.ts';
 import type { MetadataForKafka } from '../migration/kafka-controller.ts';
 import { checkDirectory, isDirectory } from '../new-file.ts';
 import { argument } from '../options.ts';
+import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
 import { exportTarget, exportToDirectory } from './export-directory.ts';
@@ -54,11 +54,7 @@ export async function exportToKafka(
     const clusters = `${from} belongs to cluster ${source.clusterId}, the other directory to ${clusterId}`;
     throw stateError(`${clusters}: format that with -t ${shellWord(source.clusterId)}`);
   }
-  const waiting = firstRestoredPartition(state);
-  if (waiting !== null) {
-    const what = `partition ${waiting} has had no leader since a restore, and Kafka's controllers cannot compare its replicas`;
-    throw stateError(`${what}: run Quorate until all partitions have leaders, then export`);
-  }
+  refuseRestoredPartitions(state);
   if (mayBeStale !== null) {
     const risk =
       "Kafka's controllers trust its ISRs, replicas and epochs: if these have changed since, messages can be lost";

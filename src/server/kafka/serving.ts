@@ -51,7 +51,9 @@ export interface Context {
   /** Tells the controller which broker uses this connection. */
   readonly broker: BrokerConnection;
   /** Decides about a broker's Fetch after a restore. If left out, each is served. */
-  readonly admitFetch?: ((brokerId: number, position: OffsetAndEpoch) => FetchAdmission) | undefined;
+  readonly admitFetch?:
+    | ((brokerId: number, position: OffsetAndEpoch, quorumEpoch: number) => FetchAdmission)
+    | undefined;
   /** Logs why a request is not served. */
   readonly refused: (message: string) => void;
   /** Called if only the leader can answer, and this controller does not lead. */

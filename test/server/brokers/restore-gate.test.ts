@@ -22,13 +22,17 @@ beforeEach(() => {
 const listed = (): HostedReplica => ({ topic: 't', topicId: world.state.topics.byName('t')?.id ?? null, partition: 0 });
 
 /** What broker 1 gets once its replicas have been requested. */
-async function admission(hostedReplicas: () => Promise<readonly HostedReplica[]>, position = NEWER): Promise<string> {
+async function admission(
+  hostedReplicas: () => Promise<readonly HostedReplica[]>,
+  position = NEWER,
+  quorumEpoch = 1_002,
+): Promise<string> {
   const log = (_level: string, event: string, detail: object): number =>
     logged.push(`${event} ${JSON.stringify(detail)}`);
   const gate = new RestoreGate({ point: POINT, state: () => world.state, hostedReplicas, nowMs: () => 0, log });
-  const first = gate.admit(1, position).kind;
+  const first = gate.admit(1, position, quorumEpoch).kind;
   await new Promise((resolve) => setImmediate(resolve));
-  return `${first}, then ${gate.admit(1, position).kind}`;
+  return `${first}, then ${gate.admit(1, position, quorumEpoch).kind}`;
 }
 
 test('a running broker with newer metadata is served once it is known to delete nothing', async () => {
@@ -54,4 +58,8 @@ test('a broker without newer metadata is served without being asked', async () =
   expect(await admission(never, POINT.from)).toBe('serve, then serve');
   expect(await admission(never, at(1_005, 1_002))).toBe('serve, then serve');
   expect(logged).toEqual([]);
+});
+
+test('the restore point of an interrupted recovery holds no broker back', async () => {
+  expect(await admission(() => Promise.reject(new Error('asked')), NEWER, 2)).toBe('serve, then serve');
 });

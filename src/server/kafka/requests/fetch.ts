@@ -91,7 +91,7 @@ function serve(context: Context, question: Question): void {
   const { replicaId, untilMs, maxBytes } = question;
   const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = question.partition;
   const position = { offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) };
-  const admission = context.admitFetch?.(replicaId, position);
+  const admission = context.admitFetch?.(replicaId, position, status.epoch);
   if (admission?.kind === 'hold') {
     // Without a high watermark, the broker does not apply its own copy of the metadata either.
     if (turns.nowMs() >= untilMs) question.respond(ERROR_NUMBERS.NONE);
