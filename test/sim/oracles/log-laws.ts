@@ -161,6 +161,8 @@ export class VouchedOffsets extends Oracle<Witness> {
   readonly law = 'what a voter says it has is on its durable disk, and what is durable is there after any restart';
   /** The end of the log that each node last acknowledged, and has not truncated since. */
   readonly #vouched = new Map<NodeId, number>();
+  /** The epoch at that end. */
+  readonly #vouchedEpoch = new Map<NodeId, number>();
   /** The durable end of each node's log when it died. */
   readonly #left = new Map<NodeId, number>();
 
@@ -172,6 +174,7 @@ export class VouchedOffsets extends Oracle<Witness> {
       this.fail(`node ${from} fetches from ${request.fetchOffset}; its disk holds durably only up to ${durable}`);
     }
     this.#vouched.set(from, request.fetchOffset);
+    this.#vouchedEpoch.set(from, request.lastFetchedEpoch);
   }
 
   override died(node: NodeId): void {
@@ -190,7 +193,9 @@ export class VouchedOffsets extends Oracle<Witness> {
       this.fail(`node ${node.id} starts with a log to ${node.raft.logEndOffset}; its disk held ${left} durably`);
     }
     const vouched = this.#vouched.get(node.id) ?? 0;
-    if (node.raft.logEndOffset < vouched) {
+    // A snapshot of a later epoch shows that the old log had diverged. The node may have crashed while it installed it.
+    const isReplaced = node.raft.logEndEpoch > (this.#vouchedEpoch.get(node.id) ?? 0);
+    if (node.raft.logEndOffset < vouched && !isReplaced) {
       this.fail(`node ${node.id} starts with a log to ${node.raft.logEndOffset}; it had vouched for ${vouched}`);
     }
   }

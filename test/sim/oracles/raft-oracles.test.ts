@@ -210,6 +210,14 @@ test('R14: vouching for what is not durable: fires; a shorter log after a restar
   breaks('R14', () => oracle.request(1, 2, fetch(1, 2)));
 });
 
+test('R14 accepts a shorter log after a restart if it ends in a later epoch', () => {
+  const oracle = new VouchedOffsets(world);
+  world.write(1, 0, 1);
+  world.write(1, 1, 1);
+  oracle.request(1, 2, fetch(1, 2));
+  oracle.started(node(1, { logEndEpoch: epoch(9) }, [9], 2));
+});
+
 test('R14: a log cut while running: no longer vouched for', () => {
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
