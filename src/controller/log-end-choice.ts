@@ -2,7 +2,8 @@
  * Chooses the leader of a partition whose in-sync replicas are gone or not known, by the log ends of its replicas.
  *
  * Invariant: without an operator, a restored partition gets a leader only when every broker that may have its newest
- * messages has reported, and that leader's log is the most complete one.
+ * messages has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
+ * returns only when no member of the old ISR has seen newer metadata.
  */
 import { bestCandidate, mostComplete, type ReplicaLog } from '../metadata/log-end.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../metadata/records.ts';
@@ -38,7 +39,7 @@ export function uncleanLeader(partition: PartitionRecord, logs: readonly Replica
   const { removingReplicas, lastKnownElr } = partition;
   return (
     bestCandidate(logs, removingReplicas) ??
-    available.find((brokerId) => lastKnownElr.includes(brokerId)) ??
+    lastKnownElr.find((brokerId) => available.includes(brokerId)) ??
     available.find((brokerId) => !removingReplicas.includes(brokerId)) ??
     null
   );
@@ -53,10 +54,17 @@ export type RestoreVerdict =
   | { readonly kind: 'maybe-moved' };
 
 export function restoreVerdict(
-  { state }: ControllerContext,
-  { removingReplicas }: PartitionRecord,
+  { state, logEnds }: ControllerContext,
+  partition: PartitionRecord,
   logs: readonly ReplicaLog[],
 ): RestoreVerdict {
+  const { removingReplicas, lastKnownElr } = partition;
+  const isUnchanged = lastKnownElr.every((brokerId) => {
+    const broker = state.brokers.get(brokerId);
+    return broker !== undefined && logEnds.get(partition, broker)?.failure?.knowsNothingNewer === true;
+  });
+  const oldLeader = logs.find(({ brokerId }) => brokerId === lastKnownElr[0]);
+  if (isUnchanged && oldLeader?.isAvailable === true) return { kind: 'elect', leader: oldLeader.brokerId };
   const isRemoving = (brokerId: number): boolean => removingReplicas.includes(brokerId);
   // By unregistering a broker, the operator says that nothing was moved to it.
   const missing = logs
@@ -72,7 +80,7 @@ export function restoreVerdict(
 
 /**
  * The change that makes `leader`, an available replica, lead. A restored partition drops the replicas to remove that
- * have reported no messages. The others go as in any move, when the remaining replicas are in sync.
+ * are empty, or silent and outside the old ISR. The others go as in any move, when the remaining replicas are in sync.
  */
 export function designateLeader(
   context: ControllerContext,
@@ -86,7 +94,7 @@ export function designateLeader(
       !isRestored(partition) ||
       brokerId === leader ||
       !partition.removingReplicas.includes(brokerId) ||
-      (logEnd?.offset ?? 0) > 0,
+      (logEnd === null ? partition.lastKnownElr.includes(brokerId) : logEnd.offset > 0),
   );
   const replicas = partition.replicas.filter((_, at) => stays[at]);
   const goal = {

@@ -35,6 +35,8 @@ export interface LogEndFailure {
   readonly reason: string;
   /** It does not pass by itself, like a missing login. */
   readonly isPermanent: boolean;
+  /** The broker came to the restored quorum with a copy of the metadata that had nothing newer. */
+  readonly knowsNothingNewer?: true;
 }
 
 export type LogEndResult = LogEnd | LogEndFailure;

@@ -4,7 +4,8 @@
  *
  * Invariants:
  * 1. Leader and partition epochs are above all that the lost quorum can have used.
- * 2. A restored partition has no leader and no ISR, so no replica truncates its log. Its last known ELR keeps the old ISR.
+ * 2. A restored partition has no leader and no ISR, so no replica truncates its log. Its last known ELR keeps the old ISR,
+ *    with the old leader first.
  * 3. Within the limits below, every Kafka broker is a replica, so that a broker to which the partition was moved keeps
  *    its log. The added replicas are marked for removal.
  *
@@ -103,13 +104,14 @@ function restoredPartition(
   const raise = (epoch: number): number => Math.max(epoch, Math.min(epoch + epochIncrease, MAX_RESTORED_EPOCH));
   const raised = { ...saved, leaderEpoch: raise(saved.leaderEpoch), partitionEpoch: raise(saved.partitionEpoch) };
   if (trustIsr) return raised;
+  const inSync = [saved.isr, saved.elr, saved.lastKnownElr].find((list) => list.length > 0) ?? saved.replicas;
   return {
     ...raised,
     ...withExtraReplicas(saved, brokerIds),
     leader: NO_LEADER,
     isr: [],
     elr: [],
-    lastKnownElr: [saved.isr, saved.elr, saved.lastKnownElr].find((list) => list.length > 0) ?? saved.replicas,
+    lastKnownElr: inSync.toSorted((a, b) => Number(b === saved.leader) - Number(a === saved.leader)),
     leaderRecoveryState: 'RECOVERING',
   };
 }

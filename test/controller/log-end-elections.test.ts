@@ -130,6 +130,20 @@ describe('after a restore', () => {
     expect(partitionOf(world).leader).toBe(-1);
   });
 
+  test('if brokers cannot be asked, the old leader returns only when no member of the old ISR has newer metadata', () => {
+    const old = clusterWith([1, 2]);
+    old.run(heartbeat(old, 1, { wantFence: true }));
+    old.run(heartbeat(old, 1));
+    old.run(newIsr(old, 2, 't', 0, { isr: [1, 2].map((brokerId) => ({ brokerId, brokerEpoch: -1 })) }));
+    const world = restore(old);
+    const noLogin = { reason: 'no login', isPermanent: true };
+    const unchanged = { ...noLogin, knowsNothingNewer: true } as const;
+    pass(world, { 1: noLogin, 2: unchanged, 3: unchanged });
+    expect(partitionOf(world).leader).toBe(-1);
+    pass(world, { 1: unchanged, 2: unchanged, 3: noLogin }, 6_000);
+    expect(partitionOf(world)).toMatchObject({ leader: 2, replicas: [1, 2] });
+  });
+
   test('with native brokers the operator decides, and a member of the old ISR leads', () => {
     const old = clusterWith([1, 2], UNCLEAN, (world, id) => startBroker(world, id));
     old.run(heartbeat(old, 1, { wantFence: true }));

@@ -53,7 +53,12 @@ export class BrokerAccess implements ReplicaLogs {
           );
     void results.then((received) => {
       this.#logFailure(broker.brokerId, received);
-      done(received);
+      const knowsNothingNewer = this.gate?.knowsNothingNewer(broker.brokerId) === true;
+      done(
+        received.map((result) =>
+          knowsNothingNewer && 'reason' in result && result.isPermanent ? { ...result, knowsNothingNewer } : result,
+        ),
+      );
     });
   }
 

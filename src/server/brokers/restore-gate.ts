@@ -45,6 +45,9 @@ export class RestoreGate {
   /** The brokers whose newer metadata was logged. */
   readonly #logged = new Set<number>();
 
+  /** The brokers that came with a copy of the metadata that was not newer than the restored one. */
+  readonly #notNewer = new Set<number>();
+
   constructor(options: RestoreGateOptions) {
     this.#options = options;
   }
@@ -60,9 +63,16 @@ export class RestoreGate {
     const isNewer = position.offset > point.from.offset;
     if (broker === undefined) return isNewer || partitions.leaderless > 0 ? HOLD : SERVE;
     if (isNewer) this.#logNewer(brokerId, position);
+    // A copy that lacks the broker's own registration was lost, and proves nothing.
+    else if (position.offset > broker.brokerEpoch) this.#notNewer.add(brokerId);
     if (broker.brokerEpoch >= point.base.offset)
       return partitions.leaderless > 0 ? { kind: 'snapshot', minOffset: broker.brokerEpoch + 1 } : SERVE;
     return !isNewer || this.#check(broker, position).reason === null ? SERVE : HOLD;
+  }
+
+  /** Whether this broker is known to have seen no metadata after the restored one. */
+  knowsNothingNewer(brokerId: number): boolean {
+    return this.#notNewer.has(brokerId) && !this.#logged.has(brokerId);
   }
 
   /** Why this broker gets no metadata; null: it is not held back. */

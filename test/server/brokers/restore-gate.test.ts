@@ -63,3 +63,19 @@ test('a broker without newer metadata is served without being asked', async () =
 test('the restore point of an interrupted recovery holds no broker back', async () => {
   expect(await admission(() => Promise.reject(new Error('asked')), NEWER, 2)).toBe('serve, then serve');
 });
+
+test('only a copy that has its broker and ends within the restored metadata shows that nothing has changed', () => {
+  const showsIt = (position: typeof NEWER): boolean => {
+    const hostedReplicas = async (): Promise<readonly HostedReplica[]> => [];
+    const gate = new RestoreGate({
+      point: POINT,
+      state: () => world.state,
+      hostedReplicas,
+      nowMs: () => 0,
+      log: () => {},
+    });
+    gate.admit(1, position, 1_002);
+    return gate.knowsNothingNewer(1);
+  };
+  expect([POINT.from, NEWER, at(0, 0)].map(showsIt)).toEqual([true, false, false]);
+});
