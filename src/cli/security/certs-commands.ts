@@ -1,8 +1,9 @@
-/** `quorate certs …`: creates certificates for a cluster with mtls. Works offline, and reads only cluster.yaml. */
+/** `quorate certs …`: creates certificates for a cluster with mtls. Works offline, and reads only the configuration. */
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
 import { configFlag } from '../../config/environment-source.ts';
+import { kafkaListenerName } from '../../config/listeners.ts';
 import type { CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -62,17 +63,48 @@ async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>):
   }
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   writePairs(dir, made);
-  const settings = settingsText(config, shown(dir, base));
+  const { advice, settings } = config.nodeId === null ? yamlSetup(config, shown(dir, base)) : kafkaSetup(config, dir);
   const data = { dir, files, validTo: validTo.toISOString(), settings };
   print(data, () => [
     `Created an authority and ${planned.length} certificates in ${dir}, valid until ${data.validTo}.`,
     'Keep ca.key in a safe place: with it, anyone can create valid certificates. Copy only its own files and ca.crt to each machine.',
-    configFlag(config.file) === ''
-      ? 'Put this into a cluster.yaml, or set each value with its environment variable (QUORATE_SECURITY_…):'
-      : `Put this into ${config.file}${hasSecurity(config) ? ', replacing its section security' : ''}:`,
+    ...advice,
     '',
     ...settings.trimEnd().split('\n'),
   ]);
+}
+
+/** How to use the new certificates: sentences for the user, and the text for the configuration. */
+interface Setup {
+  readonly advice: readonly string[];
+  readonly settings: string;
+}
+
+function yamlSetup(config: Config, dir: string): Setup {
+  const advice =
+    configFlag(config.file) === ''
+      ? 'Put this into a cluster.yaml, or set each value with its environment variable (QUORATE_SECURITY_…):'
+      : `Put this into ${config.file}${hasSecurity(config) ? ', replacing its section security' : ''}:`;
+  return { advice: [advice], settings: settingsText(config, dir) };
+}
+
+/** A Kafka broker reads the same keys, and needs the key and the certificate in one file. */
+function kafkaSetup({ controllers, nodeId }: Config, dir: string): Setup {
+  const name = kafkaListenerName(controllers.find(({ id }) => id === nodeId)?.endpoints ?? []);
+  const lines = [
+    'client.auth=required',
+    'keystore.type=PEM',
+    `keystore.location=${join(dir, 'node.pem')}`,
+    'truststore.type=PEM',
+    `truststore.location=${join(dir, 'ca.crt')}`,
+  ];
+  return {
+    advice: [
+      `On each node, join its key and certificate: (umask 077; cat controller-${nodeId}.key controller-${nodeId}.crt >node.pem)`,
+      `Then set ${name}:SSL in listener.security.protocol.map, and add these keys:`,
+    ],
+    settings: lines.map((line) => `listener.name.${name.toLowerCase()}.ssl.${line}\n`).join(''),
+  };
 }
 
 /** The path for a configuration file in the directory `base`. */

@@ -65,7 +65,9 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
   }
   print(data, () => [
     `Made ${what}.`,
-    `It is ${principal}. On every controller, security.roles.${data.role} must contain this name, or a pattern for it.`,
+    options.config?.endsWith('.properties') === true
+      ? `It is User:CN=${name} in super.users and ACLs, unless ssl.principal.mapping.rules gives it another name.`
+      : `It is ${principal}. On every controller, security.roles.${data.role} must contain this name, or a pattern for it.`,
     'Copy only both files and ca.crt to its machine.',
   ]);
 }

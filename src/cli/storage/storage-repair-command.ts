@@ -7,6 +7,7 @@ import { QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment-source.ts';
+import { loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
@@ -45,6 +46,7 @@ export async function repair({ io, print }: CliContext, options: RepairOptions):
   if ((options.dryRun === true) === does)
     throw usageError('give --dry-run to see what would be done, or --yes to do it');
   const node = readNode(io, options);
+  const hasBroker = loadKafkaBroker(options.config) !== null;
   checkWritable(node.dir, 'repair');
   const lock = lockDirectory(node.dir);
   try {
@@ -60,7 +62,7 @@ export async function repair({ io, print }: CliContext, options: RepairOptions):
       ...foundText(node, plan, found),
       ...leaderText(plan, quorum),
       ...(does ? doneText(plan) : planText(plan)),
-      ...nextText(node, plan, quorum),
+      ...nextText(node, plan, quorum, hasBroker),
       ...(does ? [] : ['Nothing was changed. To do it, use --yes instead of --dry-run.']),
     ]);
   } finally {
@@ -175,11 +177,17 @@ function doneText({ asideDirectory, newDirectoryId, auditFile }: RepairPlan): st
   ];
 }
 
-function nextText({ file, nodeId }: NodeConfig, { identity }: RepairPlan, quorum: QuorumDescription): string[] {
+function nextText(
+  { file, nodeId }: NodeConfig,
+  { identity }: RepairPlan,
+  quorum: QuorumDescription,
+  hasBroker: boolean,
+): string[] {
   const flag = configFlag(file);
   const replace = `quorate quorum replace-controller --controller-id ${nodeId}${flag}    # makes it a voter again`;
   return [
-    `quorate controller${flag} --node-id ${nodeId}`,
+    // `quorate controller` would leave the broker of such a node stopped.
+    hasBroker ? `quorate server${flag}` : `quorate controller${flag} --node-id ${nodeId}`,
     `quorate quorum describe --replication${flag}    # until it is an Observer with Lag 0`,
     ...(roleOf(identity, quorum) === 'voter' ? [replace] : []),
     `quorate cluster health${flag}`,

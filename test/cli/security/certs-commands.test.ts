@@ -1,5 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { loadConfig } from '../../../src/config/load-config.ts';
@@ -100,3 +101,36 @@ test('again: refused, and nothing is written', async () => {
   expect(readFileSync(join(dir, 'certs', 'ca.crt'), 'utf8')).toBe(before);
   expect(readdirSync(join(dir, 'certs'))).not.toContain('admin.key');
 });
+
+test(
+  'prints keys that a server.properties accepts',
+  async () => {
+    const folder = join(dir, 'kafka');
+    const file = join(folder, 'server.properties');
+    const lines = [
+      'process.roles=broker,controller',
+      'node.id=1',
+      'controller.quorum.voters=1@one.example:9093',
+      'controller.listener.names=QUORUM',
+      'listeners=PLAINTEXT://:9092,QUORUM://:9093',
+      `log.dirs=${join(folder, 'logs')}`,
+    ];
+    mkdirSync(folder);
+    writeFileSync(file, lines.join('\n'));
+    const { out } = await run(['certs', 'init', '-c', file]);
+    const [advice = '', settings = ''] = out.split('\n\n');
+    execFileSync('sh', ['-c', /\(umask.*\)/.exec(advice)?.[0] ?? 'false'], { cwd: join(folder, 'certs') });
+    expect(advice).toContain('QUORUM:SSL');
+    writeFileSync(
+      file,
+      [...lines, 'listener.security.protocol.map=QUORUM:SSL,PLAINTEXT:PLAINTEXT', settings].join('\n'),
+    );
+    const { config: loaded, warnings } = loadConfig(file);
+    expect([loaded.security.listeners.QUORATE.protocol, warnings]).toEqual(['mtls', []]);
+    expect(statSync(join(folder, 'certs', 'node.pem')).mode & 0o777).toBe(0o600);
+    expect((await run(['certs', 'issue', 'admin', '--name', 'alice', '-c', file])).out).toContain(
+      'It is User:CN=alice ',
+    );
+  },
+  KEYS_TIMEOUT_MS,
+);

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -187,4 +187,20 @@ test('no other controller in the configuration: refused', async () => {
   const { exitCode, err } = await repair(others(), '--yes');
   expect(exitCode).toBe(5);
   expect(err).toContain('there is no leader to repair it from');
+});
+
+test('tells a node with a broker to start with quorate server', async () => {
+  const file = join(dir, 'server.properties');
+  const lines = [
+    'process.roles=broker,controller',
+    'node.id=1',
+    'controller.quorum.voters=1@127.0.0.1:19091,2@127.0.0.1:19092,3@127.0.0.1:19093',
+    'controller.listener.names=CONTROLLER',
+    'listeners=PLAINTEXT://127.0.0.1:19191,CONTROLLER://127.0.0.1:19091',
+    `log.dirs=${join(dir, 'logs')}`,
+  ];
+  writeFileSync(file, lines.join('\n'));
+  cpSync(own, join(dir, 'logs', '__cluster_metadata-1'), { recursive: true });
+  const { out } = await run(['storage', 'repair', '-c', file, '--dry-run'], { openAdmin: async () => others() });
+  expect(out).toContain(`1. quorate server -c ${file}\n`);
 });
