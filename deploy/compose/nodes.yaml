@@ -10,7 +10,6 @@ name: quorate-nodes
 
 x-node: &node
   image: ${QUORATE_SERVER_IMAGE:-quorate-server}
-  build: { context: ../.., dockerfile: deploy/docker/Dockerfile, target: server }
   restart: unless-stopped
   # Time for the broker to give its partitions other leaders.
   stop_grace_period: 90s
@@ -36,6 +35,8 @@ x-environment: &environment
 services:
   node-1:
     <<: *node
+    # Only this service builds the image. Three builds of one name at the same time can fail.
+    build: { context: ../.., dockerfile: deploy/docker/Dockerfile, target: server }
     environment:
       <<: *environment
       KAFKA_NODE_ID: 1
@@ -44,6 +45,7 @@ services:
     volumes: ['node-1:/var/lib/quorate']
   node-2:
     <<: *node
+    pull_policy: never
     environment:
       <<: *environment
       KAFKA_NODE_ID: 2
@@ -52,6 +54,7 @@ services:
     volumes: ['node-2:/var/lib/quorate']
   node-3:
     <<: *node
+    pull_policy: never
     environment:
       <<: *environment
       KAFKA_NODE_ID: 3

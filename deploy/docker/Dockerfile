@@ -57,6 +57,8 @@ ENV KAFKA_HOME=/opt/kafka EXTRA_ARGS="-name kafkaServer" LOG_DIR=/tmp \
   KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/opt/kafka/config/console.yaml
 USER 1000:1000
 EXPOSE 9092
+# The node is ready when its broker serves. After a crash, a broker first checks its logs, which can take minutes.
+HEALTHCHECK --interval=10s --timeout=10s --start-period=10m CMD ["node", "/app/dist/program/main.js", "ready"]
 CMD ["server", "--format-if-empty"]
 
 # What is built without --target.

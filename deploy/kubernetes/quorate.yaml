@@ -1,4 +1,5 @@
-# Three controllers. The cluster's id lies in a Secret that is made once, by hand, so that no upgrade can make another one:
+# Three controllers without brokers; nodes.yaml has both in one. The cluster id is in a Secret that you create once, so that no
+# upgrade can change it:
 #
 #   kubectl create secret generic quorate --from-literal=cluster-id="$(quorate storage random-uuid)"
 #   kubectl apply -f deploy/kubernetes/quorate.yaml
@@ -47,8 +48,11 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
-        # One machine less is one controller less. To try it on a single node: ScheduleAnyway.
+        # One controller on each machine. Without minDomains, a cluster of one or two machines would put a majority on one.
+        # To try it on a single machine, remove that line.
         - maxSkew: 1
+          minDomains: 3
+          nodeTaintsPolicy: Honor
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: DoNotSchedule
           labelSelector: { matchLabels: { app.kubernetes.io/name: quorate } }

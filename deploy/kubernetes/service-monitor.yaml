@@ -5,6 +5,7 @@ metadata:
   name: quorate
   labels: { app.kubernetes.io/name: quorate }
 spec:
-  selector: { matchLabels: { app.kubernetes.io/name: quorate } }
+  selector:
+    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [quorate, quorate-node] }]
   endpoints:
     - { port: http, path: /metrics, interval: 15s }

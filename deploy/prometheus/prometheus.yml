@@ -9,7 +9,7 @@ rule_files:
 scrape_configs:
   # One job for each cluster, with "quorate" in its name: so the alerts and the dashboard tell clusters apart.
   - job_name: quorate
-    # The key `http` of each controller in cluster.yaml.
+    # quorate.http.listener of each node, or the key `http` of each controller in cluster.yaml.
     static_configs:
       - targets: ['localhost:19291', 'localhost:19292', 'localhost:19293']
     # With mtls Prometheus needs a certificate of a principal in security.roles.readOnly:

@@ -11,7 +11,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 /** Exit code and all that was said. */
 function said(program: string, ...args: readonly string[]): readonly [number | null, string] {
-  const environment = { ...process.env, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog' };
+  const environment = { ...process.env, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog', KAFKA_HOST: 'kafka.example' };
   const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8', env: environment });
   return [status, `${stdout}${stderr}`.trim()];
 }
@@ -34,8 +34,8 @@ test.skipIf(without('hadolint'))('hadolint: the Dockerfile', () => {
   expect(said('hadolint', 'deploy/docker/Dockerfile')).toEqual([0, '']);
 });
 
-test.skipIf(without('docker-compose'))('docker-compose: both files, with all that is optional', () => {
-  for (const file of ['compose', 'kafka'])
+test.skipIf(without('docker-compose'))('docker-compose accepts each file, with all profiles', () => {
+  for (const file of ['compose', 'kafka', 'nodes'])
     expect(said('docker-compose', '-f', `deploy/compose/${file}.yaml`, '--profile', '*', 'config', '-q')).toEqual([
       0,
       '',
@@ -48,10 +48,11 @@ test.skipIf(without('kubernetes-validate'))(
     const [status, text] = said(
       'kubernetes-validate',
       '--strict',
+      'deploy/kubernetes/nodes.yaml',
       'deploy/kubernetes/quorate.yaml',
       'deploy/kubernetes/network-policy.yaml',
     );
-    expect([status, text.match(/ passed /g)?.length]).toEqual([0, 4]);
+    expect([status, text.match(/ passed /g)?.length]).toEqual([0, 7]);
   },
 );
 

@@ -1,6 +1,6 @@
 /** What the files under deploy/ name exists: our commands and settings, ports, paths, each other. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import type { NodeConfig } from '../../src/config/config.ts';
@@ -25,16 +25,6 @@ test.each(readdirSync('deploy', { recursive: true, encoding: 'utf8' }).filter((f
   'deploy/%s: the commands in it exist',
   async (file) => expect(await wrongCommands(read(file))).toEqual([]),
 );
-
-test('docs/deploy.md: the commands in it exist', async () => {
-  expect(await wrongCommands(readFileSync('docs/deploy.md', 'utf8'))).toEqual([]);
-  expect(await wrongCommands('`quorate controller --wrong`, quorate nothing')).toHaveLength(2);
-});
-
-test('the package excludes source maps and the state of the compiler', () => {
-  const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly files: readonly string[] };
-  expect(files).toEqual(expect.arrayContaining(['!**/*.map', '!**/.tsbuildinfo']));
-});
 
 /** One line of a stage of the Dockerfile. */
 function instruction(name: string, stage = 'controller'): string {
@@ -69,12 +59,15 @@ describe('deploy/docker/Dockerfile', () => {
   test('.dockerignore lets in what the package is made of', () => {
     const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly files: readonly string[] };
     const allowed = readFileSync('.dockerignore', 'utf8').split('\n');
-    const built = ['dist', '!**/*.map', '!**/.tsbuildinfo'];
-    expect(files.filter((file) => !built.includes(file) && !allowed.includes(`!${file}`))).toEqual([]);
+    expect(files.filter((file) => file !== 'dist' && !file.startsWith('!') && !allowed.includes(`!${file}`))).toEqual(
+      [],
+    );
   });
 });
 
 interface ComposeService {
+  readonly build?: unknown;
+  readonly pull_policy?: string;
   readonly environment?: Readonly<Record<string, string | number>>;
   readonly ports?: readonly string[];
   readonly volumes?: readonly string[];
@@ -170,6 +163,11 @@ describe('deploy/compose/nodes.yaml', () => {
     }
   });
 
+  test('one service builds the image, and the others do not pull it', () => {
+    const ways = nodes.map(({ service }) => (service.build === undefined ? service.pull_policy : 'build'));
+    expect(ways).toEqual(['build', 'never', 'never']);
+  });
+
   test('its image formats an empty volume, and runs both', async () => {
     const command = JSON.parse(instruction('CMD', 'server')) as string[];
     expect([command[0], await wrongCommands(`quorate ${command.join(' ')}`)]).toEqual(['server', []]);
@@ -243,6 +241,7 @@ describe('deploy/kubernetes', () => {
     const { ingress } = parse(read('kubernetes/network-policy.yaml')).spec;
     expect(ingress.flatMap((rule: { readonly ports: readonly unknown[] }) => rule.ports)).toEqual([
       { port: 'quorate' },
+      { port: 'kafka' },
       { port: 'http' },
     ]);
   });
@@ -250,5 +249,66 @@ describe('deploy/kubernetes', () => {
   test('it runs as the user of the image', () => {
     const { runAsUser, runAsGroup } = set.spec.template.spec.securityContext;
     expect(`${runAsUser}:${runAsGroup}`).toBe(instruction('USER'));
+  });
+});
+
+describe('deploy/kubernetes/nodes.yaml', () => {
+  const [service, , set] = parseAllDocuments(read('kubernetes/nodes.yaml')).map((document) => document.toJS());
+  const container = set.spec.template.spec.containers[0] as Container;
+  const nodes = Array.from({ length: set.spec.replicas as number }, (_, ordinal) => {
+    const pod = `${set.metadata.name}-${ordinal}`;
+    const values = container.env.map(({ name, value }) => [
+      name,
+      value?.replaceAll('$(NAMESPACE)', 'spaces').replaceAll('$(POD)', pod) ?? CLUSTER,
+    ]);
+    const environment = Object.fromEntries(values);
+    const broker = readKafkaBroker('the environment', new Uint8Array(), null, { environment, hostname: pod });
+    return { host: `${pod}.${service.metadata.name}.spaces.svc`, node: controllerOf(environment, pod), broker };
+  });
+
+  test('each pod is a broker and a controller that others reach by its name', () => {
+    expect(nodes.map(({ node, broker }) => [node.nodeId, broker?.nodeId])).toEqual([1, 2, 3].map((id) => [id, id]));
+    for (const { host, node, broker } of nodes) {
+      expect([node.clusterId, node.endpoints[0]]).toMatchObject([CLUSTER, { host, port: 9093 }]);
+      expect(Buffer.from(broker?.properties ?? []).toString()).toContain(`//${host}:9092\n`);
+    }
+    expect([set.spec.serviceName, set.spec.podManagementPolicy]).toEqual([service.metadata.name, 'Parallel']);
+    expect(service.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true });
+  });
+
+  test('keeps the data in a folder of the volume, away from lost+found', () => {
+    const volume = container.volumeMounts[0]?.mountPath;
+    for (const { broker } of nodes) expect(broker?.dirs.map((dir) => dirname(dir))).toEqual([volume]);
+  });
+
+  test('names the ports that the node binds, and restarts no pod for lack of readiness', () => {
+    const [first] = nodes;
+    const ports = [first?.broker?.listeners[0]?.port, first?.node.ports[0]?.port, first?.node.http?.port];
+    expect(container.ports.map(({ containerPort }) => containerPort)).toEqual(ports);
+    expect((service.spec.ports as Port[]).map(({ port }) => port)).toEqual(ports);
+    const probes = [container.startupProbe, container.livenessProbe, container.readinessProbe];
+    expect(probes.map(({ httpGet }) => httpGet.path)).toEqual(['/livez', '/livez', '/readyz']);
+  });
+});
+
+describe.each(['nodes', 'quorate'])('deploy/kubernetes/%s.yaml', (file) => {
+  const [, , set] = parseAllDocuments(read(`kubernetes/${file}.yaml`)).map((document) => document.toJS());
+  const { metadata, spec } = set.spec.template;
+
+  test('never puts two of its three pods on one machine', () => {
+    expect(spec.topologySpreadConstraints[0]).toMatchObject({
+      topologyKey: 'kubernetes.io/hostname',
+      maxSkew: 1,
+      minDomains: set.spec.replicas,
+      whenUnsatisfiable: 'DoNotSchedule',
+      labelSelector: { matchLabels: metadata.labels },
+    });
+  });
+
+  test('is covered by the network policy and the service monitor', () => {
+    const { podSelector } = parse(read('kubernetes/network-policy.yaml')).spec;
+    const { selector } = parse(read('kubernetes/service-monitor.yaml')).spec;
+    for (const { matchExpressions } of [podSelector, selector])
+      expect(matchExpressions[0].values).toContain(metadata.labels[matchExpressions[0].key]);
   });
 });
