@@ -167,7 +167,7 @@ metrics:
   # strimzi: also use the names that dashboards and alerts for Kafka's controllers expect.
   compat: none # default
 
-# Encryption, logins and access control: see docs/security.md. `quorate certs init` creates the certificates, and prints what to
+# Encryption, logins and access control: see docs/roles.md. `quorate certs init` creates the certificates, and prints what to
 # write here. Relative paths start at the directory of this file. Replaced files are read again without a restart.
 security:
   listeners:

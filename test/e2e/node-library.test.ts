@@ -27,7 +27,7 @@ function example(text: string): Program {
   const file = join(cluster.dir, `example-${programs.length}.mjs`);
   const [address = ''] = cluster.bootstrap;
   // Controllers connect to the port that a broker advertises, and the example's is not this test's to use.
-  const local = `${code[0]}`.replace('localhost:9091', address).replace('port: 9101', 'port: 0');
+  const local = `${code[0]}`.replace('localhost:19091', address).replace('port: 9101', 'port: 0');
   writeFileSync(file, local.replace("'quorate'", `'${LIBRARY}'`));
   const program = Program.node([file], { cwd: cluster.dir });
   programs.push(program);

@@ -34,7 +34,7 @@ export async function handBack(
 ): Promise<void> {
   if (broker === null) {
     const what = 'this file has no broker (process.roles=controller)';
-    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/kafka.md)`);
+    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
   }
   refuseInterruptedMove(layout, file, 'handingBack');
   const { home, dir } = layout;

@@ -129,8 +129,9 @@ function verdictOn(command: Command, index: number): Verdict {
 
 function table(verdicts: ReadonlyMap<Command, Verdict>): string {
   const count = (wanted: Verdict): number => [...verdicts.values()].filter((verdict) => verdict === wanted).length;
-  const alike = `${count('same')} have the same result, and ${count('same refusal')} fail with another message`;
-  const rows = [`Of ${verdicts.size} commands, ${alike}. These differ:`, '', '| command | difference |', '|---|---|'];
+  const alike = `${count('same')} have the same result. Another ${count('same refusal')} fail with both, in different words`;
+  const summary = `Of ${verdicts.size} commands, ${alike}. The remaining ${count('differs')} differ:`;
+  const rows = [summary, '', '| command | difference |', '|---|---|'];
   for (const [command, verdict] of verdicts) {
     if (verdict === 'differs')
       rows.push(`| ${shown(command)} | ${DIFFERENCES[shown(command)] ?? 'not explained yet'} |`);

@@ -1,0 +1,26 @@
+/** The commands and the example file in the manual work with this release. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { KAFKA_VERSION } from '../../src/cli/storage/kafka-release.ts';
+import { parseConfig } from '../../src/config/load-config.ts';
+import { wrongCommands } from './named-commands.ts';
+
+const PAGES = ['README.md', ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : []))];
+
+test.each(PAGES)('%s names only commands and options that exist', async (page) => {
+  expect(await wrongCommands(readFileSync(page, 'utf8'))).toEqual([]);
+});
+
+test('notices an unknown command and an unknown option', async () => {
+  expect(await wrongCommands('`quorate controller --wrong`, quorate nothing')).toHaveLength(2);
+});
+
+test('the server.properties for a new cluster is accepted without warnings', () => {
+  const [, text = ''] = /```properties\n(.*?)```/s.exec(readFileSync('docs/operate.md', 'utf8')) ?? [];
+  const { config, warnings } = parseConfig('server.properties', text, { environment: {}, hostname: 'kafka-1' });
+  expect([config.controllers.map(({ id }) => id), warnings]).toEqual([[1, 2, 3], []]);
+});
+
+test('the README runs the load generator of the release that dev fetches', () => {
+  expect(readFileSync('README.md', 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
+});
