@@ -1,6 +1,8 @@
 /** Runs the program with its arguments and returns the exit code. An error becomes one clear line. */
+import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help } from '@commander-js/extra-typings';
 import { type ErrorCode, messageOf, QuorateError } from '../base/error.ts';
+import { packageFile } from '../base/package-files.ts';
 import { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { addParts } from './command.ts';
@@ -29,6 +31,7 @@ async function buildProgram(args: readonly string[], context: CliContext): Promi
     .description('Run and manage the controllers of a cluster of Kafka brokers.')
     .version(context.io.version, '-V, --version', 'print the version')
     .addHelpOption(option('-h, --help', HELP_TEXT).helpGroup(COMMON_HEADING))
+    .addHelpText('after', () => `\nMessages that name docs/ mean the manual in ${fileURLToPath(packageFile('docs'))}`)
     .configureHelp({ groupItems: commonOptionsLast })
     .enablePositionalOptions()
     .showSuggestionAfterError()
