@@ -8,7 +8,7 @@ import { HEADROOM_BYTES, type SettingPath } from './settings.ts';
 
 /** `base` is the directory for relative paths. */
 export function configProblems(file: ClusterFile, base: string, kind: FileKind): ConfigProblem[] {
-  return [...boundProblems(file, kind), ...controllerProblems(file, base), ...securityProblems(file)];
+  return [...boundProblems(file, kind), ...controllerProblems(file, base, kind), ...securityProblems(file)];
 }
 
 /** Checks the numbers whose ranges depend on other numbers. */

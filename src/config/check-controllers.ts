@@ -5,10 +5,10 @@ import { QUORATE } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
 import { type Listener, listenersOf } from './listeners.ts';
 import { foreignPathProblem } from './placeholders.ts';
-import type { ClusterFile, ControllerEntry } from './schema.ts';
+import type { ClusterFile, ControllerEntry, FileKind } from './schema.ts';
 
 /** `base` is the directory for relative paths. */
-export function controllerProblems({ controllers }: ClusterFile, base: string): ConfigProblem[] {
+export function controllerProblems({ controllers }: ClusterFile, base: string, kind: FileKind): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   const indexOfId = new Map<number, number>();
   const takenBy = new Map<string, { readonly index: number; readonly by: string }>();
@@ -50,7 +50,8 @@ export function controllerProblems({ controllers }: ClusterFile, base: string): 
     if (http !== null && !isWildcardHost(http.host))
       take(sameFor(http), `the address ${entry.http}`, [...path, 'http'], index, `the http of controller ${entry.id}`);
     if (entry.dir === null) continue;
-    const foreign = foreignPathProblem(entry.dir);
+    // The directories of a Kafka file were checked when they were read.
+    const foreign = kind === 'yaml' ? foreignPathProblem(entry.dir) : null;
     if (foreign !== null) problems.push(problem([...path, 'dir'], foreign));
     const host = listeners[0]?.reached?.host ?? '';
     const thing = `${resolve(base, entry.dir)} on ${host.toLowerCase()}`;

@@ -15,6 +15,12 @@ export interface ConfigProblem {
   /** Report the place of the key instead of its value, for example for an unknown key. */
   readonly atKey: boolean;
   readonly message: string;
+  /** The variable that has the problem, if it belongs to no path. */
+  readonly variable?: string;
+}
+
+export function variableProblem(variable: string, message: string): ConfigProblem {
+  return { path: [], atKey: false, message, variable };
 }
 
 export function problem(path: ConfigPath, message: string): ConfigProblem {
@@ -69,7 +75,7 @@ export function pathText(path: ConfigPath): string {
 }
 
 function problemLine(source: ConfigSource, found: ConfigProblem): string {
-  const variable = source.variableAt(found.path);
+  const variable = found.variable ?? source.variableAt(found.path);
   if (variable !== null) return `${variable}: ${found.message}`;
   const place = source.placeOf(found.path, found.atKey);
   const path = source.pathText(found.path);

@@ -51,6 +51,8 @@ export interface Config extends Sections {
   readonly controllers: readonly ControllerConfig[];
   /** More addresses at which to ask for the controllers (`controller.quorum.bootstrap.servers`). */
   readonly bootstrapServers: readonly Address[];
+  /** The values of `--override`, if there are any, for reading the file again. Secret: never logged or printed. */
+  readonly overrides?: readonly string[];
 }
 
 /** One controller of the cluster. */
@@ -159,7 +161,7 @@ export interface SecurityConfig {
 }
 
 /** Keys whose values are secret, at any depth of a configuration or a log line. */
-export const SECRET_KEYS: readonly string[] = ['keyPassword', 'password', 'tokenSecretKey'];
+export const SECRET_KEYS: readonly string[] = ['keyPassword', 'password', 'tokenSecretKey', 'overrides'];
 
 /** An address that a node binds. The port of QUORATE speaks gRPC and Kafka's protocol. Others are only for Kafka brokers. */
 export interface PortConfig extends Address {
@@ -187,4 +189,6 @@ export interface NodeConfig extends Sections {
   readonly controllers: readonly { readonly id: NodeId; readonly endpoints: readonly Endpoint[] }[];
   /** More addresses at which to look for controllers. */
   readonly bootstrapServers: readonly Address[];
+  /** The values of `--override`, if there are any. Secret: never logged or printed. */
+  readonly overrides?: readonly string[];
 }

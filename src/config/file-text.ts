@@ -11,6 +11,16 @@ export function fileText(bytes: Uint8Array, otherwise: 'latin1' | null): string 
   return otherwise === null ? null : Buffer.from(bytes).toString(otherwise);
 }
 
+/** What Java makes of a text that is saved in UTF-8, when it reads a .properties file. */
+export function readAsLatin1(text: string): string {
+  return Buffer.from(text, 'utf8').toString('latin1');
+}
+
+/** Whether {@link fileText} reads these bytes as UTF-8. */
+export function isUtf8Text(bytes: Uint8Array): boolean {
+  return isUtf8(bytes) && bytes[0] !== 0 && bytes[1] !== 0;
+}
+
 /** Removes the byte order mark. */
 function decoded(bytes: Uint8Array, encoding: string): string {
   return new TextDecoder(encoding).decode(bytes);

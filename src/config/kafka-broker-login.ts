@@ -1,16 +1,15 @@
 /** Reads from a Kafka server's .properties file how its broker connects to other brokers. */
-import { dirname, resolve } from 'node:path';
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
 import { configError, shown } from './config-problem.ts';
 import { ENVIRONMENT } from './environment-source.ts';
 import { readJaas } from './jaas.ts';
 import type { KafkaClient } from './kafka-client.ts';
-import { KafkaFile } from './kafka-file.ts';
-import { saidAround } from './kafka-properties.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { openKafkaFile } from './kafka-input.ts';
 import { readStores } from './kafka-stores.ts';
 import { withPaths } from './listeners.ts';
 import { isKafkaFile, readConfigFile } from './load-config.ts';
-import { type Surroundings, thisMachine } from './surroundings.ts';
+import { type Surroundings, thisMachine, workingDirectoryOf } from './surroundings.ts';
 
 const LISTENER_KEY = 'inter.broker.listener.name';
 const PROTOCOL_KEY = 'security.inter.broker.protocol';
@@ -25,13 +24,19 @@ export interface InterBrokerLogin extends KafkaClient {
 
 /** `name`: the file of a configuration. null: it says nothing about brokers. Throws INVALID_ARGUMENT. */
 export function loadInterBrokerLogin(name: string, around: Surroundings = thisMachine): InterBrokerLogin | null {
-  const text = name === ENVIRONMENT ? null : readConfigFile(name).text;
-  return text === null || isKafkaFile(name, text) ? readInterBrokerLogin(name, text, around) : null;
+  if (name === ENVIRONMENT) return readInterBrokerLogin(name, null, around);
+  const { text, bytes } = readConfigFile(name);
+  return isKafkaFile(name, text) ? readInterBrokerLogin(name, text, around, bytes) : null;
 }
 
-/** `text` null: there is no file, but the variables of Kafka's container images. */
-export function readInterBrokerLogin(name: string, text: string | null, around: Surroundings): InterBrokerLogin | null {
-  const file = new KafkaFile(name, text ?? '', saidAround(text, around), around.environment);
+/** `text` null: there is no file, but the variables of Kafka's container images. `bytes`: what it was decoded from. */
+export function readInterBrokerLogin(
+  name: string,
+  text: string | null,
+  around: Surroundings,
+  bytes?: Uint8Array,
+): InterBrokerLogin | null {
+  const file = openKafkaFile({ name, text, bytes }, around);
   const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
   if (named === null && !file.isForBroker) return null;
   const listener = (named ?? 'PLAINTEXT').toUpperCase();
@@ -40,7 +45,7 @@ export function readInterBrokerLogin(name: string, text: string | null, around: 
   const prefix = `listener.name.${listener.toLowerCase()}.`;
   const keyOf = (key: string): string => (file.has(prefix + key) ? prefix + key : key);
   const { keys: _, ...stores } = protocol.endsWith('SSL') ? readStores(file, keyOf) : { keys: null };
-  const base = text === null ? process.cwd() : dirname(resolve(name));
+  const base = workingDirectoryOf(around);
   const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
   const login = {
     listener,

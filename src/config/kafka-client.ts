@@ -1,18 +1,19 @@
 /** Reads the file that Kafka's tools take with `--command-config`: the TLS settings and the login of a client. */
 
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
 import { messageOf, QuorateError } from '../base/error.ts';
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
 import type { CertificateFiles } from './config.ts';
 import { configError, shown } from './config-problem.ts';
 import { fileText } from './file-text.ts';
 import { readJaas } from './jaas.ts';
+import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { PROTOCOLS } from './kafka-keys.ts';
 import { readStores } from './kafka-stores.ts';
 import { withPaths } from './listeners.ts';
 import type { Environment } from './placeholders.ts';
+import { readProperties } from './properties-text.ts';
 
 export interface KafkaClient {
   /** null: plain text. */
@@ -29,12 +30,14 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
   } catch (thrown) {
     throw new QuorateError('INVALID_ARGUMENT', `cannot read ${path}: ${messageOf(thrown)}`);
   }
-  const file = new KafkaFile(path, fileText(bytes, 'latin1') ?? '', [], environment);
+  const properties = readProperties(fileText(bytes, 'latin1') ?? '').map((each) => ({ ...each, variable: null }));
+  const file = new KafkaFile(path, properties, environment);
+  findStores(file, process.cwd());
   const protocol = (file.value('security.protocol') ?? 'PLAINTEXT').toUpperCase();
   if (!PROTOCOLS.includes(protocol))
     file.refuse('security.protocol', `is ${shown(protocol)}; allowed: ${PROTOCOLS.join(', ')}`);
   const client = {
-    tls: protocol.endsWith('SSL') ? certificates(file, dirname(resolve(path))) : null,
+    tls: protocol.endsWith('SSL') ? certificates(file, process.cwd()) : null,
     sasl: protocol.startsWith('SASL') ? user(file) : null,
   };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);

@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { ADDRESS_ALLOWED, type Address, addressText, isLoopbackHost, isWildcardHost, parseAddress } from './address.ts';
 import { QUORATE } from './config.ts';
 import { shown } from './config-problem.ts';
+import { FOLDER_BESIDE_BROKER, readDirectories } from './kafka-directories.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { HTTP_KEY } from './kafka-keys.ts';
+import { listenerName } from './kafka-listeners.ts';
 import type { ListenerAddresses } from './listeners.ts';
 import type { ControllerEntry } from './schema.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -19,7 +21,7 @@ export interface KafkaControllers {
   readonly listenerNames: readonly string[];
 }
 
-interface Voter {
+export interface Voter {
   readonly id: number;
   readonly address: Address;
 }
@@ -31,10 +33,10 @@ export function readKafkaControllers(file: KafkaFile, nodeId: number | null, aro
   const voters = readVoters(file);
   const listeners = readOwnListeners(file);
   const listenerNames = Object.keys(listeners);
-  const advertised = readAdvertised(file, listenerNames);
+  const advertised = readAdvertised(file, listenerNames, around.hostname);
   const own: ControllerEntry = {
     id,
-    dir: readDir(file),
+    dir: readDir(file, nodeId, around),
     http: readHttp(file),
     listeners,
     advertised: whereReached(file, listeners, advertised, voters.find((voter) => voter.id === id)?.address ?? null, {
@@ -79,13 +81,12 @@ function readHttp(file: KafkaFile): string | null {
 /** The controller's own listeners, in the order of controller.listener.names. */
 function readOwnListeners(file: KafkaFile): ListenerAddresses {
   const order = file.controllerListeners;
-  const all = readListenerList(file, 'listeners');
-  const listeners = file.isForBroker ? all.filter(([name]) => order.includes(name)) : all;
+  const listeners = readListenerList(file, 'listeners');
   if (file.isForBroker && order.length === 0)
     file.refuse('controller.listener.names', "is missing; allowed: the name of the controller's listener in listeners");
   else if (listeners.length === 0 && (file.isForBroker || file.value('listeners') === null)) {
     const name = order[0] ?? 'CONTROLLER';
-    const what = all.length === 0 ? 'is missing' : `has no ${name}`;
+    const what = file.isSet('listeners') ? `has no ${name}` : 'is missing';
     file.refuse('listeners', `${what}; allowed: ${name}://host:port, at which this controller is reached`);
   }
   for (const [name] of listeners) {
@@ -97,10 +98,11 @@ function readOwnListeners(file: KafkaFile): ListenerAddresses {
   return Object.fromEntries(sorted.map(([name, address]) => [name, addressText(address)]));
 }
 
-/** Parses `NAME://host:port,…`. */
+/** Parses `NAME://host:port,…`, without the listeners of a broker. */
 function readListenerList(file: KafkaFile, key: string): readonly [string, Address][] {
   const seen = new Set<string>();
   return file.list(key).flatMap((item): [string, Address][] => {
+    if (file.isForBroker && !file.controllerListeners.includes(listenerName(item))) return [];
     const [, name, rest] = /^([\w.-]+):\/\/(.+)$/.exec(item) ?? [];
     const address = parseAddress(rest ?? '');
     if (name === undefined || address === null) {
@@ -115,14 +117,15 @@ function readListenerList(file: KafkaFile, key: string): readonly [string, Addre
 }
 
 /** The advertised addresses of the controller's listeners. Those of others are ignored, as in Kafka. */
-function readAdvertised(file: KafkaFile, listenerNames: readonly string[]): ListenerAddresses {
+function readAdvertised(file: KafkaFile, listenerNames: readonly string[], hostname: string): ListenerAddresses {
   const all = readListenerList(file, 'advertised.listeners');
   for (const [name] of all) {
     if (!listenerNames.includes(name) && !file.isForBroker)
       file.warn('advertised.listeners', `there is no listener ${name}: it is left out`);
   }
   const own = all.filter(([name]) => listenerNames.includes(name));
-  return Object.fromEntries(own.map(([name, address]) => [name, addressText(address)]));
+  // Without a host, Kafka advertises the name of the machine.
+  return Object.fromEntries(own.map(([name, { host, port }]) => [name, addressText({ host: host || hostname, port })]));
 }
 
 /**
@@ -185,37 +188,22 @@ function ownHost(
   return listed?.host ?? hostname;
 }
 
-/** Kafka's default for log.dirs. */
-export const KAFKA_LOG_DIR = '/tmp/kafka-logs';
-
-/**
- * The folder of a controller that shares its log.dirs with a broker. The broker has its own copy of the metadata beside it, in
- * `__cluster_metadata-0`, and ignores other folders of that topic. With a folder of any other name, it would not start.
- */
-const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
-
-function readDir(file: KafkaFile): string | null {
-  const dir = readLogDir(file);
-  return file.isForBroker && dir !== null ? join(dir, FOLDER_BESIDE_BROKER) : dir;
+function readDir(file: KafkaFile, nodeId: number | null, around: Surroundings): string {
+  const { home, logDirs, metadataDir } = readDirectories(file, nodeId, around);
+  if (file.isForBroker) return join(home, FOLDER_BESIDE_BROKER);
+  if (logDirs.length > 1 && metadataDir === null)
+    file.warn('log.dirs', `a controller has one directory: only ${home} is used`);
+  return home;
 }
 
-function readLogDir(file: KafkaFile): string | null {
-  const [first, second] = file.list('log.dirs');
-  const dir = file.value('metadata.log.dir') ?? first ?? file.list('log.dir')[0] ?? null;
-  if (dir === null) {
-    if (file.has('log.dirs')) file.refuse('log.dirs', 'is empty; allowed: a directory for the metadata log');
-    else file.warn('log.dirs', `is missing: ${KAFKA_LOG_DIR} is used, which may be empty after the next boot`);
-    return KAFKA_LOG_DIR;
-  }
-  if (second !== undefined && !file.isForBroker && file.value('metadata.log.dir') === null)
-    file.warn('log.dirs', `a controller has one directory: only ${dir} is used`);
-  return dir;
-}
-
-function readVoters(file: KafkaFile): readonly Voter[] {
-  return file.list('controller.quorum.voters').flatMap((item): Voter[] => {
-    const [, id, rest] = /^(\d{1,10})@(?:[\w.-]*:\/\/)?(.+)$/.exec(item) ?? [];
+export function readVoters(file: KafkaFile): readonly Voter[] {
+  const items = file.list('controller.quorum.voters');
+  return items.flatMap((item): Voter[] => {
+    const [, id, rest] = /^\+?(\d{1,10})@(?:[\w.-]*:\/\/)?(.+)$/.exec(item) ?? [];
     const address = parseAddress(rest ?? '');
+    // Files of a single node often name every interface. A connection to that address reaches the own machine.
+    if (id !== undefined && address !== null && isWildcardHost(address.host) && items.length === 1)
+      return [{ id: Number(id), address: { host: 'localhost', port: address.port } }];
     if (id !== undefined && address !== null && address.host !== '') return [{ id: Number(id), address }];
     file.refuse('controller.quorum.voters', `${shown(item)} is not a voter; allowed: id@host:port,…`);
     return [];

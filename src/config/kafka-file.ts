@@ -12,42 +12,57 @@ import {
   problem,
   shown,
 } from './config-problem.ts';
-import { IGNORED_KEYS_KEY } from './kafka-keys.ts';
-import { fromKafkaProvider, wholeFile } from './kafka-providers.ts';
+import { ENVIRONMENT } from './environment-source.ts';
+import { IGNORED_KEYS_KEY, imageVariableOf, isLikeKey, shownKey } from './kafka-keys.ts';
+import { fillKafkaValue, type KafkaValue, wholeFile } from './kafka-providers.ts';
 import type { SaidProperty } from './kafka-variables.ts';
-import { type Environment, fillIn } from './placeholders.ts';
-import { listItems } from './plain-data.ts';
-import { readProperties } from './properties-text.ts';
+import type { Environment } from './placeholders.ts';
+import { trimLikeJava } from './properties-text.ts';
 
-const GLUED_SECRET = /(passw(?!ord(?:\.|$))|(?:secret|master)\.key(?!\.|$)|secret(?!\.|$)).+/i;
-
-/** A key for messages, without a password: if the `=` after `password` is missing, the password is part of the key. */
-export function shownKey(key: string): string {
-  return key.replace(GLUED_SECRET, '$1…');
-}
+const REPLACED_BY_QUORATE =
+  'has a placeholder without a provider, which Quorate replaces but Kafka would keep as text; for both, name a provider in config.providers';
 
 export class KafkaFile {
   readonly problems: ConfigProblem[] = [];
   readonly warnings: ConfigProblem[] = [];
   /** Keys that the operator wants to be ignored. */
   readonly ignored: readonly string[] = [];
+  readonly environment: Environment;
   readonly #file: string;
-  readonly #environment: Environment;
-  readonly #properties: ReadonlyMap<string, SaidProperty>;
+  readonly #properties: Map<string, SaidProperty>;
   /** Values with placeholders replaced, added when they are first read; null: a placeholder could not be replaced. */
-  readonly #filled = new Map<string, string | null>();
+  readonly #filled = new Map<string, KafkaValue | null>();
   /** Path in the shape of cluster.yaml → the key that its value comes from. */
   readonly #saidBy = new Map<string, string>();
 
-  /** `variables`: properties from the environment. They override those of the file. */
-  constructor(file: string, text: string, variables: readonly SaidProperty[], environment: Environment) {
+  constructor(file: string, properties: readonly SaidProperty[], environment: Environment) {
     this.#file = file;
-    this.#environment = environment;
-    const written = readProperties(text).map((property) => ({ ...property, variable: null }));
-    this.#properties = new Map([...written, ...variables].map((property) => [property.key, property]));
+    this.environment = environment;
+    this.#properties = new Map(properties.map((property) => [property.key, property]));
     this.ignored = this.list(IGNORED_KEYS_KEY);
     for (const key of this.ignored)
       if (this.#properties.has(key)) this.warn(key, `is left out, because ${IGNORED_KEYS_KEY} names it`);
+  }
+
+  /** The same file as earlier releases read it, in UTF-8. It collects its own problems. */
+  inUtf8(): KafkaFile {
+    const properties = this.written().map((each) => ({ ...each, value: (each.utf8Value ?? each.value).trim() }));
+    return new KafkaFile(this.#file, properties, this.environment);
+  }
+
+  /** All properties that count, also the ignored ones. Placeholders are not replaced. */
+  written(): readonly SaidProperty[] {
+    return [...this.#properties.values()];
+  }
+
+  /** The values for a Kafka process. Where Quorate has read a placeholder that Kafka would not replace, it is replaced. */
+  forKafka(): Map<string, string> {
+    return new Map(this.written().map(({ key, value }) => [key, this.#filled.get(key)?.forKafka ?? value]));
+  }
+
+  /** Gives a key another value, before it is read. */
+  replace(property: SaidProperty, value: string): void {
+    this.#properties.set(property.key, { ...property, value, utf8Value: value });
   }
 
   keys(): readonly string[] {
@@ -66,14 +81,20 @@ export class KafkaFile {
   /** null: missing or empty. */
   value(key: string): string | null {
     if (this.ignored.includes(key)) return null;
-    const value = this.#fill(key)?.trim() ?? '';
+    const value = trimLikeJava(this.#fill(key) ?? '');
     return value === '' ? null : value;
+  }
+
+  /** False if the value needs a provider that only Kafka has. */
+  canRead(key: string): boolean {
+    const property = this.#properties.get(key);
+    return property === undefined || !('problem' in this.#resolve(property));
   }
 
   /** The file from which a provider reads the whole value; null: the value has another source. */
   fileBehind(key: string): string | null {
     const inner = /^\$\{([^{}]*)\}$/.exec(this.#properties.get(key)?.value.trim() ?? '')?.[1];
-    return inner === undefined ? null : wholeFile(inner, (alias) => this.#classOf(alias));
+    return inner === undefined ? null : wholeFile(inner, (name) => this.#raw(name));
   }
 
   /** The file is for a broker too, as most files are: in Kafka, one process runs both. */
@@ -87,7 +108,10 @@ export class KafkaFile {
   }
 
   list(key: string): readonly string[] {
-    return listItems(this.value(key) ?? '');
+    return (this.value(key) ?? '')
+      .split(',')
+      .map(trimLikeJava)
+      .filter((item) => item !== '');
   }
 
   /** null: missing or invalid. */
@@ -100,7 +124,9 @@ export class KafkaFile {
 
   refuse(key: string, message: string): void {
     // If a placeholder could not be replaced, that was reported already.
-    if (this.#filled.get(key) !== null) this.problems.push(problem([key], message));
+    const filled = this.#filled.get(key);
+    if (filled === null) return;
+    this.problems.push(problem([key], filled?.unfilled === undefined ? message : `${message} (${filled.unfilled})`));
   }
 
   warn(key: string, message: string): void {
@@ -121,7 +147,13 @@ export class KafkaFile {
         const isOther = path[0] === 'security' && !this.#saidBy.has(pathText(path));
         return !isOther && this.#properties.has(this.#keyOf(path));
       },
-      variableAt: (path) => this.#properties.get(this.#keyOf(path))?.variable ?? null,
+      variableAt: (path) => {
+        const key = this.#keyOf(path);
+        const variable = this.#properties.get(key)?.variable ?? null;
+        if (variable !== null || this.#file !== ENVIRONMENT) return variable;
+        // No variable sets this key, so name the one that would.
+        return isLikeKey(key) && key === key.toLowerCase() ? imageVariableOf(key) : `${ENVIRONMENT} ${key}`.trim();
+      },
       placeOf: (path, atKey): Place => {
         const property = this.#properties.get(this.#keyOf(path));
         if (property === undefined) return { line: 1, column: 1 };
@@ -131,21 +163,24 @@ export class KafkaFile {
   }
 
   #fill(key: string): string | null {
-    const { value: written, variable } = this.#properties.get(key) ?? { value: undefined, variable: null };
-    if (written === undefined || variable !== null || !written.includes('${')) return written ?? null;
-    const known = this.#filled.get(key);
-    if (known !== undefined) return known;
-    const filled = fillIn(written, (inner) =>
-      fromKafkaProvider(inner, (alias) => this.#classOf(alias), this.#environment),
-    );
-    if ('problem' in filled) this.refuse(key, filled.problem);
-    const text = 'text' in filled ? filled.text : null;
-    this.#filled.set(key, text);
-    return text;
+    const property = this.#properties.get(key);
+    if (property === undefined || !property.value.includes('${')) return property?.value ?? null;
+    if (!this.#filled.has(key)) {
+      const filled = this.#resolve(property);
+      if ('problem' in filled) this.refuse(key, filled.problem);
+      else if (filled.unfilled !== undefined) this.warn(key, filled.unfilled);
+      else if (filled.forKafka !== property.value) this.warn(key, REPLACED_BY_QUORATE);
+      this.#filled.set(key, 'problem' in filled ? null : filled);
+    }
+    return this.#filled.get(key)?.text ?? null;
   }
 
-  #classOf(alias: string): string | null {
-    return this.#properties.get(`config.providers.${alias}.class`)?.value.trim() ?? null;
+  #resolve(property: SaidProperty): KafkaValue | { readonly problem: string } {
+    return fillKafkaValue(property, (name) => this.#raw(name), this.environment);
+  }
+
+  #raw(key: string): string | null {
+    return this.#properties.get(key)?.value ?? null;
   }
 
   #keyOf(path: ConfigPath): string {

@@ -95,7 +95,12 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
       (each) => bare === each.key || (ofListener !== undefined && bare.endsWith(`.${each.key}`)),
     );
     if (guard === undefined) continue;
-    const concerned = [...protocols].filter(([name]) => listener === undefined || name.toLowerCase() === listener);
+    // A listener that has its own value does not use the one for all listeners.
+    const isOverridden = (name: string): boolean =>
+      guard.protocol !== undefined && file.has(`listener.name.${name}.${key}`);
+    const concerned = [...protocols].filter(([name]) =>
+      listener === undefined ? !isOverridden(name.toLowerCase()) : name.toLowerCase() === listener,
+    );
     if (!concerned.some(([, protocol]) => (guard.protocol ?? /^/).test(protocol))) continue;
     const name = file.value(key);
     if (name === null || isKnown(name, guard)) continue;

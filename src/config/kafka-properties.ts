@@ -6,19 +6,20 @@
 import { closestName } from '../base/closest-name.ts';
 import type { Address } from './address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from './config-problem.ts';
+import { CLUSTER_ID_KEY } from './image-variables.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
-import { KafkaFile, shownKey } from './kafka-file.ts';
-import { isSecurityKey, TOKEN_MASTER_KEY, TOKEN_SECRET_KEY, USED_KEYS, ZOOKEEPER_MIGRATION_KEY } from './kafka-keys.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import {
+  isLikeKey,
+  isSecurityKey,
+  shownKey,
+  TOKEN_MASTER_KEY,
+  TOKEN_SECRET_KEY,
+  USED_KEYS,
+  ZOOKEEPER_MIGRATION_KEY,
+} from './kafka-keys.ts';
 import { readKafkaSecurity } from './kafka-security.ts';
 import { readKafkaSettings } from './kafka-settings.ts';
-import {
-  CLUSTER_ID_KEY,
-  imageProperties,
-  kafkaProperties,
-  type SaidProperty,
-  saidByVariable,
-} from './kafka-variables.ts';
-import { ownId } from './own-id.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** The content of a Kafka file, in the shape of cluster.yaml. */
@@ -28,15 +29,13 @@ export interface KafkaConfig extends WrittenConfig {
   readonly bootstrapServers: readonly Address[];
 }
 
-/** `text` null: there is no file, but the variables of Kafka's container images. */
-export function readKafkaConfig(name: string, text: string | null, around: Surroundings): KafkaConfig {
-  const file = new KafkaFile(name, text ?? '', saidAround(text, around), around.environment);
+export function readKafkaConfig(file: KafkaFile, around: Surroundings): KafkaConfig {
   const { problems, warnings } = file;
   if (!isForController(file)) {
     return { data: null, source: file.source(), problems, warnings, nodeId: null, bootstrapServers: [] };
   }
   const nodeId = readNodeId(file);
-  if (text === null) file.saidBy('clusterId', CLUSTER_ID_KEY);
+  const clusterId = readClusterId(file);
   file.saidBy('quorum.autoJoin', 'controller.quorum.auto.join.enable');
   const { controllers, bootstrapServers, listenerNames } = readKafkaControllers(file, nodeId, around);
   const security = readKafkaSecurity(file, listenerNames);
@@ -50,10 +49,10 @@ export function readKafkaConfig(name: string, text: string | null, around: Surro
       `is true, but Quorate reads nothing from ZooKeeper: ${first}; then remove this key`,
     );
   }
-  sortKeys(file, security !== null, text === null ? [...USED_KEYS, CLUSTER_ID_KEY] : USED_KEYS);
+  sortKeys(file, security !== null, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
   return {
     data: {
-      ...(text === null ? { clusterId: file.value(CLUSTER_ID_KEY) } : {}),
+      clusterId,
       controllers,
       quorum: { autoJoin: file.switch('controller.quorum.auto.join.enable') ?? false },
       ...readKafkaSettings(file),
@@ -67,14 +66,11 @@ export function readKafkaConfig(name: string, text: string | null, around: Surro
   };
 }
 
-/** Properties from environment variables. They override those of the file. */
-export function saidAround(text: string | null, around: Surroundings): readonly SaidProperty[] {
-  const own = ownId(around);
-  return [
-    ...(text === null ? imageProperties(around.environment) : []),
-    ...kafkaProperties(around.environment),
-    ...(own !== null && 'id' in own ? [saidByVariable(own.variable, 'node.id', String(own.id))] : []),
-  ];
+/** The cluster id from the variables of a container image; null: they have none. In a file, Kafka ignores the key. */
+export function readClusterId(file: KafkaFile): string | null {
+  if (!file.written().some(({ key, variable }) => key === CLUSTER_ID_KEY && variable !== null)) return null;
+  file.saidBy('clusterId', CLUSTER_ID_KEY);
+  return file.value(CLUSTER_ID_KEY);
 }
 
 /** Whether the file has a controller. If it has only a broker, no other problems are reported. */
@@ -112,8 +108,6 @@ export function readNodeId(file: KafkaFile): number | null {
   return id;
 }
 
-const LIKE_A_KEY = /^[a-z][\w-]*(\.[\w-]+)+$/i;
-
 /** Warns about unused keys. They are no errors, as in Kafka, because many files have keys of plug-ins and distributions. */
 function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
   const ignored: string[] = [];
@@ -124,13 +118,14 @@ function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]):
     if (meant === null) ignored.push(key);
     else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${meant}?)` });
   }
-  const [first, ...others] = ignored.filter((key) => LIKE_A_KEY.test(key));
+  const fromVariables = file.written().flatMap(({ key, variable }) => (variable === null ? [] : [key]));
+  const [first, ...others] = ignored.filter((key) => isLikeKey(key) || fromVariables.includes(key));
   if (first !== undefined && !file.isForBroker) {
     const message = `is not used here${others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`}`;
     file.warnings.push({ path: [first], atKey: true, message });
   }
   // These can be lines of a private key: they are not shown.
-  const [odd] = ignored.filter((key) => !LIKE_A_KEY.test(key));
+  const odd = ignored.find((key) => !isLikeKey(key) && !fromVariables.includes(key));
   if (odd === undefined) return;
   const { line } = file.source().placeOf([odd], true);
   const message = `line ${line} does not begin with a Kafka key: does the line before it lack a backslash at its end?`;

@@ -46,7 +46,11 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   const hasSasl = all.some(({ sasl }) => sasl !== null);
   for (const path of ['security.roles.controller', 'security.superUsers']) file.saidBy(path, 'super.users');
   const rulesKey = written(file, main ?? QUORATE, 'ssl.principal.mapping.rules');
-  const rules = mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file.refuse(rulesKey, message));
+  // The names of clients decide nothing without ACLs or super users.
+  const report = byAcls || file.isSet('super.users') ? 'refuse' : 'warn';
+  const rules = isMutual
+    ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file[report](rulesKey, message))
+    : [];
   for (const index of rules.keys()) file.saidBy(`security.principalRules[${index}].subject`, rulesKey);
   file.saidBy('security.authorizer', AUTHORIZER_KEY);
   file.saidBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
@@ -62,7 +66,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     listeners,
     client: shownByTools(listeners[QUORATE]),
     superUsers: isMutual || byAcls ? supers : [],
-    principalRules: isMutual ? rules : [],
+    principalRules: rules,
     authorizer: byAcls ? 'acls' : 'roles',
     allowEveryoneIfNoAclFound: allowsUnspoken,
     // Without an authorizer, Kafka allows authenticated clients everything.
@@ -113,11 +117,15 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const keyOf = (key: SslKey): string => written(file, name, key);
   const clientAuthKey = keyOf('ssl.client.auth');
   const clientAuth = file.value(clientAuthKey) ?? 'none';
-  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(clientAuth);
+  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(clientAuth.toLowerCase());
   if (hasSasl && protocol === 'mtls')
     file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
-  if (protocol === null)
-    file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: required (only clients with a certificate), none`);
+  if (protocol === null) {
+    const own = `listener.name.${name.toLowerCase()}.ssl.client.auth`;
+    const where = clientAuthKey === own ? '' : `, here or in ${own}`;
+    const allowed = `required (only clients with a certificate) or none${where}`;
+    file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: ${allowed}`);
+  }
   const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
   if (file.has(hostCheck) && !file.isSet(hostCheck))
     file.warn(hostCheck, 'is empty, but controllers always check that a certificate names the host they connect to');

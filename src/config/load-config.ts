@@ -12,16 +12,20 @@ import { configError, problemLines, type WrittenConfig } from './config-problem.
 import { overlayEnvironment } from './environment-settings.ts';
 import { ENVIRONMENT, environmentSource, hasControllers } from './environment-source.ts';
 import { fileText } from './file-text.ts';
+import { describesNode, mountedFile, unusedVariablesWarning } from './image-variables.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { type KafkaInput, openKafkaFile } from './kafka-input.ts';
 import { type KafkaConfig, readKafkaConfig } from './kafka-properties.ts';
-import { imageProperties, kafkaVariables } from './kafka-variables.ts';
+import { kafkaVariables } from './kafka-variables.ts';
 import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.ts';
 import { ownId } from './own-id.ts';
-import { type Environment, mentionedIn } from './placeholders.ts';
+import { mentionedIn } from './placeholders.ts';
 import { deepFreeze } from './plain-data.ts';
 import { type ControllerEntry, checkShape } from './schema.ts';
 import { type ShownSetting, shownSettings } from './shown-settings.ts';
-import { type Surroundings, thisMachine } from './surroundings.ts';
+import { type Surroundings, thisMachine, workingDirectoryOf } from './surroundings.ts';
 import { renameSynonyms } from './synonyms.ts';
+import { withUtf8Logins } from './utf8-logins.ts';
 import { readYaml } from './yaml-source.ts';
 
 export interface LoadedConfig {
@@ -32,32 +36,39 @@ export interface LoadedConfig {
   settings(nodeId: NodeId | null): readonly ShownSetting[];
 }
 
-/** Reads the named file, or else ./cluster.yaml, or else the environment variables. */
-export function loadConfigOrDefault(named: string | undefined): LoadedConfig {
-  if (named === undefined && !existsSync(DEFAULT_CONFIG_FILE) && isInEnvironment(thisMachine.environment))
-    return configOfEnvironment();
-  return loadConfig(named ?? DEFAULT_CONFIG_FILE);
+/** Reads the named file, or else the default file, or else the environment variables. */
+export function loadConfigOrDefault(named: string | undefined, around: Surroundings = thisMachine): LoadedConfig {
+  const file = named ?? defaultFile(around);
+  if (file === null && isInEnvironment(around)) return configOfEnvironment(around);
+  return loadConfig(file ?? DEFAULT_CONFIG_FILE, around);
+}
+
+/** The file that counts if none is named: ./cluster.yaml, or else the one that is mounted for Kafka's container image. */
+export function defaultFile(around: Surroundings): string | null {
+  if (existsSync(DEFAULT_CONFIG_FILE)) return DEFAULT_CONFIG_FILE;
+  return !hasControllers(around.environment) && existsSync(mountedFile(around)) ? mountedFile(around) : null;
 }
 
 /** Whether there is a configuration without naming a file. */
 export function hasDefaultConfig(): boolean {
-  return existsSync(DEFAULT_CONFIG_FILE) || isInEnvironment(thisMachine.environment);
+  return defaultFile(thisMachine) !== null || isInEnvironment(thisMachine);
 }
 
-function isInEnvironment(environment: Environment): boolean {
-  return hasControllers(environment) || imageProperties(environment).length > 0;
+function isInEnvironment({ environment }: Surroundings): boolean {
+  return hasControllers(environment) || describesNode(environment);
 }
 
 /** The configuration without any file: Quorate's variables, or else those of Kafka's container images. */
 export function configOfEnvironment(around: Surroundings = thisMachine): LoadedConfig {
-  if (!hasControllers(around.environment) && imageProperties(around.environment).length > 0)
-    return finish(readKafkaConfig(ENVIRONMENT, null, around), '', around);
-  return finish({ data: {}, source: environmentSource, problems: [] }, '', around);
+  if (!hasControllers(around.environment) && describesNode(around.environment))
+    return finishKafka({ name: ENVIRONMENT, text: null }, around);
+  return finishOwn({ data: {}, source: environmentSource, problems: [] }, '', around);
 }
 
 /** Reads a cluster.yaml, or a Kafka file (recognized by `.properties` or by its keys). Throws QuorateError INVALID_ARGUMENT. */
-export function loadConfig(file: string): LoadedConfig {
-  return parseConfig(file, readConfigFile(file).text);
+export function loadConfig(file: string, around: Surroundings = thisMachine): LoadedConfig {
+  const { text, bytes } = readConfigFile(file);
+  return isKafkaFile(file, text) ? finishKafka({ name: file, text, bytes }, around) : parseConfig(file, text, around);
 }
 
 /** The content of a configuration file, also as text. Throws QuorateError INVALID_ARGUMENT. */
@@ -71,7 +82,7 @@ export function readConfigFile(file: string): { readonly bytes: Uint8Array; read
     const missing = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
     throw unreadable(missing ? 'there is no such file; name one with -c' : messageOf(thrown));
   }
-  const text = fileText(bytes, file.endsWith(PROPERTIES) ? 'latin1' : null);
+  const text = fileText(bytes, isKafkaFile(file, Buffer.from(bytes).toString('latin1')) ? 'latin1' : null);
   // Invalid bytes would become other characters, so that a directory with an umlaut would become another directory.
   if (text === null) throw unreadable('it is no text in UTF-8; save it in that encoding');
   return { bytes, text };
@@ -88,9 +99,45 @@ export function isKafkaFile(file: string, text: string): boolean {
 
 /** Like {@link loadConfig}, but with the content of the file. */
 export function parseConfig(file: string, text: string, around: Surroundings = thisMachine): LoadedConfig {
-  if (isKafkaFile(file, text)) return finish(readKafkaConfig(file, text, around), text, around);
+  if (isKafkaFile(file, text)) return finishKafka({ name: file, text }, around);
   const yaml = readYaml(file, text, around.environment);
-  return finish(renameSynonyms(yaml.data, yaml), text, around);
+  return finishOwn(renameSynonyms(yaml.data, yaml), text, around);
+}
+
+function finishKafka(input: KafkaInput, around: Surroundings): LoadedConfig {
+  const file = openKafkaFile(input, around);
+  const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, around), input.text ?? '', around);
+  const loaded = load(file);
+  const { config } = loaded;
+  const hasTwoReadings = file.written().some(({ value, utf8Value = value }) => utf8Value !== value);
+  const earlier = hasTwoReadings ? unlessInvalid(() => load(file.inUtf8())) : null;
+  const security = earlier === null ? config.security : withUtf8Logins(config.security, earlier.config.security);
+  const { overrides = [] } = around;
+  return { ...loaded, config: deepFreeze({ ...config, security, ...(overrides.length > 0 ? { overrides } : {}) }) };
+}
+
+function unlessInvalid(load: () => LoadedConfig): LoadedConfig | null {
+  try {
+    return load();
+  } catch (thrown) {
+    if (thrown instanceof QuorateError && thrown.code === 'INVALID_ARGUMENT') return null;
+    throw thrown;
+  }
+}
+
+/** For a configuration in Quorate's own format. */
+function finishOwn(written: WrittenConfig, text: string, around: Surroundings): LoadedConfig {
+  const { file } = written.source;
+  if ((around.overrides ?? []).length > 0) {
+    const what = `--override sets keys of a Kafka .properties file, but ${file} has Quorate's own settings`;
+    throw new QuorateError('INVALID_ARGUMENT', `${what}; use a QUORATE_… variable instead`);
+  }
+  const loaded = finish(written, text, around);
+  const reader = file === ENVIRONMENT ? 'QUORATE_CONTROLLERS' : file;
+  const unused = describesNode(around.environment) ? unusedVariablesWarning(reader, text, [], around) : null;
+  return unused === null
+    ? loaded
+    : { ...loaded, warnings: [...loaded.warnings, ...problemLines(written.source, [unused])] };
 }
 
 /** Applies the environment, checks the result, and builds the `Config`. `text`: the content of the file. */
@@ -106,7 +153,7 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, around: Surr
   if ((kafka !== null || overlaid.isIncomplete) && first.length > 0) throw configError(source, first);
   const shape = checkShape(data, kind);
   if (!('controllers' in shape)) throw configError(source, [...first, ...shape]);
-  const base = dirname(resolve(source.file));
+  const base = kafka === null ? dirname(resolve(source.file)) : workingDirectoryOf(around);
   const problems = [...first, ...configProblems(shape, base, kind)];
   if (problems.length > 0) throw configError(source, problems);
   return {

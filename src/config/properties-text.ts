@@ -6,6 +6,8 @@ export interface Property {
   readonly value: string;
   readonly keyPlace: Place;
   readonly valuePlace: Place;
+  /** It has `\u` without four hexadecimal digits, for which Java rejects the whole file. */
+  readonly hasBadEscape?: boolean;
 }
 
 /** Blanks, a key up to the first blank or separator that is not escaped, and the separator. */
@@ -18,10 +20,10 @@ export function readProperties(text: string): readonly Property[] {
   for (let index = 0; index < lines.length; index++) {
     const first = lines[index] ?? '';
     const indent = leadingBlanks(first);
-    if (indent === first.length || first[indent] === '#' || first[indent] === '!') continue;
+    if (/^([#!]|\\?$)/.test(first.slice(indent))) continue;
     const line = index + 1;
     let logical = first;
-    while (endsWithOpenBackslash(logical) && index + 1 < lines.length) {
+    while (endsWithOpenBackslash(logical)) {
       index++;
       const next = lines[index] ?? '';
       logical = logical.slice(0, -1) + next.slice(leadingBlanks(next));
@@ -32,6 +34,7 @@ export function readProperties(text: string): readonly Property[] {
       value: unescaped(logical.slice(beforeValue.length)),
       keyPlace: { line, column: indent + 1 },
       valuePlace: { line, column: beforeValue.length + 1 },
+      hasBadEscape: /\\u(?![0-9A-Fa-f]{4})/.test(logical.replaceAll('\\\\', '')),
     });
   }
   return properties;
@@ -46,6 +49,11 @@ export function propertyLine(key: string, value: string): string {
   return `${escaped(key).replace(/[ =:#!]/g, '\\$&')}=${escaped(value)}\n`;
 }
 
+/** Trims like Java, which keeps no-break spaces. In Latin-1, one of them is the second half of UTF-8's `à`. */
+export function trimLikeJava(text: string): string {
+  return text.replace(/^[^!-\uffff]+|[^!-\uffff]+$/g, '');
+}
+
 function leadingBlanks(line: string): number {
   return /^[ \t\f]*/.exec(line)?.[0].length ?? 0;
 }
@@ -55,7 +63,7 @@ function endsWithOpenBackslash(line: string): boolean {
 }
 
 function unescaped(text: string): string {
-  return text.replace(/\\(u[0-9A-Fa-f]{4}|.)/g, (_whole, escaped: string) => {
+  return text.replace(/\\(u[0-9A-Fa-f]{4}|.)/gs, (_whole, escaped: string) => {
     if (escaped.length === 5) return String.fromCharCode(Number.parseInt(escaped.slice(1), 16));
     return { n: '\n', r: '\r', t: '\t', f: '\f' }[escaped] ?? escaped;
   });

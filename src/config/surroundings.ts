@@ -1,10 +1,25 @@
-/** The parts of the machine that affect a configuration. */
+/** The parts of the machine and of the command line that affect a configuration. */
 import { hostname } from 'node:os';
 import type { Environment } from './placeholders.ts';
 
 export interface Surroundings {
   readonly hostname: string;
   readonly environment: Environment;
+  /** The values of `--override`, each `key=value`. */
+  readonly overrides?: readonly string[];
+  /** Where relative paths of a Kafka file start. Default: the working directory of this process. */
+  readonly workingDirectory?: string;
+  /** The directory that has the fixed paths of Kafka's container images, such as `etc/kafka/secrets`. Default: `/`. */
+  readonly imageRoot?: string;
 }
 
 export const thisMachine: Surroundings = { hostname: hostname(), environment: process.env };
+
+/** This machine, with the overrides of a command line. */
+export function surroundingsOf(options: { readonly override?: readonly string[] | undefined }): Surroundings {
+  return { ...thisMachine, overrides: options.override ?? [] };
+}
+
+export function workingDirectoryOf(around: Surroundings): string {
+  return around.workingDirectory ?? process.cwd();
+}

@@ -1,6 +1,6 @@
 /** `quorate server` and `quorate adopt`, as far as no Kafka is needed for it. */
 
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { BrokerSupervisor } from '../../src/cli/server/broker-supervisor.ts';
@@ -22,7 +22,7 @@ beforeEach(() => {
     'controller.quorum.voters=1@127.0.0.1:9093',
     'listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093',
     'controller.listener.names=CONTROLLER',
-    'log.dirs=a,b',
+    `log.dirs=${join(dir, 'a')},${join(dir, 'b')}`,
     'ssl.key.password=secret',
   ];
   writeFileSync(file, lines.join('\n'));
@@ -59,7 +59,7 @@ describe('storage format for a broker and a controller', () => {
 
 describe('server --format-if-empty for a broker alone', () => {
   beforeEach(() => {
-    writeFileSync(file, 'process.roles=broker\nnode.id=7\nlog.dirs=a,b\n');
+    appendFileSync(file, '\nprocess.roles=broker\nnode.id=7\nlisteners=PLAINTEXT://127.0.0.1:0\n');
     const release = {
       'bin/java': 'echo \'openjdk version "17"\' >&2',
       'bin/kafka-server-start.sh': 'exit 0',

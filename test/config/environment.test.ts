@@ -15,7 +15,11 @@ function load(input: string, hostname: string): LoadedConfig {
     .trim()
     .split('\n')
     .map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]);
-  const around = { hostname, environment: Object.fromEntries(entries) as Record<string, string> };
+  const around = {
+    hostname,
+    imageRoot: '/nowhere',
+    environment: Object.fromEntries(entries) as Record<string, string>,
+  };
   return file.trim() === '' ? configOfEnvironment(around) : parseConfig('its-file', file, around);
 }
 

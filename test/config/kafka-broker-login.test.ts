@@ -25,7 +25,7 @@ test('the login has the user and the certificates of the listener that brokers u
     'sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512',
     'listener.name.inner.scram-sha-512.sasl.jaas.config=a.ScramLoginModule required username="kafka" password="pw";',
     'ssl.truststore.location=other.pem',
-    'listener.name.inner.ssl.truststore.location=ca.pem',
+    'listener.name.inner.ssl.truststore.location=/etc/kafka/ca.pem',
     'ssl.endpoint.identification.algorithm=',
   );
   expect(login).toMatchObject({

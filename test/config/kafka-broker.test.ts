@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type KafkaBroker, readKafkaBroker } from '../../src/config/kafka-broker.ts';
-import { readProperties } from '../../src/config/properties-text.ts';
+import { brokerValues } from './broker-values.ts';
 
 const COMBINED = [
   'process.roles=broker,controller',
@@ -10,6 +10,7 @@ const COMBINED = [
   'advertised.listeners=PLAINTEXT://c1:9092,CONTROLLER://c1:9093,SSL://c1:9094',
   'controller.listener.names=CONTROLLER',
   'log.dirs=data/a,/b',
+  'listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL',
 ];
 
 function read(lines: readonly string[], environment: Readonly<Record<string, string>> = {}): KafkaBroker | null {
@@ -17,13 +18,8 @@ function read(lines: readonly string[], environment: Readonly<Record<string, str
   return readKafkaBroker('/etc/kafka/server.properties', Buffer.from(text, 'latin1'), text, {
     hostname: 'c1',
     environment,
+    workingDirectory: '/etc/kafka',
   });
-}
-
-/** As Java reads the file: the last one counts. */
-function propertiesOf(broker: KafkaBroker | null): Readonly<Record<string, string>> {
-  const text = Buffer.from(broker?.properties ?? []).toString('latin1');
-  return Object.fromEntries(readProperties(text).map(({ key, value }) => [key, value]));
 }
 
 describe('the broker in a server.properties', () => {
@@ -38,7 +34,7 @@ describe('the broker in a server.properties', () => {
         { host: '::1', port: 9094 },
       ],
     });
-    expect(propertiesOf(broker)).toEqual({
+    expect(brokerValues(broker)).toEqual({
       'process.roles': 'broker',
       'node.id': '1',
       'controller.quorum.voters': '',
@@ -47,26 +43,38 @@ describe('the broker in a server.properties', () => {
       'advertised.listeners': 'PLAINTEXT://c1:9092,SSL://c1:9094',
       'controller.listener.names': 'CONTROLLER',
       'log.dirs': '/etc/kafka/data/a,/b',
+      'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL',
     });
   });
 
-  test('what the file says otherwise stays, byte for byte, whatever its last line is', () => {
+  test('keeps the other values of the file, whatever its last line is', () => {
     const secret = 'ssl.key.password=p\\u00e4\u00df=\\\\#';
-    expect(propertiesOf(read([...COMBINED, secret]))['ssl.key.password']).toBe('p\u00e4\u00df=\\#');
-    expect(propertiesOf(read([...COMBINED, 'ssl.cipher.suites=a,\\']))['process.roles']).toBe('broker');
+    expect(brokerValues(read([...COMBINED, secret]))['ssl.key.password']).toBe('p\u00e4\u00df=\\#');
+    expect(brokerValues(read([...COMBINED, 'ssl.cipher.suites=a,\\']))['process.roles']).toBe('broker');
   });
 
   test('alone: only its directories are written out', () => {
-    const broker = read(['process.roles=broker', 'node.id=7', 'log.dir=x', 'metadata.log.dir=/m']);
-    expect(broker).toMatchObject({ hasController: false, dirs: ['/m', '/etc/kafka/x'], listeners: [] });
-    expect(propertiesOf(broker)).toMatchObject({ 'log.dirs': '/etc/kafka/x', 'metadata.log.dir': '/m' });
-    expect(propertiesOf(broker)['controller.quorum.voters']).toBeUndefined();
+    const broker = read([
+      'process.roles=broker',
+      'node.id=7',
+      'log.dir=x',
+      'metadata.log.dir=/m',
+      'controller.listener.names=CONTROLLER',
+      'controller.quorum.bootstrap.servers=c1:9093',
+    ]);
+    expect(broker).toMatchObject({
+      hasController: false,
+      dirs: ['/m', '/etc/kafka/x'],
+      listeners: [{ host: '', port: 9092 }],
+    });
+    expect(brokerValues(broker)).toMatchObject({ 'log.dirs': '/etc/kafka/x', 'metadata.log.dir': '/m' });
+    expect(brokerValues(broker)['controller.quorum.voters']).toBeUndefined();
   });
 
   test('variables of the environment count more than the file', () => {
     const broker = read(COMBINED, { QUORATE_NODE_ID: '2', QUORATE_LOG_DIRS: '/elsewhere' });
     expect(broker).toMatchObject({ nodeId: 2, dirs: ['/elsewhere'] });
-    expect(propertiesOf(broker)).toMatchObject({ 'node.id': '2', 'log.dirs': '/elsewhere' });
+    expect(brokerValues(broker)).toMatchObject({ 'node.id': '2', 'log.dirs': '/elsewhere' });
   });
 
   test('a file of a controller has none, and one without a listener for the broker is refused', () => {

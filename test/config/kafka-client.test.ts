@@ -18,6 +18,7 @@ function read(...lines: string[]): KafkaClient {
 test('a client in plain text, with certificates, with a user: as the file says', () => {
   expect(read('client.id=me')).toEqual({ tls: null, sasl: null });
   const pem = ['ssl.truststore.type=PEM', 'ssl.truststore.location=ca.crt'];
+  writeFileSync(join(dir, 'ca.crt'), '');
   const tls = { caFile: join(dir, 'ca.crt'), certificateFile: null, keyFile: null, keyPassword: null };
   expect(read('security.protocol=SSL', ...pem)).toEqual({ tls, sasl: null });
   const user = [`sasl.jaas.config=${PLAIN} username="alice" \\`, '  password="hunter2";'];

@@ -21,7 +21,11 @@ function load(...lines: readonly string[]): LoadedConfig {
     CERTS_STORE_PASSWORD: 'hunter2',
     KEY: '-----BEGIN PRIVATE KEY----- aGk= -----END PRIVATE KEY-----',
   };
-  return parseConfig('/etc/server.properties', [...CONTROLLER, ...lines].join('\n'), { hostname: 'h', environment });
+  return parseConfig('/etc/server.properties', [...CONTROLLER, ...lines].join('\n'), {
+    workingDirectory: '/etc',
+    hostname: 'h',
+    environment,
+  });
 }
 /** A placeholder of Kafka's. */
 const from = (inner: string) => `\${${inner}}`;

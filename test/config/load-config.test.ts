@@ -127,7 +127,7 @@ describe('loadConfig and nodeConfig', () => {
     'node.id=1',
     'listeners=CONTROLLER://127.0.0.1:9093',
     'controller.listener.names=CONTROLLER',
-    'log.dirs=/größe',
+    'log.dirs=/gr\\u00f6\\u00dfe',
   ].join('\r\n');
   const YAML = 'controllers: [{id: 1, dir: /größe, listeners: {QUORATE: "127.0.0.1:19091"}}]\r\n';
 
@@ -150,7 +150,7 @@ describe('loadConfig and nodeConfig', () => {
   });
 
   test("loadConfig: Latin-1: is what Kafka's files are written in, and nothing that YAML can be", () => {
-    expect(dirIn('controller.properties', Buffer.from(KAFKA, 'latin1'))).toBe('/größe');
+    expect(dirIn('controller.properties', Buffer.from(`${KAFKA}\nlog.dirs=/größe`, 'latin1'))).toBe('/größe');
     expect(() => dirIn('cluster.yaml', Buffer.from(YAML, 'latin1'))).toThrow('it is no text in UTF-8');
   });
 

@@ -17,7 +17,8 @@ export interface CredentialSource {
 }
 
 export class KnownUsers {
-  readonly #plain: ReadonlyMap<string, string>;
+  /** A name is there twice if its password has two readings. */
+  readonly #plain: readonly NamedPassword[];
   readonly #controller: NamedPassword | null;
   readonly #source: () => CredentialSource;
   readonly #tokens: KnownTokens | null;
@@ -30,8 +31,7 @@ export class KnownUsers {
     tokens: KnownTokens | null = null,
   ) {
     this.#tokens = tokens;
-    const all = controller === null ? users : [...users, controller];
-    this.#plain = new Map(all.map(({ name, password }) => [name, password]));
+    this.#plain = controller === null ? users : [...users, controller];
     this.#controller = controller;
     this.#source = source;
   }
@@ -39,7 +39,7 @@ export class KnownUsers {
   /** Starts the login of a client with this mechanism. */
   exchange(mechanism: SaslMechanism): SaslExchange {
     return mechanism === 'PLAIN'
-      ? plainExchange((user) => this.#plain.get(user) ?? null)
+      ? plainExchange((user) => this.#plain.filter(({ name }) => name === user).map(({ password }) => password))
       : new ScramExchange(mechanism, (name, asked, isToken) => this.#scramUser(name, asked, isToken));
   }
 

@@ -2,8 +2,8 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { type SaslExchange, type SaslStep, textOf } from './exchange.ts';
 
-/** `passwordOf` returns null if the user does not exist. */
-export function plainExchange(passwordOf: (user: string) => string | null): SaslExchange {
+/** `passwordsOf` returns the passwords that a user may send: none if the user does not exist. */
+export function plainExchange(passwordsOf: (user: string) => readonly string[]): SaslExchange {
   const next = (message: Uint8Array): SaslStep => {
     const parts = textOf(message)?.split('\0') ?? [];
     const [authorizedAs, user, password] = parts;
@@ -11,10 +11,10 @@ export function plainExchange(passwordOf: (user: string) => string | null): Sasl
       return { kind: 'refused', user: null, why: 'what it sent is no message of PLAIN' };
     const refused = (why: string): SaslStep => ({ kind: 'refused', user, why });
     if (user === '' || password === '') return refused('the name of the user or the password is empty');
-    const wanted = passwordOf(user);
+    const wanted = passwordsOf(user);
     // Always compared, so that the response time does not reveal whether the user exists.
-    const isRight = areEqual(password, wanted ?? '');
-    if (wanted === null) return refused('there is no such user for PLAIN');
+    const isRight = (wanted.length === 0 ? [''] : wanted).some((each) => areEqual(password, each));
+    if (wanted.length === 0) return refused('there is no such user for PLAIN');
     if (!isRight) return refused('the password is wrong');
     if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act for another user');
     return { kind: 'accepted', bytes: new Uint8Array(), identity: { user, validForMs: null } };

@@ -4,6 +4,7 @@ import type { NodeConfig } from '../../config/config.ts';
 import { loadInterBrokerLogin } from '../../config/kafka-broker-login.ts';
 import type { KafkaClient } from '../../config/kafka-client.ts';
 import { ownUser } from '../../config/node-config.ts';
+import { surroundingsOf } from '../../config/surroundings.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { SecurityProtocol } from '../../metadata/records.ts';
 import { readTlsFiles } from '../../net/tls/tls-files.ts';
@@ -42,10 +43,13 @@ export function loginWith({ brokerId: id, listeners }: Broker, credentials: Cred
  * listener without a login, or its own certificate and user. Reads the file each time, so that a correction needs no
  * restart. Throws INVALID_ARGUMENT.
  */
-export function controllerLogin(broker: Broker, config: Pick<NodeConfig, 'file' | 'security'>): BrokerLogin {
+export function controllerLogin(
+  broker: Broker,
+  config: Pick<NodeConfig, 'file' | 'security' | 'overrides'>,
+): BrokerLogin {
   let problem = `${config.file} has no login for a listener of this broker`;
   try {
-    const ofBrokers = loadInterBrokerLogin(config.file);
+    const ofBrokers = loadInterBrokerLogin(config.file, surroundingsOf({ override: config.overrides }));
     const login = ofBrokers === null ? null : loginWith(broker, ofBrokers);
     if (login !== null) return login;
   } catch (thrown) {

@@ -180,7 +180,12 @@ describe("storage format: Kafka's controller.properties", () => {
   /** Formats controller 1 of such a file, and says who votes first. */
   async function voters(line: string, ...args: string[]) {
     const file = join(dir, 'controller.properties');
-    const lines = ['process.roles=controller', 'node.id=1', 'listeners=CONTROLLER://127.0.0.1:9093', 'log.dirs=c1'];
+    const lines = [
+      'process.roles=controller',
+      'node.id=1',
+      'listeners=CONTROLLER://127.0.0.1:9093',
+      `log.dirs=${join(dir, 'c1')}`,
+    ];
     writeFileSync(file, [...lines, 'controller.listener.names=CONTROLLER', line].join('\n'));
     const outcome = await run(['storage', 'format', '-c', file, '-t', CLUSTER, ...args], {
       openAdmin: openSilentAdmin,

@@ -93,7 +93,7 @@ describe('SCRAM', () => {
 describe('PLAIN', () => {
   const step = (text: string): SaslStep =>
     said(
-      plainExchange((user) => (user === 'alice' ? 'secret' : null)),
+      plainExchange((user) => (user === 'alice' ? ['secret'] : [])),
       text,
     );
   test('the right password: is let in, also when she names herself twice', () => {
