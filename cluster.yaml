@@ -211,6 +211,7 @@ security:
   # mtls: how the subject of a certificate becomes a name. The first rule that matches counts:
   #   - subject: CN=([^,]+),OU=ops,.*     a regular expression that the whole subject must match
   #     name: $1
+  #     letterCase: lower                 or upper; default: the letters stay as they are
   principalRules: [] # default: the common name
   # The principal of unauthenticated clients.
   anonymousPrincipal: User:ANONYMOUS # default

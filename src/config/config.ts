@@ -128,7 +128,11 @@ export interface PrincipalRule {
   readonly subject: string;
   /** The name; `$1` stands for the first group of the expression. */
   readonly name: string;
+  /** Converts the letters of the name. */
+  readonly letterCase?: (typeof LETTER_CASES)[number] | undefined;
 }
+
+export const LETTER_CASES = ['lower', 'upper'] as const;
 
 /** How rights are granted: by `roles` (with mtls or sasl), or by the ACLs in the cluster's metadata. */
 export const AUTHORIZERS = ['roles', 'acls'] as const;

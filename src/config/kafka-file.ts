@@ -20,7 +20,7 @@ import type { Environment } from './placeholders.ts';
 import { trimLikeJava } from './properties-text.ts';
 
 const REPLACED_BY_QUORATE =
-  'has a placeholder without a provider, which Quorate replaces but Kafka would keep as text; for both, name a provider in config.providers';
+  'has a placeholder without a provider, which Quorate replaces but Kafka would keep as text; for both, name a provider in config.providers, without blanks';
 
 export class KafkaFile {
   readonly problems: ConfigProblem[] = [];

@@ -82,6 +82,15 @@ export function isSecurityKey(key: string): boolean {
   return ofListener === undefined ? SECURITY_KEYS.includes(key) : LISTENER_KEYS.includes(ofListener);
 }
 
+/** Whether a broker ignores the key, so that on a node with both roles it is meant for the controller. */
+export function isOnlyForController(key: string, controllerListeners: readonly string[]): boolean {
+  const [, listener, ofListener = ''] = /^listener\.name\.([^.]+)\.(.+)$/.exec(key) ?? [];
+  // The broker uses the keys about TLS and SASL to connect to the controllers.
+  if (listener !== undefined)
+    return controllerListeners.includes(listener.toUpperCase()) && !/(^|\.)(ssl|sasl)\./.test(ofListener);
+  return /^(controller\.(performance|quorum\.(append|election))\.|unclean\.leader\.election\.interval)/.test(key);
+}
+
 /** Keys whose values are directories. */
 export const DIRECTORY_KEYS: readonly string[] = ['log.dirs', 'log.dir', 'metadata.log.dir', 'cordoned.log.dirs'];
 

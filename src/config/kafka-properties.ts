@@ -11,6 +11,7 @@ import { readKafkaControllers } from './kafka-controllers.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import {
   isLikeKey,
+  isOnlyForController,
   isSecurityKey,
   shownKey,
   TOKEN_MASTER_KEY,
@@ -119,8 +120,10 @@ function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]):
     else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${meant}?)` });
   }
   const fromVariables = file.written().flatMap(({ key, variable }) => (variable === null ? [] : [key]));
-  const [first, ...others] = ignored.filter((key) => isLikeKey(key) || fromVariables.includes(key));
-  if (first !== undefined && !file.isForBroker) {
+  const [first, ...others] = ignored
+    .filter((key) => isLikeKey(key) || fromVariables.includes(key))
+    .filter((key) => !file.isForBroker || isOnlyForController(key, file.controllerListeners));
+  if (first !== undefined) {
     const message = `is not used here${others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`}`;
     file.warnings.push({ path: [first], atKey: true, message });
   }

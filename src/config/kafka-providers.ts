@@ -12,7 +12,6 @@ import { messageOf } from '../base/error.ts';
 import { fileText } from './file-text.ts';
 import type { SaidProperty } from './kafka-variables.ts';
 import { type Environment, type Filled, fromEnvironment } from './placeholders.ts';
-import { listItems } from './plain-data.ts';
 import { readProperties } from './properties-text.ts';
 
 export interface KafkaValue {
@@ -35,7 +34,8 @@ export function fillKafkaValue(
   lookup: Lookup,
   environment: Environment,
 ): KafkaValue | { readonly problem: string } {
-  const listed = listItems(lookup('config.providers') ?? '');
+  // Kafka does not trim the names in this list.
+  const listed = (lookup('config.providers') ?? '').split(',');
   const result = { text: '', forKafka: '' };
   let isComplete = true;
   for (const [part, dollar = '', inner] of value.matchAll(/(\$?)\$\{([^{}]*)\}|\$|[^$]+/g)) {

@@ -1,9 +1,9 @@
 /**
  * Reads from a Kafka .properties file how the listeners of its controller are protected, in the shape of cluster.yaml. Names and
- * rules are Kafka's, but mapping rules cannot change the case of letters.
+ * rules are Kafka's.
  */
 
-import { type ListenerSecurity, QUORATE } from './config.ts';
+import { type ListenerSecurity, type PrincipalRule, QUORATE } from './config.ts';
 import { shown } from './config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { refuseGuards, STANDARD_AUTHORIZER } from './kafka-guards.ts';
@@ -46,10 +46,8 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   const hasSasl = all.some(({ sasl }) => sasl !== null);
   for (const path of ['security.roles.controller', 'security.superUsers']) file.saidBy(path, 'super.users');
   const rulesKey = written(file, main ?? QUORATE, 'ssl.principal.mapping.rules');
-  // The names of clients decide nothing without ACLs or super users.
-  const report = byAcls || file.isSet('super.users') ? 'refuse' : 'warn';
   const rules = isMutual
-    ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file[report](rulesKey, message))
+    ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file.refuse(rulesKey, message))
     : [];
   for (const index of rules.keys()) file.saidBy(`security.principalRules[${index}].subject`, rulesKey);
   file.saidBy('security.authorizer', AUTHORIZER_KEY);
@@ -62,6 +60,10 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
       AUTHORIZER_KEY,
       `uses ACLs, but this listener does not authenticate clients: brokers and admins are all ${ANONYMOUS}, who may do nothing until an ACL allows it; add ${ANONYMOUS} to super.users, or authenticate clients`,
     );
+  if (!byAcls && isMutual && !hasSasl && supers.length > 0) {
+    const what = `is set without ${AUTHORIZER_KEY}: Kafka then allows every trusted certificate, but Quorate only these`;
+    file.warn('super.users', `${what}; list all nodes and admins, or remove the key`);
+  }
   return {
     listeners,
     client: shownByTools(listeners[QUORATE]),
@@ -117,7 +119,7 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const keyOf = (key: SslKey): string => written(file, name, key);
   const clientAuthKey = keyOf('ssl.client.auth');
   const clientAuth = file.value(clientAuthKey) ?? 'none';
-  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(clientAuth.toLowerCase());
+  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(file, clientAuthKey);
   if (hasSasl && protocol === 'mtls')
     file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
   if (protocol === null) {
@@ -136,24 +138,35 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   return { protocol: protocol ?? 'tls', ...files, sasl: null };
 }
 
-function protocolOf(clientAuth: string): 'tls' | 'mtls' | null {
+function protocolOf(file: KafkaFile, key: string): 'tls' | 'mtls' | null {
+  const clientAuth = file.value(key)?.toLowerCase() ?? 'none';
+  if (clientAuth === 'required') return 'mtls';
   if (clientAuth === 'none') return 'tls';
-  return clientAuth === 'required' ? 'mtls' : null;
+  // An optional certificate only names the client, and without an authorizer the name decides nothing.
+  if (clientAuth !== 'requested' || file.isSet(AUTHORIZER_KEY)) return null;
+  file.warn(
+    key,
+    'is requested, but the controller asks for no certificate; to admit only clients with one, use required',
+  );
+  return 'tls';
 }
 
 const RULE = /^\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/;
 
 /** Parses `RULE:pattern/replacement/` and DEFAULT (the whole subject), separated by commas. */
-function mappingRules(text: string, refuse: (message: string) => void): { subject: string; name: string }[] {
-  const rules: { subject: string; name: string }[] = [];
+function mappingRules(text: string, refuse: (message: string) => void): PrincipalRule[] {
+  const rules: PrincipalRule[] = [];
   for (let rest = text; rest !== ''; ) {
     const match = RULE.exec(rest);
     const [whole = '', pattern, name = '', letters] = match ?? [];
-    if (match === null || (letters !== '' && letters !== undefined)) {
-      refuse(`${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ without L or U behind it, DEFAULT`);
+    if (match === null) {
+      refuse(
+        `${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ with or without L or U behind it, DEFAULT`,
+      );
       return [];
     }
-    rules.push(pattern === undefined ? { subject: '(.*)', name: '$1' } : { subject: pattern, name });
+    const rule = pattern === undefined ? { subject: '(.*)', name: '$1' } : { subject: pattern, name };
+    rules.push(letters ? { ...rule, letterCase: letters === 'L' ? 'lower' : 'upper' } : rule);
     rest = rest.slice(whole.length);
   }
   return rules;

@@ -9,6 +9,7 @@ import { SASL_MECHANISMS } from '../base/sasl.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
 import {
   AUTHORIZERS,
+  LETTER_CASES,
   LISTENER_PROTOCOLS,
   LOG_LEVELS,
   METRICS_COMPAT,
@@ -153,6 +154,7 @@ const SUBJECT_ALLOWED = 'a regular expression over a subject, such as CN=([^,]+)
 const principalRule = section({
   subject: z.string(SUBJECT_ALLOWED).min(1, SUBJECT_ALLOWED).refine(isRegExp, SUBJECT_ALLOWED),
   name: text('the name of the principal, such as $1'),
+  letterCase: oneOf(LETTER_CASES).optional(),
 });
 
 const PATTERN_ALLOWED = 'a regular expression for names of topics, such as [a-z]+(-[a-z0-9]+)*';

@@ -74,6 +74,32 @@ describe('keys that belong to one half of the node', () => {
     expect(warnings).toBe('');
   });
 
+  test('names the keys that neither half uses in one warning', () => {
+    const lines = ['controller.quorum.append.linger.ms=5', 'listener.name.controller.max.connections=9'];
+    expect(read([...lines, 'listener.name.plaintext.max.connections=9', 'log.retention.hours=1']).warnings).toMatch(
+      /^\S+:7:1 controller.quorum.append.linger.ms: is not used here, nor are listener.name.controller.max.connections$/,
+    );
+  });
+
+  test('accepts optional certificates for the controller if there is no authorizer', () => {
+    const { node, warnings } = read([`${MAP}:SSL`, 'ssl.keystore.location=/node.p12', 'ssl.client.auth=requested']);
+    expect(node.security.listeners.QUORATE.protocol).toBe('tls');
+    expect(warnings).toContain('ssl.client.auth: is requested, but the controller asks for no certificate');
+  });
+
+  test('reads mapping rules that change the case of letters, and warns of super users without an authorizer', () => {
+    const { node, warnings } = read([
+      `${MAP}:SSL`,
+      'ssl.keystore.location=/node.p12',
+      'ssl.truststore.location=/trust.p12',
+      'ssl.client.auth=required',
+      'ssl.principal.mapping.rules=RULE:CN=(a.*)/$1/L,RULE:CN=(b.*)/$1/U,DEFAULT',
+      'super.users=User:admin',
+    ]);
+    expect(node.security.principalRules.map(({ letterCase }) => letterCase)).toEqual(['lower', 'upper', undefined]);
+    expect(warnings).toContain('super.users: is set without authorizer.class.name');
+  });
+
   test.each([
     ['advertised.listeners=OUTSIDE://c1:9092', ':7:22 advertised.listeners: OUTSIDE is not among listeners'],
     [
@@ -204,6 +230,14 @@ describe('placeholders', () => {
   test('for a variable that is set are replaced for both halves, but only in keys that the controller reads', () => {
     const { node, values } = read(['num.partitions=${COUNT}', 'broker.rack=${COUNT}'], { environment: { COUNT: '4' } });
     expect([node.defaults.partitions, values['num.partitions'], values['broker.rack']]).toEqual([4, '4', '${COUNT}']);
+  });
+
+  test('of a provider that Kafka does not find are replaced for both halves', () => {
+    const provider = ['config.providers=file, env', 'config.providers.env.class=EnvVarConfigProvider'];
+    const { node, values } = read([...provider, 'delegation.token.secret.key=${env:KEY}'], {
+      environment: { KEY: 'k' },
+    });
+    expect([node.security.tokenSecretKey, values['delegation.token.secret.key']]).toEqual(['k', 'k']);
   });
 
   test("of a provider stay in the broker's file, so that the secret is not written", () => {

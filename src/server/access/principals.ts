@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import type { PeerCertificate } from 'node:tls';
 import { ROLES, type Role } from '../../base/roles.ts';
+import type { PrincipalRule } from '../../config/config.ts';
 import { nameLine, subjectOf } from '../../net/tls/subject.ts';
 import { subjectRule } from './subject-pattern.ts';
 
@@ -10,7 +11,7 @@ export interface AccessRules {
   /** `User:name`; `*` matches any text. Under `broker`, `{brokerId}` matches the id of the only broker that the principal may act for. */
   readonly roles: Readonly<Record<Role, readonly string[]>>;
   /** The first rule whose `subject` (a regular expression) matches the whole subject names the principal. Without rules, it is the common name. */
-  readonly principalRules: readonly { readonly subject: string; readonly name: string }[];
+  readonly principalRules: readonly PrincipalRule[];
   /** Principals that have every role. */
   readonly superUsers: readonly string[];
 }
@@ -35,7 +36,7 @@ export class Principals {
   readonly #superUsers: ReadonlySet<string>;
 
   constructor({ roles, principalRules, superUsers }: AccessRules) {
-    this.#rules = principalRules.map(({ subject, name }) => subjectRule(subject, name));
+    this.#rules = principalRules.map(compileRule);
     this.#patterns = ROLES.flatMap((role) => roles[role].map((text) => ({ role, pattern: patternOf(text) })));
     this.#superUsers = new Set(superUsers);
   }
@@ -83,6 +84,12 @@ export class Principals {
     }
     return [];
   }
+}
+
+function compileRule({ subject, name, letterCase }: PrincipalRule): (subject: string) => string | null {
+  const rule = subjectRule(subject, name);
+  if (letterCase === undefined) return rule;
+  return (text) => (letterCase === 'lower' ? rule(text)?.toLowerCase() : rule(text)?.toUpperCase()) ?? null;
 }
 
 /** The subject with names for all attributes, such as `emailAddress=`, for which Java uses numbers. Empty if a character in it is escaped. */

@@ -54,7 +54,8 @@ export const randomNode: fc.Arbitrary<RandomNode> = fc.noBias(fc.gen()).map((gen
   const isVariables = dice.oneIn(4);
   const hasProvider = dice.oneIn(3);
   if (hasProvider) {
-    settings.set('config.providers', dice.pick('env', 'file,env', 'file, env'));
+    // After a blank, Kafka does not find the provider. In a file, Quorate then replaces the placeholder, and warns.
+    settings.set('config.providers', dice.pick('env', 'file,env', isVariables ? 'file, env' : 'env'));
     settings.set('config.providers.env.class', 'org.apache.kafka.common.config.provider.EnvVarConfigProvider');
   }
   addListeners(dice, settings, hasProvider);
@@ -126,11 +127,10 @@ function addSecurity(dice: Dice, settings: Settings, controllers: readonly strin
     const login = [`${PLAIN_MODULE} required`, `username="node" password="${password}"`, `user_node="${password}";`];
     if (protocol.startsWith('SASL'))
       settings.set(`${prefix}plain.sasl.jaas.config`, login.join(dice.pick(' ', ' \\\n  ')));
-    if (controllers.includes(name) || !dice.oneIn(3)) continue;
-    // Quorate's controllers support none of these, which must not matter for the listener of a broker.
-    settings.set(`${prefix}ssl.client.auth`, 'requested');
-    settings.set(`${prefix}ssl.cipher.suites`, 'TLS_AES_256_GCM_SHA384');
-    settings.set('ssl.principal.mapping.rules', 'RULE:^CN=(.*?),.*$/$1/L,DEFAULT');
+    if (dice.oneIn(3)) settings.set(`${prefix}ssl.client.auth`, dice.pick('requested', 'none'));
+    // Quorate's controllers do not support this key, which must not matter for the listener of a broker.
+    if (!controllers.includes(name) && dice.oneIn(3))
+      settings.set(`${prefix}ssl.cipher.suites`, 'TLS_AES_256_GCM_SHA384');
   }
 }
 

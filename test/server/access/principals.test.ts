@@ -81,6 +81,14 @@ describe('principals', () => {
     expect([...unnamed.roles]).toEqual([]);
   });
 
+  test.each([
+    ['lower', 'User:alice'],
+    ['upper', 'User:ALICE'],
+  ] as const)('converts a name to %s case if the rule says so', async (letterCase, name) => {
+    const principalRules = [{ subject: 'CN=(.*)', name: '$1', letterCase }];
+    expect(await principal('Alice', { principalRules })).toMatchObject({ name });
+  });
+
   test('rules: a common name that looks like several parts: is one', async () => {
     const principalRules = [{ subject: 'CN=[^,]*,OU=ops', name: 'ops' }];
     const forged = await principal('x,OU=ops', { principalRules, roles });
