@@ -81,10 +81,12 @@ export const controllerDescription = message({
   flushP99Ms: [13, optional(double)],
   /** It can neither write nor vote until there is free space. */
   diskIsFull: [14, mark],
+  /** After a restore: the brokers that came to this process with metadata that is newer than the restored one. */
+  brokersWithNewerMetadata: [15, list(nodeId)],
 });
 /** A controller's description of itself. */
 export interface ControllerDescription extends ValueOf<typeof controllerDescription> {}
-export interface NodeStatus extends Omit<ControllerDescription, 'bounds' | 'flushP99Ms'> {}
+export interface NodeStatus extends Omit<ControllerDescription, 'bounds' | 'flushP99Ms' | 'brokersWithNewerMetadata'> {}
 
 const roleChange = message({
   /** Wall clock of that node, milliseconds. */

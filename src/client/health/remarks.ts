@@ -30,7 +30,25 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   const known = typeof brokers === 'string' ? [] : (brokers ?? []);
   for (const { brokerId } of known.filter(({ inControlledShutdown }) => inControlledShutdown))
     remarks.push(`broker ${brokerId} is shutting down`);
-  return [...remarks, ...boundRemarks(controllers), ...histories.flatMap(diskTrouble), ...clockTrouble(histories)];
+  return [
+    ...remarks,
+    ...staleRestore(controllers),
+    ...boundRemarks(controllers),
+    ...histories.flatMap(diskTrouble),
+    ...clockTrouble(histories),
+  ];
+}
+
+/** A cluster can work well after a restore, and still lack topics that its brokers had. */
+function staleRestore(controllers: readonly SurveyedController[]): string[] {
+  const ids = new Set(
+    controllers.flatMap(({ status }) => (typeof status === 'string' ? [] : status.brokersWithNewerMetadata)),
+  );
+  if (ids.size === 0) return [];
+  return [
+    `${ids.size === 1 ? 'broker' : 'brokers'} ${[...ids].join(', ')} had newer metadata than the restored one: later ` +
+      'changes are lost, and the messages of later topics are in directories named *-stray (docs/disaster.md)',
+  ];
 }
 
 /** The last time that a controller gave up leadership because of its disk, if that was recent. */

@@ -75,6 +75,11 @@ export class RestoreGate {
     return this.#notNewer.has(brokerId) && !this.#logged.has(brokerId);
   }
 
+  /** The brokers that came with metadata that is newer than the restored one. */
+  brokersWithNewerMetadata(): readonly number[] {
+    return [...this.#logged].sort((a, b) => a - b);
+  }
+
   /** Why this broker gets no metadata; null: it is not held back. */
   reasonFor({ brokerId, brokerEpoch }: BrokerRegistration): string | null {
     const check = this.#checks.get(brokerId);

@@ -71,8 +71,7 @@ export class Asker implements HealthAdmin {
   }
 
   async describeCluster({ address }: { readonly address: string }): Promise<ControllerDescription> {
-    const { service, metrics, bounds } = this.node;
-    if (this.#isOwn(address)) return { ...service.status(), bounds: bounds(), flushP99Ms: metrics.flushP99Ms };
+    if (this.#isOwn(address)) return this.node.describe();
     return this.client.get().describeCluster({ address, timeoutMs: PATIENCE_MS });
   }
 

@@ -1,10 +1,10 @@
 /** The parts of its controller that the console may use. */
-import type { BoundUse } from '../../base/bound.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { RaftStatus } from '../../raft/status.ts';
+import type { ControllerDescription } from '../../schema/descriptions.ts';
 import type { ElectionHistory } from '../node/election-history.ts';
 import type { NodeMetrics } from '../node/node-metrics.ts';
 import type { AsOf } from './api.ts';
@@ -14,9 +14,9 @@ export interface ConsoleNode {
   readonly driver: { inspect(): DriverInspection };
   readonly service: ControllerService;
   readonly history: Pick<ElectionHistory, 'changes' | 'count' | 'watch'>;
-  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'flushP99Ms' | 'snapshotMs'>;
+  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
   readonly log: DriverObserver['log'];
-  bounds(): readonly BoundUse[];
+  describe(): ControllerDescription;
   /** Settles when the controller has stopped. The console asks nothing after that. */
   readonly stopped: Promise<unknown>;
 }

@@ -34,7 +34,7 @@ import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamBounds } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
-import type { ElectionHistory } from '../../schema/descriptions.ts';
+import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Caller, Gate } from '../access/gate.ts';
 import { AccessControl } from './access-control.ts';
@@ -54,6 +54,7 @@ export interface GrpcServerOptions {
   readonly bounds: () => readonly BoundUse[];
   /** The duration of disk flushes; see {@link ControllerDescription}. */
   readonly flushP99Ms: () => number | null;
+  readonly brokersWithNewerMetadata: () => readonly number[];
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
   readonly limits?: Partial<GrpcLimits>;
@@ -67,6 +68,8 @@ export interface GrpcServer {
   take(arrival: Arrival): void;
   /** The limits of this listener and of the rest of the process. */
   bounds(): readonly BoundUse[];
+  /** This controller's response to DescribeCluster. */
+  describe(): ControllerDescription;
   /** Sets whether a service (`SERVICE_NAMES`, or "" for all) is ready, for health checks. */
   setServing(service: string, serving: boolean): void;
   /**
@@ -102,11 +105,13 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     health.bound(),
   ];
   const unary: UnaryMethods = new UnaryMethods(service, limits, access);
-  const calls = unary.handlers(options.electionHistory, () => ({
+  const describe = (): ControllerDescription => ({
     ...service.status(),
     bounds: bounds(),
     flushP99Ms: options.flushP99Ms(),
-  }));
+    brokersWithNewerMetadata: options.brokersWithNewerMetadata(),
+  });
+  const calls = unary.handlers(options.electionHistory, describe);
   const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
   /** The account of each connection, by `address:port`, which is all that a call knows of it. */
   const accounts = new Map<string, Account>();
@@ -156,6 +161,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       (certificateProblem === null ? connections.accepted : connections.refused)(socket);
     },
     bounds,
+    describe,
     setServing: (service, serving) => health.set(service, serving),
     close: async (graceMs = 500) => {
       await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);

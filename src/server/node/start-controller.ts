@@ -170,6 +170,7 @@ async function start(
       ...http.bounds(),
     ],
     flushP99Ms: () => metrics.flushP99Ms,
+    brokersWithNewerMetadata: () => brokers.gate?.brokersWithNewerMetadata() ?? [],
     raft: transport.incoming,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,
@@ -179,9 +180,9 @@ async function start(
     gate: ports.gateOf(ports.first, state),
   });
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
-  const { bounds } = grpc;
+  const { bounds, describe } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
-  const routes = httpRoutes({ config, driver, service, history, readiness, metrics, log, stopped, bounds });
+  const routes = httpRoutes({ config, driver, service, history, readiness, metrics, log, stopped, describe });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
   const address = await ports.open({ grpc, kafka, http }, state);
   const { clusterId, directoryId } = driver.status();

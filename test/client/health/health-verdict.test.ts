@@ -315,6 +315,16 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'remark: controller 1: waiting_commands was at its bound and is not now: 3 of 10000, 7 refused since it started',
   ],
   [
+    'names the brokers that had newer metadata than a restored backup',
+    {
+      controllers: [
+        on(answers(1), { brokersWithNewerMetadata: [101] }),
+        on(answers(2), { brokersWithNewerMetadata: [101, 102] }),
+      ],
+    },
+    'remark: brokers 101, 102 had newer metadata than the restored one',
+  ],
+  [
     'a leader gave up for its disk lately: a remark',
     { histories: [gaveUp(90_000, 'slow-flush')] },
     'remark: controller 2 gave up leadership 90.0 s ago for its disk: no flush for 300 ms',

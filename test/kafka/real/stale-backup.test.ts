@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
+import { run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 import { readMessages, writeMessages } from './messages.ts';
@@ -27,7 +28,8 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
   let cluster: KafkaProcesses;
   const acknowledged: string[] = [];
 
-  const ask = (...args: string[]): Promise<string> => quorate(...args, '--bootstrap-server', cluster.controllers);
+  const address = (): string[] => ['--bootstrap-server', cluster.controllers];
+  const ask = (...args: string[]): Promise<string> => quorate(...args, ...address());
   const start = async (id: number): Promise<void> => {
     const listeners = (await freePorts(1)).map((port) => `INNER://127.0.0.1:${port}`);
     await cluster.startBroker(id, { listeners, properties, ...(id === SECOND && { version: '3.9.2' }) });
@@ -131,5 +133,7 @@ describe.skipIf(kafkaProblem() !== null)('a restore from a stale backup', () => 
     await cluster.kill(`broker-${FIRST}`);
     await start(FIRST);
     expect(logs()).toEqual([expect.stringMatching(/-stray$/)]);
+    const { remarks } = JSON.parse((await run(['cluster', 'health', '--json', ...address()])).stdout);
+    expect(remarks).toContainEqual(expect.stringMatching(`${FIRST}.* had newer metadata`));
   }, 600_000);
 });

@@ -227,6 +227,7 @@ export async function startListener({
     electionHistory: () => NO_HISTORY,
     bounds: () => [],
     flushP99Ms: () => null,
+    brokersWithNewerMetadata: () => [],
     raft: new RaftStreams(quiet),
     ...options,
     gate: access && new Gate(access, log),

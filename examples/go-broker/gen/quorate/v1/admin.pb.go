@@ -6956,9 +6956,11 @@ type DescribeClusterResponse struct {
 	// 99th percentile of how long its disk took for the last flushes of the log, in milliseconds. Left out: not known.
 	FlushP99Ms *float64 `protobuf:"fixed64,13,opt,name=flush_p99_ms,json=flushP99Ms,proto3,oneof" json:"flush_p99_ms,omitempty"`
 	// It can neither write nor vote until there is space again.
-	DiskIsFull    bool `protobuf:"varint,14,opt,name=disk_is_full,json=diskIsFull,proto3" json:"disk_is_full,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	DiskIsFull bool `protobuf:"varint,14,opt,name=disk_is_full,json=diskIsFull,proto3" json:"disk_is_full,omitempty"`
+	// After a restore: the brokers that came to this process with metadata that is newer than the restored one.
+	BrokersWithNewerMetadata []int32 `protobuf:"varint,15,rep,packed,name=brokers_with_newer_metadata,json=brokersWithNewerMetadata,proto3" json:"brokers_with_newer_metadata,omitempty"`
+	unknownFields            protoimpl.UnknownFields
+	sizeCache                protoimpl.SizeCache
 }
 
 func (x *DescribeClusterResponse) Reset() {
@@ -7087,6 +7089,13 @@ func (x *DescribeClusterResponse) GetDiskIsFull() bool {
 		return x.DiskIsFull
 	}
 	return false
+}
+
+func (x *DescribeClusterResponse) GetBrokersWithNewerMetadata() []int32 {
+	if x != nil {
+		return x.BrokersWithNewerMetadata
+	}
+	return nil
 }
 
 type DescribeElectionHistoryRequest struct {
@@ -11918,7 +11927,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x1aTransferLeadershipResponse\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\x05R\x02to\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x9b\x05\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xda\x05\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -11937,7 +11946,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\fflush_p99_ms\x18\r \x01(\x01H\x01R\n" +
 	"flushP99Ms\x88\x01\x01\x12 \n" +
 	"\fdisk_is_full\x18\x0e \x01(\bR\n" +
-	"diskIsFull\x1ab\n" +
+	"diskIsFull\x12=\n" +
+	"\x1bbrokers_with_newer_metadata\x18\x0f \x03(\x05R\x18brokersWithNewerMetadata\x1ab\n" +
 	"\x05Bound\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
 	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
