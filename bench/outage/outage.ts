@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { kafkaProblem } from '../../src/cli/storage/kafka-release.ts';
 import { ms, quantile } from '../table.ts';
 import { librdkafkaProblem } from './load-process.ts';
-import { type Controllers, type Fault, LoadedCluster, type Outage } from './loaded-cluster.ts';
+import { type ClientOptions, type Controllers, type Fault, LoadedCluster, type Outage } from './loaded-cluster.ts';
 
 type Note = (what: string, value: string) => void;
 
@@ -13,7 +13,6 @@ interface Case extends Fault {
   readonly partitions?: number;
 }
 
-/** They run in this order in one cluster, so the large one is last. */
 const CASES: readonly Case[] = [
   { name: 'broker', title: 'kill -9 of a broker', signal: 'SIGKILL' },
   { name: 'node', title: 'kill -9 of a broker and the active controller', signal: 'SIGKILL', hitsController: true },
@@ -77,9 +76,20 @@ export async function outage(options: OutageOptions, note: Note): Promise<void> 
   if (problem !== null) return note('outage', `skipped: ${problem}`);
   const missing = librdkafkaProblem();
   if (missing !== null) note('outage with librdkafka', `skipped: ${missing}`);
+  // Brokers with thousands of partitions cannot keep up with librdkafka's many small requests on one machine.
+  const clusters = [
+    { cases: options.cases.filter(({ partitions }) => partitions === undefined), hasLibrdkafka: missing === null },
+    { cases: options.cases.filter(({ partitions }) => partitions !== undefined), hasLibrdkafka: false },
+  ];
+  for (const cluster of clusters.filter(({ cases }) => cases.length > 0))
+    await compare({ ...options, ...cluster }, note);
+}
+
+/** Runs the cases in one cluster of each kind. */
+async function compare(options: OutageOptions & ClientOptions, note: Note): Promise<void> {
   const quorateMedians = new Map<string, number>();
   for (const controllers of options.controllers) {
-    await LoadedCluster.run(controllers, { ...options, hasLibrdkafka: missing === null }, async (cluster) => {
+    await LoadedCluster.run(controllers, options, async (cluster) => {
       for (const one of options.cases) {
         const outages = await repeat(cluster, one, options.kills);
         for (const [index, { name }] of cluster.clients.entries()) {

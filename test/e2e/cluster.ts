@@ -25,6 +25,8 @@ export interface ClusterOptions {
   readonly standalone?: true;
   /** Every controller also serves the console, see {@link Cluster.url}. */
   readonly http?: true;
+  /** The program of another release, instead of bin/quorate. */
+  readonly program?: string;
   /** Lines added to cluster.yaml. */
   readonly yaml?: string;
   /** Flags of node for the controllers, such as --cpu-prof, instead of those that bin/quorate sets. */
@@ -39,6 +41,7 @@ export class Cluster {
   readonly clusterId: string;
   readonly #httpPorts: readonly number[];
   readonly #processes = new Map<number, ChildProcess>();
+  readonly #program: string;
   readonly #nodeFlags: readonly string[];
   readonly #wrappers = new Map<number, readonly string[]>();
   readonly #clients: AdminClient[] = [];
@@ -67,6 +70,7 @@ export class Cluster {
     this.dir = dir;
     this.ports = ports.slice(0, options.controllers);
     this.#httpPorts = ports.slice(options.controllers);
+    this.#program = options.program ?? QUORATE;
     this.#nodeFlags = options.nodeFlags ?? [];
     this.clusterId = clusterId;
     const controllers = this.ports.map((port, index) =>
@@ -84,7 +88,7 @@ export class Cluster {
 
   /** Formats a controller's directory, which must be empty. */
   async format(id: number, flags: readonly string[]): Promise<void> {
-    const format = [QUORATE, 'storage', 'format', '-t', this.clusterId, '-c', this.config, '--node-id', `${id}`];
+    const format = [this.#program, 'storage', 'format', '-t', this.clusterId, '-c', this.config, '--node-id', `${id}`];
     const wrapper = this.#wrappers.get(id) ?? [];
     const [command = '', ...rest] = [...wrapper, process.execPath, ...format, ...flags];
     await run(command, rest);
@@ -123,7 +127,7 @@ export class Cluster {
     const log = openSync(this.logFile(id), 'a');
     const node = this.#nodeFlags.length > 0 ? [process.execPath, ...this.#nodeFlags] : [];
     const args = ['controller', '-c', this.config, '--node-id', `${id}`];
-    const [command = QUORATE, ...rest] = [...(this.#wrappers.get(id) ?? []), ...node, QUORATE, ...args];
+    const [command = QUORATE, ...rest] = [...(this.#wrappers.get(id) ?? []), ...node, this.#program, ...args];
     const child = spawn(command, rest, { stdio: ['ignore', log, log], cwd: this.dir });
     closeSync(log);
     this.#processes.set(id, child);
