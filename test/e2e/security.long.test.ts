@@ -9,15 +9,17 @@ import type { Overview, Verdict } from '../../src/server/console/api.ts';
 import { Cluster, quorate } from './cluster.ts';
 import { run, runJson } from './program.ts';
 import { askConsole, certificateFile, securityYaml } from './secure-cluster.ts';
-import { until } from './until.ts';
+import { PATIENCE_MS, until } from './until.ts';
 
 const SECURITY = securityYaml(3);
+/** These tests rely on who leads, so a stall of a busy machine must not cause an election. */
+const TIMERS = 'timers:\n  fetchTimeoutMs: 3000\n';
 
 let cluster: Cluster;
 const clients: { close(): Promise<void> }[] = [];
 
 beforeAll(async () => {
-  cluster = await Cluster.create({ controllers: 3, http: true, yaml: SECURITY });
+  cluster = await Cluster.create({ controllers: 3, http: true, yaml: SECURITY + TIMERS });
   expect(await quorate('certs', 'init', '-c', cluster.config)).toContain(SECURITY);
   cluster.startAll();
   await until(async () => (await status()).leaderId > 0, 'a leader', 120_000);
@@ -89,9 +91,9 @@ test('the console: of a follower: judges with its own certificate, and changes n
   expect((await ask(follower, '/api/overview', null)).status).toBe(401);
   const verdict = async (): Promise<Verdict | null> =>
     (JSON.parse((await ask(follower, '/api/overview', 'broker')).text) as Overview).verdict;
-  await until(async () => (await verdict()) !== null, 'a verdict');
-  const codes = (await verdict())?.problems.map(({ code }) => code) ?? [];
-  expect(codes.filter((code) => code !== 'broker-fenced')).toEqual([]);
+  // The console reports a leader that needs more than a second to respond, and checks again every few seconds.
+  const problems = async () => (await verdict())?.problems.filter(({ code }) => code !== 'broker-fenced');
+  await expect.poll(problems, { timeout: PATIENCE_MS }).toEqual([]);
 
   const change = { kind: 'transfer-leadership', to: follower, dryRun: true };
   expect((await ask(leaderId, '/api/changes', 'broker', change)).status).toBe(403);
