@@ -180,6 +180,7 @@ security:
       keyFile: # tls, mtls: PEM file with its private key; default: none
       keyPassword: # the key's password, never shown in logs; default: none
       caFile: # PEM file with the authorities to trust. Required for mtls; default with tls: those of Node
+      checkHostName: true # default; false: controllers and commands accept a certificate that does not name the host
       # Users and passwords (SASL). If set, every client must authenticate. Default: none.
       sasl:
       #   mechanisms: [PLAIN, SCRAM-SHA-512]

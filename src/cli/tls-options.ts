@@ -35,12 +35,16 @@ export function clientTls(options: GlobalOptions, config: Sections | null): Clie
           keyPassword: configured?.keyPassword ?? null,
         }
       : { certificateFile: tlsCert ?? null, keyFile: tlsKey ?? null };
-  return { caFile: tlsCa ?? configured?.caFile ?? null, ...own };
+  return { caFile: tlsCa ?? configured?.caFile ?? null, ...own, checkHostName: configured?.checkHostName ?? true };
 }
 
 function configuredTls({ security }: Sections): ClientTls | null {
   const { listeners, client } = security;
   if (listeners.QUORATE.protocol === 'plaintext') return null;
   const { sasl: _, ...files } = client;
-  return { ...files, caFile: client.caFile ?? listeners.QUORATE.caFile };
+  return {
+    ...files,
+    caFile: client.caFile ?? listeners.QUORATE.caFile,
+    checkHostName: listeners.QUORATE.checkHostName,
+  };
 }

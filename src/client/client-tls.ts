@@ -14,6 +14,8 @@ export interface ClientTls {
   readonly keyFile?: string | null;
   /** The password of an encrypted key. Default: none. */
   readonly keyPassword?: string | null;
+  /** Whether the certificate of a controller must name the host that was connected to. Default: true. */
+  readonly checkHostName?: boolean;
 }
 
 /** What a client needs for a secured cluster. */
@@ -45,6 +47,7 @@ export class ClientSecurity {
 }
 
 function sourceOf(tls: ClientTls, onRefused: (error: QuorateError) => void): TlsSource {
-  const { caFile = null, certificateFile = null, keyFile = null, keyPassword = null } = tls;
-  return new TlsSource({ caFile, certificateFile, keyFile, keyPassword }, { reloaded: () => {}, refused: onRefused });
+  const { caFile = null, certificateFile = null, keyFile = null, keyPassword = null, checkHostName = true } = tls;
+  const files = { caFile, certificateFile, keyFile, keyPassword, checkHostName };
+  return new TlsSource(files, { reloaded: () => {}, refused: onRefused });
 }

@@ -103,6 +103,8 @@ export interface CertificateFiles {
 /** The protection of a listener, and the certificate that its node presents to other listeners. */
 export interface ListenerSecurity extends CertificateFiles {
   readonly protocol: ListenerProtocol;
+  /** Whether those who connect to this listener require its certificate to name the host. */
+  readonly checkHostName: boolean;
   /** Password logins; null: none. */
   readonly sasl: SaslConfig | null;
 }

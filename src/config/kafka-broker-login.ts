@@ -2,11 +2,11 @@
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
 import { configError, shown } from './config-problem.ts';
 import { ENVIRONMENT } from './environment-source.ts';
-import { readJaas } from './jaas.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
-import { readStores } from './kafka-stores.ts';
+import { readLogins, requireUser, serverSections } from './kafka-logins.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
 import { withPaths } from './listeners.ts';
 import { isKafkaFile, readConfigFile } from './load-config.ts';
 import { type Surroundings, thisMachine, workingDirectoryOf } from './surroundings.ts';
@@ -46,28 +46,24 @@ export function readInterBrokerLogin(
   const keyOf = (key: string): string => (file.has(prefix + key) ? prefix + key : key);
   const { keys: _, ...stores } = protocol.endsWith('SSL') ? readStores(file, keyOf) : { keys: null };
   const base = workingDirectoryOf(around);
-  const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
   const login = {
     listener,
     tls: 'caFile' in stores ? withPaths(stores, base) : null,
-    sasl: protocol.startsWith('SASL') ? readUser(file, prefix) : null,
-    checksHostName: !file.has(hostCheck) || file.isSet(hostCheck),
+    sasl: protocol.startsWith('SASL') ? readUser(file, listener, prefix) : null,
+    checksHostName: readHostCheck(file, prefix).checkHostName,
   };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return login;
 }
 
-function readUser(file: KafkaFile, prefix: string): SaslUser | null {
+function readUser(file: KafkaFile, listener: string, prefix: string): SaslUser | null {
   const mechanism = file.value(MECHANISM_KEY) ?? 'GSSAPI';
   if (!isSaslMechanism(mechanism)) {
     file.refuse(MECHANISM_KEY, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
   const key = `${prefix}${mechanism.toLowerCase()}.sasl.jaas.config`;
-  const module = readJaas(file.value(key) ?? '');
-  const options = typeof module === 'string' ? new Map<string, string>() : module.options;
-  const [name, password] = [options.get('username'), options.get('password')];
-  if (name !== undefined && password !== undefined) return { mechanism, name, password };
-  file.refuse(key, 'has no username and password');
-  return null;
+  const logins = readLogins(file, key, serverSections(listener));
+  const user = logins === null ? null : requireUser(file, key, logins);
+  return user === null ? null : { mechanism, ...user };
 }

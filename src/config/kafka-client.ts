@@ -6,18 +6,18 @@ import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts
 import type { CertificateFiles } from './config.ts';
 import { configError, shown } from './config-problem.ts';
 import { fileText } from './file-text.ts';
-import { readJaas } from './jaas.ts';
 import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { PROTOCOLS } from './kafka-keys.ts';
-import { readStores } from './kafka-stores.ts';
+import { readLogins, requireUser } from './kafka-logins.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
 import { withPaths } from './listeners.ts';
 import type { Environment } from './placeholders.ts';
 import { readProperties } from './properties-text.ts';
 
 export interface KafkaClient {
   /** null: plain text. */
-  readonly tls: CertificateFiles | null;
+  readonly tls: (CertificateFiles & { readonly checkHostName?: boolean }) | null;
   /** null: no login with a password. */
   readonly sasl: SaslUser | null;
 }
@@ -44,9 +44,9 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
   return client;
 }
 
-function certificates(file: KafkaFile, base: string): CertificateFiles {
+function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
   const { keys: _, ...files } = readStores(file);
-  return withPaths(files, base);
+  return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName };
 }
 
 function user(file: KafkaFile): SaslUser | null {
@@ -55,16 +55,14 @@ function user(file: KafkaFile): SaslUser | null {
     file.refuse('sasl.mechanism', `is ${shown(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
-  const module = readJaas(file.value('sasl.jaas.config') ?? '');
-  const [name, password] =
-    typeof module === 'string' ? [] : ['username', 'password'].map((key) => module.options.get(key));
-  if (typeof module !== 'string' && module.options.get('tokenauth') === 'true') {
+  const key = 'sasl.jaas.config';
+  const logins = readLogins(file, key, ['KafkaClient']);
+  if (logins === null) return null;
+  if (logins.modules.some(({ options }) => options.get('tokenauth') === 'true')) {
     const why = 'has tokenauth="true", but controllers accept delegation tokens only from Kafka\'s clients';
-    file.refuse('sasl.jaas.config', `${why}; allowed: a user with a password`);
+    file.refuse(key, `${why}; allowed: a user with a password`);
     return null;
   }
-  if (name !== undefined && password !== undefined) return { mechanism, name, password };
-  const why = typeof module === 'string' ? module : 'lacks username or password';
-  file.refuse('sasl.jaas.config', `${why}; allowed: … required username="…" password="…";`);
-  return null;
+  const found = requireUser(file, key, logins);
+  return found === null ? null : { mechanism, ...found };
 }

@@ -8,8 +8,8 @@ import {
 } from '../base/sasl.ts';
 import type { SaslConfig } from './config.ts';
 import { shown } from './config-problem.ts';
-import { readJaas } from './jaas.ts';
 import type { KafkaFile } from './kafka-file.ts';
+import { type Logins, loginUser, OR_JAAS_FILE, readLogins, serverSections } from './kafka-logins.ts';
 
 const ENABLED = 'sasl.enabled.mechanisms';
 const AMONG_CONTROLLERS = 'sasl.mechanism.controller.protocol';
@@ -27,14 +27,12 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
   const ways: SaslUser[] = [];
   for (const mechanism of mechanisms) {
     const key = `${own}${mechanism.toLowerCase()}.sasl.jaas.config`;
-    const options = readModule(file, key, mechanism);
-    for (const [option, password] of options) {
-      const user = /^user_(.+)$/s.exec(option)?.[1];
-      if (mechanism === 'PLAIN' && user !== undefined) users.push({ name: user, password });
-    }
+    const logins = readModules(file, key, name, mechanism);
     if (mechanism === 'PLAIN') file.saidBy(`${at}.users`, key);
-    const [username, password] = [options.get('username'), options.get('password')];
-    if (username !== undefined && password !== undefined) ways.push({ mechanism, name: username, password });
+    if (logins === null) continue;
+    if (mechanism === 'PLAIN') users.push(...plainUsers(logins));
+    const user = loginUser(logins);
+    if (user !== null) ways.push({ mechanism, ...user });
   }
   const wanted = file.value(AMONG_CONTROLLERS);
   const controller = ways.find(({ mechanism }) => mechanism === wanted) ?? ways[0] ?? null;
@@ -62,18 +60,31 @@ function readMechanisms(file: KafkaFile, key: string): readonly SaslMechanism[] 
   return [...new Set(known)];
 }
 
-/** The options of the login module for a mechanism. Only PLAIN needs a module. */
-function readModule(file: KafkaFile, key: string, mechanism: SaslMechanism): ReadonlyMap<string, string> {
-  const text = file.value(key);
+/** The login modules for a mechanism. Only PLAIN needs one. Returns null after reporting a problem. */
+function readModules(file: KafkaFile, key: string, listener: string, mechanism: SaslMechanism): Logins | null {
+  const logins = readLogins(file, key, serverSections(listener));
+  if (logins === null) return null;
   const wanted = mechanism === 'PLAIN' ? MODULES.PLAIN : MODULES.SCRAM;
-  if (text === null) {
-    const how = `${wanted} required username="…" password="…" user_NAME="…";`;
-    if (mechanism === 'PLAIN') file.refuse(key, `is not given, so there are no users of PLAIN; allowed: ${how}`);
-    return new Map();
+  const [first] = logins.modules;
+  if (first === undefined && mechanism === 'PLAIN') {
+    const how = `${wanted} required username="…" password="…" user_NAME="…"; ${OR_JAAS_FILE}`;
+    file.refuse(key, `is not given, so there are no users of PLAIN; allowed: ${how}`);
+    return null;
   }
-  const module = readJaas(text);
-  if (typeof module === 'string') file.refuse(key, module);
-  else if (module.name !== wanted) file.refuse(key, `has another login module; allowed: ${wanted}`);
-  else return module.options;
-  return new Map();
+  // The section of a JAAS file has the modules of all mechanisms.
+  if (first === undefined || logins.section !== null || first.name === wanted) return logins;
+  file.refuse(key, `has another login module; allowed: ${wanted}`);
+  return null;
+}
+
+/** If several modules have a user, the first one counts. */
+function plainUsers({ modules }: Logins): readonly NamedPassword[] {
+  const passwords = new Map<string, string>();
+  for (const { options } of modules.filter(({ name }) => name === MODULES.PLAIN)) {
+    for (const [option, password] of options) {
+      const user = /^user_(.+)$/s.exec(option)?.[1];
+      if (user !== undefined && !passwords.has(user)) passwords.set(user, password);
+    }
+  }
+  return [...passwords].map(([name, password]) => ({ name, password }));
 }

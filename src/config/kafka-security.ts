@@ -9,7 +9,7 @@ import type { KafkaFile } from './kafka-file.ts';
 import { refuseGuards, STANDARD_AUTHORIZER } from './kafka-guards.ts';
 import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
-import { readStores } from './kafka-stores.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
 import { listItems } from './plain-data.ts';
 
 const OPEN: ListenerSecurity = {
@@ -18,6 +18,7 @@ const OPEN: ListenerSecurity = {
   keyFile: null,
   keyPassword: null,
   caFile: null,
+  checkHostName: true,
   sasl: null,
 };
 
@@ -128,14 +129,13 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
     const allowed = `required (only clients with a certificate) or none${where}`;
     file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: ${allowed}`);
   }
-  const hostCheck = keyOf('ssl.endpoint.identification.algorithm');
-  if (file.has(hostCheck) && !file.isSet(hostCheck))
-    file.warn(hostCheck, 'is empty, but controllers always check that a certificate names the host they connect to');
   const at = `security.listeners.${as}.`;
   file.saidBy(`${at}keyPassword`, keyOf('ssl.key.password'));
   const { keys, ...files } = readStores(file, keyOf);
   for (const [name, key] of Object.entries(keys)) file.saidBy(`${at}${name}`, key);
-  return { protocol: protocol ?? 'tls', ...files, sasl: null };
+  const { key: hostCheckKey, checkHostName } = readHostCheck(file, `listener.name.${name.toLowerCase()}.`);
+  file.saidBy(`${at}checkHostName`, hostCheckKey);
+  return { protocol: protocol ?? 'tls', ...files, checkHostName, sasl: null };
 }
 
 function protocolOf(file: KafkaFile, key: string): 'tls' | 'mtls' | null {

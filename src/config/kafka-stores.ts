@@ -1,3 +1,4 @@
+/** Reads from a Kafka .properties file where keys and certificates are, and whether host names are checked. */
 import { referenceToStore, referenceToText } from '../base/file-reference.ts';
 import type { CertificateFiles } from './config.ts';
 import { shown } from './config-problem.ts';
@@ -6,6 +7,7 @@ import type { SslKey } from './kafka-keys.ts';
 
 /** Java accepts JKS as the type of PKCS12 stores too, so the content of the store decides. */
 const TYPES = ['PEM', 'PKCS12', 'JKS'];
+const HOST_CHECK: SslKey = 'ssl.endpoint.identification.algorithm';
 
 /** `keyOf`: returns the key that counts for the listener. The result has in `keys` the key that each file comes from. */
 export function readStores(
@@ -28,12 +30,18 @@ export function readStores(
   };
 }
 
+/** An empty value turns the check of host names off. `prefix`: that of a listener's own keys, which take precedence. */
+export function readHostCheck(file: KafkaFile, prefix = ''): { readonly key: string; readonly checkHostName: boolean } {
+  const key = file.has(prefix + HOST_CHECK) ? prefix + HOST_CHECK : HOST_CHECK;
+  return { key, checkHostName: !file.has(key) || file.value(key) !== null };
+}
+
 function readStore(file: KafkaFile, which: 'keystore' | 'truststore', keyOf: (key: SslKey) => string): string | null {
   const path = file.value(keyOf(`ssl.${which}.location`));
   if (path === null) return null;
   const type = file.value(keyOf(`ssl.${which}.type`)) ?? 'JKS';
   if (!TYPES.includes(type.toUpperCase()))
-    file.refuse(keyOf(`ssl.${which}.type`), `is ${shown(type)}, which only Java reads; allowed: PEM, PKCS12`);
+    file.refuse(keyOf(`ssl.${which}.type`), `is ${shown(type)}, which only Java reads; allowed: JKS, PKCS12, PEM`);
   const password = file.value(keyOf(`ssl.${which}.password`));
   return password === null ? path : referenceToStore(path, password);
 }

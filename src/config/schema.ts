@@ -130,6 +130,7 @@ const MECHANISMS_ALLOWED = `a list of ${SASL_MECHANISMS.join(', ')}`;
 const listenerSecurity = optionalSection({
   protocol: oneOf(LISTENER_PROTOCOLS).default('plaintext'),
   ...certificateFiles,
+  checkHostName: trueOrFalse(true),
   sasl: section({
     mechanisms: z.array(mechanism, MECHANISMS_ALLOWED).min(1, MECHANISMS_ALLOWED),
     controller: saslUser,

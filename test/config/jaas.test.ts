@@ -1,6 +1,6 @@
 /** Login modules in Java's notation. */
 import { expect, test } from 'vitest';
-import { readJaas } from '../../src/config/jaas.ts';
+import { readJaas, readJaasSections } from '../../src/config/jaas.ts';
 
 const options = (text: string): unknown => {
   const module = readJaas(text);
@@ -33,4 +33,34 @@ test('a text that cannot be read: says after what, and shows no value', () => {
     expect(options(text)).toMatch(/^cannot be read after (user|password)=…/);
     expect(options(text)).not.toMatch(/ter2/);
   }
+});
+
+test('reads the sections of a file, with comments anywhere', () => {
+  const text = `// logins
+    KafkaServer { a.Plain required username=x; /* } */ a.Scram optional; };
+    "inner.KafkaServer" {
+    };
+    // the end`;
+  expect(readJaasSections(text)).toEqual(
+    new Map([
+      [
+        'KafkaServer',
+        [
+          { name: 'a.Plain', options: new Map([['username', 'x']]) },
+          { name: 'a.Scram', options: new Map() },
+        ],
+      ],
+      ['inner.KafkaServer', []],
+    ]),
+  );
+});
+
+test.each([
+  ['A {\n a.B required x="secret"\n};', 'line 3: an entry of A does not end with a semicolon'],
+  ['A {\n a.B required;\n}\nB {};', 'line 3: the section A does not end with };'],
+  ['A {', 'line 1: the section A does not end with };'],
+  ['A {};\nA {};', 'line 2: the section A is there twice'],
+  ['\n# a comment\nA {};', 'line 2: a section must begin with its name and {'],
+])('rejects the file %j with its line', (text, problem) => {
+  expect(readJaasSections(text)).toBe(problem);
 });

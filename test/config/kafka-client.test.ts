@@ -19,7 +19,13 @@ test('a client in plain text, with certificates, with a user: as the file says',
   expect(read('client.id=me')).toEqual({ tls: null, sasl: null });
   const pem = ['ssl.truststore.type=PEM', 'ssl.truststore.location=ca.crt'];
   writeFileSync(join(dir, 'ca.crt'), '');
-  const tls = { caFile: join(dir, 'ca.crt'), certificateFile: null, keyFile: null, keyPassword: null };
+  const tls = {
+    caFile: join(dir, 'ca.crt'),
+    certificateFile: null,
+    keyFile: null,
+    keyPassword: null,
+    checkHostName: true,
+  };
   expect(read('security.protocol=SSL', ...pem)).toEqual({ tls, sasl: null });
   const user = [`sasl.jaas.config=${PLAIN} username="alice" \\`, '  password="hunter2";'];
   expect(read('security.protocol=SASL_SSL', 'sasl.mechanism=SCRAM-SHA-256', ...pem, ...user)).toEqual({

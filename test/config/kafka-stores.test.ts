@@ -101,3 +101,26 @@ test('PEM text within the file: gets its line ends back, and is not shown', () =
   const shown = loaded.settings(0).find(({ name }) => name === 'security.listeners.QUORATE.keyFile');
   expect(shown?.value).toBe('the configuration');
 });
+
+test.each([
+  [[], true],
+  [['ssl.endpoint.identification.algorithm='], false],
+  [
+    [
+      'ssl.endpoint.identification.algorithm=https',
+      'listener.name.controlplane-9090.ssl.endpoint.identification.algorithm=',
+    ],
+    false,
+  ],
+  [
+    [
+      'ssl.endpoint.identification.algorithm=',
+      'listener.name.controlplane-9090.ssl.endpoint.identification.algorithm=HTTPS',
+    ],
+    true,
+  ],
+  [['listener.name.replication-9091.ssl.endpoint.identification.algorithm='], true],
+])('with %j, the check of host names is %s', (lines, checkHostName) => {
+  const loaded = load('ssl.keystore.location=/node.jks', 'ssl.truststore.location=/trust.jks', ...lines);
+  expect(own(loaded).checkHostName).toBe(checkHostName);
+});

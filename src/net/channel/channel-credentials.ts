@@ -1,6 +1,5 @@
 /** {@link ChannelTls} for gRPC. */
 import { isIP, type Socket } from 'node:net';
-import { checkServerIdentity } from 'node:tls';
 import { ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js';
 import type { SaslUser } from '../../base/sasl.ts';
 import { introduceOn } from '../sasl/introduction.ts';
@@ -12,23 +11,22 @@ export interface ChannelSecurity {
   readonly options: ChannelOptions;
 }
 
-/** For a channel to `address` (`host:port`); the certificate there must name that host. */
+/** For a channel to `address` (`host:port`). */
 export function channelSecurity(tls: ChannelTls, address: string): ChannelSecurity {
   const made = withoutLogin(tls, address);
   return tls.user === null ? made : { ...made, credentials: new SaslCredentials(made.credentials, tls.user) };
 }
 
-function withoutLogin({ context }: ChannelTls, address: string): ChannelSecurity {
+function withoutLogin(tls: ChannelTls, address: string): ChannelSecurity {
+  const { context } = tls;
   if (context === null) return { credentials: credentials.createInsecure(), options: {} };
   const host = hostOf(address);
-  if (isIP(host) === 0) return { credentials: credentials.createFromSecureContext(context), options: {} };
-  // TLS server names cannot be IP addresses (RFC 6066). Another name is sent, and the certificate is checked against
-  // the address.
   return {
     credentials: credentials.createFromSecureContext(context, {
-      checkServerIdentity: (_name, certificate) => checkServerIdentity(host, certificate),
+      checkServerIdentity: (_name, certificate) => tls.checkHost(host, certificate),
     }),
-    options: { 'grpc.ssl_target_name_override': 'quorate' },
+    // TLS server names cannot be IP addresses (RFC 6066), so another name is sent.
+    options: isIP(host) === 0 ? {} : { 'grpc.ssl_target_name_override': 'quorate' },
   };
 }
 

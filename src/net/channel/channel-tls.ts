@@ -1,7 +1,14 @@
 /** How outgoing connections are secured: with the present certificates of a {@link TlsSource}, or in plain text. Also logs in, if there is a user. */
 import { once } from 'node:events';
 import { connect as connectPlain, isIP, type LookupFunction, type Socket } from 'node:net';
-import { connect as connectTls, createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
+import {
+  checkServerIdentity,
+  connect as connectTls,
+  createSecureContext,
+  type PeerCertificate,
+  type SecureContext,
+  type SecureContextOptions,
+} from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { SaslUser } from '../../base/sasl.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
@@ -32,6 +39,11 @@ export class ChannelTls {
     return this.#made.context;
   }
 
+  /** Returns an error if the certificate does not name the host, unless that check is off. The authority is always checked. */
+  checkHost(host: string, certificate: PeerCertificate): Error | undefined {
+    return this.#source?.checkHostName === false ? undefined : checkServerIdentity(host, certificate);
+  }
+
   /**
    * Opens a connection to `address` without gRPC: with TLS, and logged in. Rejects with the problem if name,
    * certificate or login fail. `signal` aborts it. `waits` gets what it is waiting for; null: the other side.
@@ -51,7 +63,10 @@ export class ChannelTls {
       );
     const to = { host, port: Number(address.slice(address.lastIndexOf(':') + 1)), lookup };
     const secureContext = this.context;
-    const socket = secureContext === null ? connectPlain(to) : connectTls({ ...to, secureContext });
+    const socket =
+      secureContext === null
+        ? connectPlain(to)
+        : connectTls({ ...to, secureContext, checkServerIdentity: (_name, shown) => this.checkHost(host, shown) });
     signal.addEventListener('abort', () => socket.destroy());
     await once(socket, secureContext === null ? 'connect' : 'secureConnect');
     if (this.user !== null) await login?.introduceOn(socket, this.user);

@@ -1,5 +1,5 @@
 /**
- * Reads the files (PEM or PKCS12) of one listener or client, and checks them against each other before use, so that
+ * Reads the files (PEM, JKS or PKCS12) of one listener or client, and checks them against each other before use, so that
  * errors are reported at once and not in a later handshake.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
@@ -22,6 +22,8 @@ export interface TlsFiles {
   readonly caFile: string | null;
   /** What the certificate must be valid for, if it is restricted to certain purposes. Default: anything. */
   readonly purposes?: readonly ('server' | 'client')[];
+  /** Whether the certificate of a server must name the host that was connected to. Default: true. */
+  readonly checkHostName?: boolean;
 }
 
 /** The content of the files. */
@@ -64,12 +66,9 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
   }
   const held = readHeld(certificateFile, keyPassword, 'certificate');
   const { chain } = held;
+  const keyText = (keyFile === certificateFile ? held : readHeld(keyFile, keyPassword, 'key')).readKey(keyPassword);
   const [own] = certificatesIn(chain, certificateFile);
-  const key = readKey(
-    (keyFile === certificateFile ? held : readHeld(keyFile, keyPassword, 'key')).key,
-    keyFile,
-    keyPassword,
-  );
+  const key = readKey(keyText, keyFile, keyPassword);
   if (!own.checkPrivateKey(key)) {
     throw refused(`the key in ${nameOf(keyFile)} does not belong to the certificate in ${nameOf(certificateFile)}`);
   }
@@ -92,8 +91,8 @@ export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
 /** The content of a file in PEM form. A PEM file may have all three parts. */
 interface Held {
   readonly chain: string;
-  readonly key: string;
   readonly trusted: string;
+  readKey(password: string | null): string;
 }
 
 function readHeld(file: string, password: string | null, what: string): Held {
@@ -101,9 +100,9 @@ function readHeld(file: string, password: string | null, what: string): Held {
   const store = readKeyStore(bytes, nameOf(file), readReference(file).password ?? password);
   if (store === null) {
     const text = bytes.toString('utf8');
-    return { chain: text, key: text, trusted: text };
+    return { chain: text, trusted: text, readKey: () => text };
   }
-  return { chain: store.chain.join(''), key: store.key ?? '', trusted: store.trusted.join('') };
+  return { ...store, chain: store.chain.join(''), trusted: store.trusted.join('') };
 }
 
 function nameOf(file: string | null): string {

@@ -63,6 +63,11 @@ export class TlsSource {
     return this.#material.certificate;
   }
 
+  /** Whether the certificate of a server must name the host that was connected to. */
+  get checkHostName(): boolean {
+    return this.#files.checkHostName ?? true;
+  }
+
   /** Calls back with every new context, until the source is closed. */
   onReload(listener: (context: SecureContextOptions) => void): void {
     this.#listeners.add(listener);

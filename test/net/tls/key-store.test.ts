@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { QuorateError } from '../../../src/base/error.ts';
 import { referenceToStore, referenceToText } from '../../../src/base/file-reference.ts';
 import { readKeyStore } from '../../../src/net/tls/key-store.ts';
 import { readTlsFiles } from '../../../src/net/tls/tls-files.ts';
@@ -12,11 +13,16 @@ const read = (name: string, password: string | null = 'changeit') =>
   readKeyStore(readFileSync(join(STORES, name)), name, password);
 const subjects = (certificates: readonly string[] | undefined) =>
   certificates?.map((pem) => new X509Certificate(pem).subject.replace('\n', ','));
+/** Reads a store as the key store of a listener. */
+const readOwn = (name: string, password = 'changeit', keyPassword: string | null = null) => {
+  const file = referenceToStore(join(STORES, name), password);
+  return readTlsFiles({ certificateFile: file, keyFile: file, keyPassword, caFile: null }, Date.now());
+};
 
 describe.each(['rsa', 'ec'])('key stores with keys of type %s', (type) => {
   test('made by keytool: the key, its chain, and what is there to be believed', () => {
     const store = read(`keytool-${type}.p12`);
-    expect(store?.key).toContain('BEGIN PRIVATE KEY');
+    expect(store?.readKey(null)).toContain('BEGIN PRIVATE KEY');
     expect(subjects(store?.chain)).toEqual([`O=${type},CN=one`, `CN=ca ${type}`]);
     expect(subjects(store?.trusted)).toEqual([`CN=ca ${type}`, `O=${type},CN=one`]);
   });
@@ -28,7 +34,8 @@ describe.each(['rsa', 'ec'])('key stores with keys of type %s', (type) => {
   });
 
   test('a trust store: no key', () => {
-    expect(read(`truststore-${type}.p12`)).toMatchObject({ key: null, chain: [] });
+    expect(read(`truststore-${type}.p12`)?.chain).toEqual([]);
+    expect(() => read(`truststore-${type}.p12`)?.readKey(null)).toThrow('has no private key: is it a trust store?');
   });
 
   test('key store and trust store, each with its password: do for TLS', () => {
@@ -49,9 +56,84 @@ test('another password, or none: refused, and none is shown', () => {
   expect(() => read('keytool-ec.p12', null)).toThrow('it has a password, which is not given');
 });
 
-test('a JKS store: refused with the command that converts it', () => {
-  expect(() => read('old.jks')).toThrow(
-    'keytool -importkeystore -srckeystore old.jks -destkeystore old.p12 -deststoretype PKCS12',
+describe('JKS', () => {
+  test('has the same content as the PKCS12 store that it was copied from', () => {
+    const [jks, pkcs12] = [read('keytool-rsa.jks'), read('keytool-rsa.p12')];
+    expect([jks?.chain, jks?.trusted, jks?.readKey('key-secret')]).toEqual([
+      pkcs12?.chain,
+      pkcs12?.trusted,
+      pkcs12?.readKey(null),
+    ]);
+  });
+
+  test('reads a trust store without its password, as Java does', () => {
+    expect(subjects(read('truststore-rsa.jks', null)?.trusted)).toEqual(['CN=ca rsa']);
+  });
+
+  test('rejects a wrong password', () => {
+    expect(() => read('truststore-rsa.jks', 'hunter2')).toThrow('cannot be read: the password is wrong');
+  });
+
+  test('rejects a store that is cut off anywhere', () => {
+    const bytes = readFileSync(join(STORES, 'old.jks'));
+    for (let length = 4; length < bytes.length; length++)
+      expect(() => readKeyStore(bytes.subarray(0, length), 'cut.jks', null)).toThrow(
+        'cut.jks cannot be read: it is damaged',
+      );
+  });
+
+  test('rejects a store in which any byte has changed', () => {
+    const bytes = readFileSync(join(STORES, 'old.jks'));
+    for (let at = 4; at < bytes.length; at++) {
+      const changed = Buffer.from(bytes.map((byte, index) => (index === at ? byte ^ 0x80 : byte)));
+      expect(() => readKeyStore(changed, 'changed.jks', 'changeit')).toThrow(QuorateError);
+    }
+  });
+});
+
+test.each(['old.jks', 'ed25519.jks', 'pss-key.jks', 'pss-key.p12', 'java-8.p12', 'secret-key.p12'])(
+  'the key and the certificate in %s can be used for TLS',
+  (name) => {
+    expect(readOwn(name).certificate?.subject).toContain('CN=one');
+  },
+);
+
+test.each(['unicode.jks', 'unicode.p12', 'unicode-legacy.p12'])('opens %s with a password beyond ASCII', (name) => {
+  expect(readOwn(name, 'grüße§€').certificate?.subject).toContain('CN=one');
+});
+
+describe.each(['keytool-rsa.jks', 'key-password.p12'])('a key with a password of its own in %s', (name) => {
+  test('is read with that password', () => {
+    expect(readOwn(name, 'changeit', 'key-secret').certificate?.subject).toContain('CN=one');
+  });
+
+  test('is rejected with a message about the password of the key, not that of the store', () => {
+    expect(() => readOwn(name)).toThrow('it has a password of its own, which is not given (ssl.key.password');
+    expect(() => readOwn(name, 'changeit', 'hunter2')).toThrow(/the key in .* its password is wrong/);
+  });
+
+  test('does not keep the file from serving as a trust store', () => {
+    expect(read(name)?.trusted).toHaveLength(2);
+  });
+});
+
+test('keeps the bytes of a certificate that is signed with RSA-PSS', () => {
+  const certificate = new X509Certificate(read('pss-signature.p12')?.chain[0] ?? '');
+  expect(certificate.verify(certificate.publicKey)).toBe(true);
+});
+
+test('reads a PKCS12 trust store that has no password', () => {
+  expect(subjects(read('no-password.p12', null)?.trusted)).toEqual(['CN=ca ec']);
+});
+
+test('calls a PKCS12 store that is cut off damaged, and does not blame the password', () => {
+  const bytes = readFileSync(join(STORES, 'keytool-ec.p12')).subarray(0, 1000);
+  expect(() => readKeyStore(bytes, 'cut.p12', 'changeit')).toThrow('cut.p12 cannot be read: it is damaged');
+});
+
+test('rejects a JCEKS store with the command that converts it', () => {
+  expect(() => read('truststore-ec.jceks')).toThrow(
+    'keytool -importkeystore -srckeystore truststore-ec.jceks -destkeystore truststore-ec.p12 -deststoretype PKCS12',
   );
 });
 

@@ -45,7 +45,9 @@ export function brokerLogin(
   const mechanisms: readonly SaslMechanism[] = isEncrypted ? [...SCRAM, 'PLAIN'] : SCRAM;
   return {
     brokers: listeners.filter(({ name }) => name === chosen.name).map(({ id, host, port }) => ({ id, host, port })),
-    tls: isEncrypted ? { context: authorities(config), checksHostName: true } : null,
+    tls: isEncrypted
+      ? { context: authorities(config), checksHostName: config.security.listeners.QUORATE.checkHostName }
+      : null,
     users: login === null ? [] : mechanisms.map((mechanism) => ({ ...login, mechanism })),
   };
 }
