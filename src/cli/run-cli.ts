@@ -16,12 +16,18 @@ export async function runCli(args: readonly string[], io: CliIo): Promise<number
   const context = new CliContext(io);
   const program = await buildProgram(args, context);
   try {
-    await program.parseAsync(args, { from: 'user' });
+    await program.parseAsync(splitShortOptions(args), { from: 'user' });
     return context.exitCode;
   } catch (thrown) {
     if (thrown instanceof CommanderError) return reportUsage(io, args, thrown);
     return reportError(io, args, thrown);
   }
+}
+
+/** Kafka's storage tool reads `-t=ID` as `-t ID`. For commander the `=` would be part of the value. */
+function splitShortOptions(args: readonly string[]): readonly string[] {
+  if (args[0] !== 'storage') return args;
+  return args.flatMap((arg) => (/^-[A-Za-z]=/.test(arg) ? [arg.slice(0, 2), arg.slice(3)] : [arg]));
 }
 
 async function buildProgram(args: readonly string[], context: CliContext): Promise<Command> {

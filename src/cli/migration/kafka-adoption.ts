@@ -24,6 +24,8 @@ import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
+import { firstRecords } from '../storage/format-node.ts';
+import type { KafkaBootstrap } from './kafka-bootstrap.ts';
 import { logBatches, votersOf } from './kafka-log.ts';
 import { type KafkaMetadata, readCommittedKafkaMetadata } from './kafka-metadata.ts';
 
@@ -36,17 +38,25 @@ export type AdoptedNode = Pick<
   'nodeId' | 'controllers' | 'bootstrapServers' | 'endpoints' | 'kafkaListenerName'
 >;
 
+interface AdoptionOptions {
+  readonly directoryId: Uuid;
+  readonly wallMs: number;
+  /** What Kafka's first leader would write, for a node that has no metadata yet. Default: nothing is known. */
+  readonly bootstrap?: KafkaBootstrap | null;
+}
+
 /** What to format the directory of Quorate's controller with. `found`: the metadata on the same disk. */
 export function adoptionRequest(
   disk: DiskReader,
   found: KafkaMetadata,
   node: AdoptedNode,
-  { directoryId, wallMs }: { readonly directoryId: Uuid; readonly wallMs: number },
+  { directoryId, wallMs, bootstrap = null }: AdoptionOptions,
 ): FormatRequest {
-  const metadataVersion = found.state.features.metadataVersion || DEFAULT_METADATA_VERSION;
+  const metadataVersion =
+    found.state.features.metadataVersion || (bootstrap?.levels?.get(METADATA_VERSION) ?? DEFAULT_METADATA_VERSION);
   const request = {
     properties: { clusterId: found.clusterId, nodeId: node.nodeId, directoryId },
-    bootstrapRecords: bootstrapRecordsOf(found, metadataVersion),
+    bootstrapRecords: bootstrapRecordsOf(found, metadataVersion, bootstrap),
     metadataVersion,
     wallMs,
     lastEpoch: lastEpochOf(disk, found),
@@ -71,9 +81,13 @@ export function adoptionRequest(
 }
 
 /** Quorate's first leader writes these if no leader of Kafka has written any. */
-function bootstrapRecordsOf({ end, state }: KafkaMetadata, level: number): readonly MetadataRecord[] {
+function bootstrapRecordsOf(
+  { end, state }: KafkaMetadata,
+  level: number,
+  bootstrap: KafkaBootstrap | null,
+): readonly MetadataRecord[] {
   if (end.offset === 0 && state.features.metadataVersion > 0) return [...snapshotContent(state)].flat();
-  return [{ kind: 'FeatureLevel', name: METADATA_VERSION, level }];
+  return [...firstRecords(level, bootstrap?.levels ?? new Map()), ...(bootstrap?.users ?? [])];
 }
 
 /**

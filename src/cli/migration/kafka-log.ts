@@ -16,6 +16,22 @@ const PREFIX_BYTES = 12;
 /** Number of bytes that are read at once. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
+/** How often a log is read before an error counts, if Kafka may be writing to it. */
+const READ_ATTEMPTS = 4;
+
+/**
+ * Reads the files of a Kafka that may be running. It can delete or truncate a file between two reads, which looks like
+ * corruption, so such errors count only if they stay.
+ */
+export function readBesideKafka<T>(read: () => T): T {
+  for (let attempt = 1; attempt < READ_ATTEMPTS; attempt++) {
+    const result = caught(read);
+    if (!(result instanceof QuorateError)) return result;
+    if (result.code !== 'CORRUPT' && result.code !== 'KAFKA_STORAGE_ERROR') throw result;
+  }
+  return read();
+}
+
 /** The batches of all segments, including those that a snapshot covers. Throws CORRUPT. */
 export function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
   const segments = disk.list(LOG_DIRECTORY).filter((name) => segmentBaseOffset(name) !== null);

@@ -6,7 +6,7 @@ import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
-import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
+import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
@@ -16,6 +16,7 @@ import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
 import type { Voter } from '../../raft/voters.ts';
 import { stateError } from '../errors.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { BROKER_COPY_FOLDER, batchesOf, logBatches, votersOf } from './kafka-log.ts';
 
 /** The first metadata.version whose records have everything that Quorate stores. */
@@ -43,10 +44,10 @@ type FoldedLog = Omit<KafkaMetadata, 'clusterId' | 'nodeId'>;
 
 /**
  * Reads the directory of a Kafka controller, or a broker's copy of the metadata. Throws STORAGE_STATE for another
- * directory, CORRUPT for bad bytes.
+ * directory, CORRUPT for bad bytes. `mayBeNew`: the directory need not have a log yet.
  */
-export function readKafkaMetadata(directory: DiskReader): KafkaMetadata {
-  const properties = loadMetaProperties(directory);
+export function readKafkaMetadata(directory: DiskReader, mayBeNew = false): KafkaMetadata {
+  const properties = loadKafkaIdentity(directory);
   if (properties === null) throw stateError('it has no meta.properties, so it is not formatted');
   if (isMadeHere(directory)) {
     const what = "it is the directory of one of Quorate's controllers, not of Kafka's";
@@ -54,7 +55,7 @@ export function readKafkaMetadata(directory: DiskReader): KafkaMetadata {
   }
   const copy = subReader(directory, BROKER_COPY_FOLDER);
   const disk = copy.list(LOG_DIRECTORY).length > 0 ? copy : directory;
-  if (!disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
+  if (!mayBeNew && !disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
     throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
   const fold = foldSnapshot(disk, logBatches(disk).next().done === true);
   for (const batch of logBatches(disk)) fold.batch(batch);

@@ -1,19 +1,29 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';
+import { ENVIRONMENT } from '../../config/environment-source.ts';
 import { loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { stateError } from '../errors.ts';
-import { isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
+import { type AdoptedNode, isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
+import { readBesideKafka } from '../migration/kafka-log.ts';
+import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import { argument, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
-import { brokerHolder } from '../storage/broker-directories.ts';
-import { checkIdentity, checkNotHeld, checkWritable, inDirectory, readIdentity } from '../storage/format-node.ts';
+import { brokerHolder, readBrokerDirectories } from '../storage/broker-directories.ts';
+import { checkIdentity, checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
-import { adoptNode, hasQuorateController, isUnusedHandBack, kafkaMetadataIn, readAdoptable } from './adopt-node.ts';
+import {
+  adoptNode,
+  bootstrapFor,
+  hasQuorateController,
+  isUnusedHandBack,
+  kafkaMetadataIn,
+  readAdoptable,
+} from './adopt-node.ts';
 import { exists, LocalFiles } from './file-tree.ts';
 import { handBack } from './hand-back.ts';
 import { guardState, refuseInterruptedMove } from './kafka-guard.ts';
@@ -21,29 +31,29 @@ import { hasIdentity, KAFKA_FOLDER, kafkaLogOf, type NodeLayout } from './node-l
 
 const ADOPT = [
   YES,
-  argument('<file>', "the node's server.properties"),
+  argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
   option('--back', "the other way: move the node back to Kafka's own controller"),
-  option('--dry-run', 'read and check everything, write nothing'),
+  option('--dry-run', 'read and check everything, write nothing; Kafka may run'),
 ] as const;
 
 export const ADOPT_COMMAND = runs(ADOPT, adopt);
 
-async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file: string): Promise<void> {
+async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, named?: string): Promise<void> {
   const { io, print } = context;
-  const node = readNode(io, { ...options, config: file });
-  const broker = loadKafkaBroker(file);
+  const config = named ?? options.config;
+  const node = readNode(io, config === undefined ? options : { ...options, config });
+  const broker = loadKafkaBroker(config);
+  const { file } = node;
   const layout = { files: new LocalFiles(), home: broker?.dirs[0] ?? node.dir, dir: node.dir };
   if (options.back === true) return handBack(context, options, { node, broker, layout, file });
   refuseInterruptedMove(layout, file, 'adopting');
   const { home, dir } = layout;
-  const checkStopped = (): void => {
-    const kafka = broker === null ? javaHolderOf(home) : (brokerHolder(broker)?.pid ?? null);
-    checkNotHeld(home, kafka ?? holderOf(dir), 'stop Kafka on this node first');
-  };
+  const kafkaPid = (): number | null => (broker === null ? javaHolderOf(home) : (brokerHolder(broker)?.pid ?? null));
+  const checkStopped = (): void => checkNotHeld(home, kafkaPid() ?? holderOf(dir), 'stop Kafka on this node first');
   const adoption = { node, random: io.random, wallMs: io.wallMs(), checkStopped };
   const dryRun = options.dryRun === true;
   const kept = join(dir, KAFKA_FOLDER);
-  const start = `Do the same on the other nodes, then start each of them: quorate server -c ${shellWord(file)}`;
+  const start = `Do the same on the other nodes, then start each of them: quorate server${file === ENVIRONMENT ? '' : ` -c ${shellWord(file)}`}`;
   if (hasQuorateController(layout) && (guardState(layout) === 'adopting' || exists(layout.files, kept))) {
     if (!dryRun) adoptNode(layout, adoption);
     const data = { nodeId: node.nodeId, dir, kept, alreadyAdopted: true, dryRun };
@@ -51,24 +61,24 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file
     return;
   }
   const source = findSource(layout);
-  checkStopped();
-  const found = inDirectory(source, (disk) => readAdoptable(disk, node));
-  const identity = readIdentity(source);
-  if (identity !== null) checkIdentity(identity, { ...node, dir: source });
-  checkWritable(home, 'write to');
+  const runningPid = dryRun ? kafkaPid() : null;
+  if (runningPid === null) checkStopped();
+  const { found, notes } = dryRun
+    ? readBesideKafka(() => inspect(layout, source, node))
+    : inspect(layout, source, node);
   const { clusterId, end } = found;
-  const lines = [
-    ...nodeLines(node.nodeId, clusterId, found),
-    ...inDirectory(source, (disk) => {
-      if (isUnusedHandBack(layout, disk, found)) return [UNUSED_HAND_BACK];
-      return isFetchedFromQuorate(disk, found) ? [FETCHED_FROM_QUORATE] : [];
-    }),
-  ];
+  checkIdentity(found, { ...node, dir: source });
+  if (broker !== null) readBrokerDirectories(broker, clusterId);
+  checkWritable(home, 'write to');
+  const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes];
   const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir, kept, dryRun };
   if (dryRun) {
-    print(data, () => [
+    print({ ...data, kafkaRuns: runningPid !== null }, () => [
       ...lines,
       `Quorate's controller would go on with it in ${dir}. Kafka's own files would be kept in ${kept}.`,
+      ...(runningPid === null
+        ? []
+        : [`Kafka runs on this node (process ${runningPid}). Stop it before you adopt the node.`]),
     ]);
     return;
   }
@@ -83,8 +93,27 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, file
 
 const UNUSED_HAND_BACK =
   "No leader of Kafka has written to this node since it was handed back, so Quorate's controller gets its own files back.";
+const NO_METADATA =
+  'No leader of Kafka has written to this node. Unless other nodes have metadata, the cluster begins empty.';
 const FETCHED_FROM_QUORATE =
   "Kafka has fetched this metadata from Quorate's controllers, which already have a leader. This one fetches it anew.";
+
+interface Inspection {
+  readonly found: KafkaMetadata;
+  /** Sentences about what is special about this node. */
+  readonly notes: readonly string[];
+}
+
+/** Reads all that the adoption will read, and throws if Quorate cannot go on with it. */
+function inspect(layout: NodeLayout, source: string, node: AdoptedNode): Inspection {
+  return inDirectory(source, (disk) => {
+    const found = readAdoptable(disk, node, layout.home === layout.dir);
+    bootstrapFor(layout, found);
+    if (isUnusedHandBack(layout, disk, found)) return { found, notes: [UNUSED_HAND_BACK] };
+    if (found.end.offset === 0) return { found, notes: [NO_METADATA] };
+    return { found, notes: isFetchedFromQuorate(disk, found) ? [FETCHED_FROM_QUORATE] : [] };
+  });
+}
 
 /** The directory to adopt. Throws if there is none, or more than one. */
 function findSource(layout: NodeLayout): string {

@@ -23,10 +23,11 @@ import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import { KRAFT_VERSION } from '../../metadata/features.ts';
 import { stateError } from '../errors.ts';
 import { type AdoptedNode, adoptionRequest, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
+import { type KafkaBootstrap, readKafkaBootstrap } from '../migration/kafka-bootstrap.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { newDirectoryId } from '../storage/format-plan.ts';
 import { copy, exists, makeFolder, move, readFile, remove, writeFile } from './file-tree.ts';
-import { guardState, setGuard } from './kafka-guard.ts';
+import { guardState, kafkaBootstrapOf, setGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
   flushLayout,
@@ -53,18 +54,25 @@ export function kafkaMetadataIn(layout: NodeLayout): string | null {
   if (hasQuorateController(layout) || guardState(layout) === 'adopted') return null;
   const kept = join(dir, KAFKA_FOLDER);
   if (exists(files, join(kept, LOG_DIRECTORY))) return kept;
+  // Kafka 3.9 formats a controller without a log. Beside a broker, `storage format` goes on with such a directory.
+  if (home === dir && hasIdentity(files, home) && exists(files, kafkaBootstrapOf(layout))) return home;
   // Beside the file that this program writes for a broker, the log is the broker's copy.
   return exists(files, kafkaLogOf(layout)) && !exists(files, join(home, BROKER_PROPERTIES)) ? home : null;
 }
 
-/** Reads Kafka's metadata, and throws if Quorate cannot go on with it. */
-export function readAdoptable(disk: Disk, node: AdoptedNode): KafkaMetadata {
-  const found = readKafkaMetadata(disk);
+/** Reads Kafka's metadata, and throws if Quorate cannot go on with it. `mayBeNew`: there need not be a log. */
+export function readAdoptable(disk: Disk, node: AdoptedNode, mayBeNew = false): KafkaMetadata {
+  const found = readKafkaMetadata(disk, mayBeNew);
   // A controller without any metadata is only behind the others.
   if (found.state.features.metadataVersion > 0) checkLevel(found);
   lastEpochOf(disk, found);
   checkBrokers(found, node);
   return found;
+}
+
+/** What Kafka's storage tool was told on this node; null: it is not known, or there is newer metadata. Throws CORRUPT. */
+export function bootstrapFor(layout: NodeLayout, { state }: KafkaMetadata): KafkaBootstrap | null {
+  return state.features.metadataVersion > 0 ? null : readKafkaBootstrap(layout.files, kafkaBootstrapOf(layout));
 }
 
 /** Quorate runs at kraft.version 1. Brokers beside a controller are exempt: `quorate server` checks their release. */
@@ -114,6 +122,7 @@ function keepKafkaLog(layout: NodeLayout): void {
     makeFolder(files, kept);
     remove(files, join(kept, META_PROPERTIES));
     copy(files, join(home, META_PROPERTIES), join(kept, META_PROPERTIES));
+    makeFolder(files, kafkaLogOf(layout));
     move(files, kafkaLogOf(layout), join(kept, LOG_DIRECTORY));
   }
   if (home === dir) return;
@@ -123,11 +132,12 @@ function keepKafkaLog(layout: NodeLayout): void {
 }
 
 function writeController(layout: NodeLayout, staging: string, { node, random, wallMs }: AdoptionContext): void {
-  const { files, dir } = layout;
+  const { files, home, dir } = layout;
   const [kafka, staged] = [subDisk(files, join(dir, KAFKA_FOLDER)), subDisk(files, staging)];
-  const found = readKafkaMetadata(kafka);
+  const found = readKafkaMetadata(kafka, home === dir);
   if (!isUnusedHandBack(layout, kafka, found)) {
-    formatDirectory(staged, adoptionRequest(kafka, found, node, { directoryId: newDirectoryId(random), wallMs }));
+    const options = { directoryId: newDirectoryId(random), wallMs, bootstrap: bootstrapFor(layout, found) };
+    formatDirectory(staged, adoptionRequest(kafka, found, node, options));
     return;
   }
   const kept = join(dir, QUORATE_FOLDER);

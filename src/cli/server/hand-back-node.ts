@@ -12,13 +12,13 @@ import type { Disk } from '../../engine/storage/disk.ts';
 import { type FoldedDirectory, foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
-import { loadMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/voters.ts';
 import { stateError } from '../errors.ts';
 import { firstKafkaEpochOf, writeKafkaBallot, writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { exists, makeFolder, move, remove, writeFile } from './file-tree.ts';
 import { guardNode, guardState, removeGuard, setGuard } from './kafka-guard.ts';
 import {
@@ -148,7 +148,7 @@ function kafkaVoters(
   const former = exists(files, join(kept, LOG_DIRECTORY)) ? readKafkaMetadata(subReader(files, kept)).voters : null;
   if (former === null && node.hasVoters) return null;
   const directoryIdOf = (id: number): Voter['directoryId'] => {
-    if (id === node.nodeId) return loadMetaProperties(subReader(files, home))?.directoryId ?? null;
+    if (id === node.nodeId) return loadKafkaIdentity(subReader(files, home))?.directoryId ?? null;
     const before = former?.find((voter) => voter.id === id)?.directoryId;
     // The node may have got a new disk since, unless its broker still reports that directory.
     return state.brokers.get(id)?.logDirs.find((directoryId) => directoryId === before) ?? null;

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { ENVIRONMENT } from '../../config/environment-source.ts';
 import type { KafkaBroker } from '../../config/kafka-broker.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -41,7 +42,7 @@ export async function handBack(
   const { nodeId } = node;
   const dryRun = options.dryRun === true;
   const kept = join(dir, QUORATE_FOLDER);
-  const start = `Do the same on the other nodes, then start each of them: kafka-server-start.sh ${shellWord(file)}`;
+  const start = `Do the same on the other nodes, then start each of them: ${file === ENVIRONMENT ? "Kafka's image" : `kafka-server-start.sh ${shellWord(file)}`}`;
   if (isHandedBack(layout)) {
     flushLayout(layout);
     const data = { nodeId, dir: home, kept, alreadyHandedBack: true, dryRun };

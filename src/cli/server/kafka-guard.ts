@@ -11,6 +11,7 @@
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { shellWord } from '../../base/shell-word.ts';
+import { ENVIRONMENT } from '../../config/environment-source.ts';
 import type { KafkaBroker } from '../../config/kafka-broker.ts';
 import { propertyLine } from '../../config/properties-text.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
@@ -38,6 +39,11 @@ export function guardState({ files, home }: NodeLayout): GuardState | null {
   return (Object.keys(TEXTS) as GuardState[]).find((state) => TEXTS[state] === text) ?? null;
 }
 
+/** Where Kafka's own `bootstrap.checkpoint` is, if it has one. */
+export function kafkaBootstrapOf(layout: NodeLayout): string {
+  return join(layout.home, guardState(layout) === null ? BOOTSTRAP_CHECKPOINT : SAVED_CHECKPOINT);
+}
+
 export function setGuard(layout: NodeLayout, state: GuardState): void {
   const { files, home } = layout;
   const before = guardState(layout);
@@ -53,11 +59,16 @@ export function removeGuard({ files, home }: NodeLayout): void {
   else remove(files, guard);
 }
 
+/** The command that moves the node with this configuration, to suggest it. */
+export function adoptCommand(file: string, back = false): string {
+  return `quorate adopt${back ? ' --back' : ''}${file === ENVIRONMENT ? '' : ` ${shellWord(file)}`}`;
+}
+
 /** Throws STORAGE_STATE if a move was interrupted, unless it is the `resumed` one. `file`: the configuration. */
 export function refuseInterruptedMove(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
   const state = guardState(layout);
   if (state === null || state === 'adopted' || state === resumed) return;
-  const command = `quorate adopt ${state === 'handingBack' ? '--back ' : ''}${shellWord(file)}`;
+  const command = adoptCommand(file, state === 'handingBack');
   throw stateError(`a move of ${layout.home} was interrupted. To finish it, run \`${command}\` again`);
 }
 

@@ -5,7 +5,7 @@ import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
-import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
+import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { missingSecrets } from '../../metadata/record-secrets.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
@@ -13,6 +13,7 @@ import { caught, stateError, usageError } from '../errors.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkDirectory } from '../new-file.ts';
 import { inDirectory } from '../storage/format-node.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { textTable } from '../text-table.ts';
 
 /** The summary of one copy. */
@@ -69,7 +70,7 @@ export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
 function readCopy(dir: string): KafkaMetadata {
   checkDirectory(dir);
   if (basename(dir) === LOG_DIRECTORY) throw usageError(`${dir}: give the directory above it, with meta.properties`);
-  if (inDirectory(dir, (disk) => loadMetaProperties(disk) !== null && isMadeHere(disk)))
+  if (inDirectory(dir, (disk) => loadKafkaIdentity(disk) !== null && isMadeHere(disk)))
     throw usageError(`${dir} is the directory of a controller: if it is intact, use \`quorate quorum recover\``);
   const found = caught(() => inDirectory(dir, readKafkaMetadata));
   if (!(found instanceof QuorateError)) return found;

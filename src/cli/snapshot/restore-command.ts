@@ -21,8 +21,9 @@ import { argument, idNumber, NODE, option } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
-import { checkIdentity, checkWritable, formatRequest, inDirectory, readIdentity } from '../storage/format-node.ts';
+import { checkIdentity, checkWritable, formatRequest, inDirectory } from '../storage/format-node.ts';
 import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { contentText } from '../storage/state-text.ts';
 import { ALLOW_OLDER, checkLocalBroker, positionText } from './local-broker.ts';
 import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
@@ -142,7 +143,7 @@ function chooseClusterId(
   node: NodeConfig,
   broker: KafkaBroker | null,
 ): string {
-  const ofBroker = broker === null ? null : readIdentity(broker.dirs[0]);
+  const ofBroker = broker === null ? null : inDirectory(broker.dirs[0], loadKafkaIdentity);
   const clusterId = options.clusterId?.trim() ?? node.clusterId ?? source.clusterId ?? ofBroker?.clusterId;
   if (clusterId === undefined) {
     const todo = "give the old cluster's id with -t. It is cluster.id in the file meta.properties of each broker";

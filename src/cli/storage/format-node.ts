@@ -30,8 +30,10 @@ export interface WantedIdentity {
   readonly nodeId: number;
 }
 
+type Owner = Pick<MetaProperties, 'clusterId' | 'nodeId'>;
+
 /** Why a formatted directory does not match the configuration: both values, the file, what to do; null: it matches. */
-export function identityProblem(found: MetaProperties, wanted: WantedIdentity): string | null {
+export function identityProblem(found: Owner, wanted: WantedIdentity): string | null {
   const file = join(wanted.dir, META_PROPERTIES);
   if (wanted.clusterId !== null && found.clusterId !== wanted.clusterId) {
     const what = `the cluster id is ${wanted.clusterId}, but ${file} has cluster.id=${found.clusterId}`;
@@ -45,7 +47,7 @@ export function identityProblem(found: MetaProperties, wanted: WantedIdentity): 
 }
 
 /** Throws if a formatted directory belongs to another cluster or node. */
-export function checkIdentity(found: MetaProperties, wanted: WantedIdentity): void {
+export function checkIdentity(found: Owner, wanted: WantedIdentity): void {
   const problem = identityProblem(found, wanted);
   if (problem === null) return;
   throw new QuorateError(found.clusterId === wanted.clusterId ? 'STORAGE_STATE' : 'INCONSISTENT_CLUSTER_ID', problem);
@@ -75,7 +77,7 @@ export function formatRequest(
 }
 
 /** metadata.version comes first. The level of kraft.version is stored with the voters. */
-function firstRecords(metadataVersion: number, features: FormatPlan['features']): RecordOf<'FeatureLevel'>[] {
+export function firstRecords(metadataVersion: number, features: FormatPlan['features']): RecordOf<'FeatureLevel'>[] {
   const others = [...features].filter(
     ([name, level]) => level > 0 && name !== METADATA_VERSION && name !== KRAFT_VERSION,
   );

@@ -1,6 +1,6 @@
 /** Finds Java on this machine, and fetches releases of Apache Kafka through Maven, each of them once. */
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -14,6 +14,19 @@ const OLDEST_JAVA = 17;
 function cacheFolder(): string {
   const { QUORATE_KAFKA_CACHE, XDG_CACHE_HOME } = process.env;
   return QUORATE_KAFKA_CACHE || join(XDG_CACHE_HOME || join(homedir(), '.cache'), 'quorate', 'kafka');
+}
+
+/** The version of the Kafka release in a folder; null: it has none. */
+export function releaseIn(home: string): string | null {
+  const libs = join(home, 'libs');
+  const names = existsSync(libs) ? readdirSync(libs) : [];
+  return /kafka_[\d.]+-(\d+\.\d+\.\d+)[^/]*\.jar/.exec(names.join('/'))?.[1] ?? null;
+}
+
+/** The version of the broker that `quorate server` runs on this machine; null: KAFKA_HOME has no release. */
+export function brokerRelease(): string | null {
+  const { KAFKA_HOME } = process.env;
+  return KAFKA_HOME ? releaseIn(KAFKA_HOME) : KAFKA_VERSION;
 }
 
 /** The program that runs Java, found as Kafka's own scripts find it. */

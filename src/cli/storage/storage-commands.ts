@@ -1,30 +1,34 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
 
-import { existsSync, statSync } from 'node:fs';
-import { QuorateError } from '../../base/error.ts';
 import { randomUuid } from '../../base/uuid.ts';
-import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group } from '../command.ts';
-import { caught, stateError, usageError } from '../errors.ts';
-import { EXIT_CODES } from '../exit-codes.ts';
-import { NODE, type NodeOptions } from '../options.ts';
+import { stateError, usageError } from '../errors.ts';
+import { NODE } from '../options.ts';
 import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { firstUsers } from '../security/first-users.ts';
-import { formatBroker, formattedDirs, refuseKafkaMetadata } from './broker-directories.ts';
-import { checkIdentity, checkWritable, formatNode, identityProblem, readIdentity } from './format-node.ts';
-import { FORMAT, type FormatOptions, type FormatPlan, planFormat, warnOfClusterId } from './format-plan.ts';
+import {
+  formatBroker,
+  formattableDirs,
+  formattedDirs,
+  readBrokerDirectories,
+  refuseKafkaMetadata,
+} from './broker-directories.ts';
+import { checkIdentity, checkWritable, formatNode, readIdentity } from './format-node.ts';
+import { FORMAT, type FormatOptions, type FormatPlan, warnOfClusterId } from './format-plan.ts';
+import { planNewNode } from './new-node.ts';
+import { info } from './storage-info.ts';
 import { REPAIR, repair } from './storage-repair-command.ts';
 
 export const STORAGE_COMMANDS = group(
   command('random-uuid', 'print a new cluster id', [], printRandomUuid),
-  command('info', "show what a controller's directory holds", [NODE], info),
-  command('format', "format a controller's directory before its first start", FORMAT, format),
+  command('info', "show which cluster and node a node's directories belong to", [NODE], info),
+  command('format', "format a node's directories before its first start", FORMAT, format),
   command(
     'repair',
     "move a damaged controller's files aside, so that it copies the metadata from the leader; it has no vote until you run quorum replace-controller",
@@ -46,11 +50,11 @@ async function format(context: CliContext, flags: FormatOptions): Promise<void> 
     return;
   }
   const node = readNode(io, flags);
-  const plan = planFormat(flags, node, io.random);
-  const users = await firstUsers(flags.addScram ?? []);
-  const identity = readIdentity(plan.dir);
+  const identity = readIdentity(node.dir);
+  if (broker !== null) refuseKafkaMetadata(broker, node.dir, node.file);
+  const { plan, users: kept } = planNewNode(flags, node, identity === null ? broker : null, io.random);
+  const users = [...kept, ...(await firstUsers(flags.addScram ?? []))];
   if (identity !== null) checkIdentity(identity, plan);
-  if (broker !== null) refuseKafkaMetadata(broker, plan.dir, node.file);
   const ofBroker = broker === null ? [] : formattedDirs(broker, plan.clusterId);
   checkNotFormatted([...(identity === null ? [] : [plan.dir]), ...ofBroker], flags);
   if (identity !== null) {
@@ -109,9 +113,10 @@ function checkNotFormatted([first]: readonly string[], { ignoreFormatted }: Form
 
 /** Returns the directories that were formatted, or with --dry-run would be. */
 function formatDataDirs(io: CliIo, flags: FormatOptions, broker: KafkaBroker, clusterId: string): readonly DataDir[] {
-  const formatted = formattedDirs(broker, clusterId);
-  if (flags.dryRun !== true) formatBroker(broker, clusterId, io.random);
-  const dirs = broker.dirs.filter((dir) => !formatted.includes(dir));
+  for (const found of readBrokerDirectories(broker, clusterId))
+    if (found.kind === 'failed')
+      io.err(`warning: ${found.problem}. It is left alone, and the broker starts without it\n`);
+  const dirs = flags.dryRun === true ? formattableDirs(broker, clusterId) : formatBroker(broker, clusterId, io.random);
   return dirs.map((dir) => ({ dir, clusterId, nodeId: broker.nodeId }));
 }
 
@@ -147,38 +152,4 @@ function isAwaited({ voters }: QuorumDescription, { nodeId, directoryId }: Forma
   return voters.some(
     (voter) => voter.id === nodeId && voter.directoryId === directoryId && voter.lastFetchTimestampMs === null,
   );
-}
-
-function info(context: CliContext, options: NodeOptions): void {
-  const { io, print } = context;
-  const node = readNode(io, options);
-  const { directories, metadata, problem } = inspect(node);
-  const fields = Object.entries(metadata ?? {}).map(([key, value]) => `${key}=${value}`);
-  const problems = problem === null ? [] : [problem];
-  print({ directories, metadata, problems }, () => [
-    ...directories.flatMap((dir) => ['Found log directory:', `  ${dir}`, '']),
-    ...(metadata === null ? [] : [`Found metadata: {${fields.join(', ')}}`, '']),
-    ...problems.flatMap((text) => ['Found problem:', `  ${text}`, '']),
-  ]);
-  if (problem !== null) context.exitWith(EXIT_CODES.failed);
-}
-
-interface Inspection {
-  readonly directories: readonly string[];
-  /** The content of meta.properties, sorted by key. */
-  readonly metadata: Readonly<Record<string, string | number>> | null;
-  readonly problem: string | null;
-}
-
-function inspect(node: NodeConfig): Inspection {
-  const { dir } = node;
-  if (!existsSync(dir)) return { directories: [], metadata: null, problem: `${dir} does not exist` };
-  if (!statSync(dir).isDirectory()) return { directories: [], metadata: null, problem: `${dir} is not a directory` };
-  const directories = [dir];
-  const identity = caught(() => readIdentity(dir));
-  if (identity instanceof QuorateError) return { directories, metadata: null, problem: identity.message };
-  if (identity === null) return { directories, metadata: null, problem: `${dir} is not formatted.` };
-  const { clusterId, directoryId, nodeId } = identity;
-  const metadata = { 'cluster.id': clusterId, 'directory.id': directoryId, 'node.id': nodeId, version: 1 };
-  return { directories, metadata, problem: identityProblem(identity, node) };
 }

@@ -1,0 +1,36 @@
+/**
+ * Reads `bootstrap.checkpoint`, in which the storage tool of Kafka 3.9 keeps what it was told: feature levels and users.
+ * The first leader of a cluster writes them to its log.
+ */
+import type { DiskReader } from '../../engine/storage/disk.ts';
+import { BOOTSTRAP_CHECKPOINT } from '../../engine/storage/layout.ts';
+import {
+  KRAFT_VERSION,
+  METADATA_VERSION,
+  OLDEST_METADATA_VERSION,
+  SUPPORTED_FEATURES,
+} from '../../metadata/features.ts';
+import type { RecordOf } from '../../metadata/records.ts';
+import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
+import { batchesOf } from './kafka-log.ts';
+
+export interface KafkaBootstrap {
+  /** The level of every feature but kraft.version; null: the metadata.version is too old to begin with. */
+  readonly levels: ReadonlyMap<string, number> | null;
+  readonly users: readonly RecordOf<'UserScramCredential'>[];
+}
+
+/** null: there is no such file. Throws CORRUPT. */
+export function readKafkaBootstrap(disk: DiskReader, path: string = BOOTSTRAP_CHECKPOINT): KafkaBootstrap | null {
+  if (disk.size(path) === null) return null;
+  const records = [...batchesOf(disk, path, false)].flatMap((batch) =>
+    batch.control ? [] : batch.records.map(metadataRecordOf),
+  );
+  const levels = new Map([...SUPPORTED_FEATURES.keys()].map((name) => [name, 0]));
+  for (const record of records) if (record.kind === 'FeatureLevel') levels.set(record.name, record.level);
+  levels.delete(KRAFT_VERSION);
+  return {
+    levels: (levels.get(METADATA_VERSION) ?? 0) < OLDEST_METADATA_VERSION ? null : levels,
+    users: records.filter((record) => record.kind === 'UserScramCredential'),
+  };
+}
