@@ -1,7 +1,7 @@
 /** The check of host names. The server's certificate names localhost, and clients connect to 127.0.0.1. */
 import { once } from 'node:events';
 import { createSecureServer, type Http2SecureServer } from 'node:http2';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { referenceToStore } from '../../../src/base/file-reference.ts';
 import { ClientSecurity, type ClientTls } from '../../../src/client/client-tls.ts';
@@ -12,6 +12,7 @@ const store = (name: string): string => referenceToStore(`test/net/tls/stores/${
 const ANSWER = 'the handshake has succeeded';
 let server: Http2SecureServer;
 let address: string;
+const sockets: Socket[] = [];
 
 beforeAll(async () => {
   const own = store('keytool-ec.p12');
@@ -23,11 +24,13 @@ beforeAll(async () => {
       { endStream: true },
     ),
   );
+  server.on('connection', (socket) => sockets.push(socket));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
 afterAll(async () => {
   server.close();
+  for (const socket of sockets) socket.destroy();
   await once(server, 'close');
 });
 
