@@ -2,6 +2,7 @@
 import type { Random } from '../base/random.ts';
 import type { ServingQuestion } from '../client/is-serving.ts';
 import type { LogLevel } from '../config/config.ts';
+import type { BrokerThread } from '../server/brokers/broker-thread.ts';
 import type { Logger } from '../server/node/logger.ts';
 import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';
 import type { Admin, OpenAdminOptions } from './admin.ts';
@@ -32,6 +33,8 @@ export interface CliIo {
   /** Waits for `ms`, or until `over` is aborted. */
   pause(ms: number, over?: AbortSignal): Promise<void>;
   openAdmin(options: OpenAdminOptions): Promise<Admin>;
+  /** Sends requests to Kafka's brokers. It does not keep the process alive. */
+  openBrokers(): Promise<Pick<BrokerThread, 'ask'>>;
   /** Whether one controller serves. Throws UNREACHABLE when it does not answer. */
   isServing(question: ServingQuestion): Promise<boolean>;
   /** A logger for a node that runs in this process. */

@@ -13,8 +13,10 @@ const COMMANDS: Readonly<Record<string, string>> = {
   format: 'storage format',
   backup: 'snapshot save',
   restore: 'snapshot restore',
-  groups: "Kafka's own kafka-consumer-groups, at the address of a broker",
 };
+
+const GROUPS =
+  "only brokers know consumer groups: use Kafka's kafka-consumer-groups with a broker's address, or the console";
 
 const UNKNOWN_COMMAND = /^unknown command '([^']+)'/;
 const MISSING_OPTION = /^required option '(--[\w-]+)/;
@@ -27,6 +29,7 @@ const MISTYPED = 2;
 export function meant(args: readonly string[], message: string): string {
   const [, unknown] = UNKNOWN_COMMAND.exec(message) ?? [];
   const command = args[0] === unknown && unknown !== undefined ? COMMANDS[unknown] : undefined;
+  if (args[0] === unknown && (unknown === 'groups' || unknown === 'consumer-groups')) return `; ${GROUPS}`;
   if (command !== undefined) return `; use quorate ${command}`;
   if (ADDRESSES.test(message)) return '; use --bootstrap-server';
   const [, missing] = MISSING_OPTION.exec(message) ?? [];

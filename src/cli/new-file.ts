@@ -12,6 +12,9 @@ export function writeNewFile(file: string, text: string): void {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (thrown) {
+    const code = thrown instanceof Error && 'code' in thrown ? thrown.code : null;
+    if (code === 'EEXIST') throw usageError(`${file} exists already: choose another name`);
+    if (code === 'ENOENT') checkDirectory(dirname(file));
     throw usageError(`cannot write ${file}: ${messageOf(thrown)}`);
   }
 }

@@ -14,6 +14,7 @@ import { typedLines } from './typed-lines.ts';
 
 export function processIo(): CliIo {
   let signal: AbortSignal | null = null;
+  let brokers: ReturnType<CliIo['openBrokers']> | null = null;
   if (survivesHangUp()) process.on('SIGHUP', () => undefined);
   return {
     out: (text) => print(1, text),
@@ -31,6 +32,7 @@ export function processIo(): CliIo {
     pause: (ms, over) => sleep(ms, undefined, over && { signal: over, ref: false }).catch(() => undefined),
     // These load their modules only when they are called. Other commands start four times as fast without them.
     openAdmin,
+    openBrokers: () => (brokers ??= openBrokers()),
     isServing: async (question) => (await import('../client/is-serving.ts')).isServing(question),
     openLogger: async (node) =>
       (await import('../server/node/logger.ts')).createLogger({
@@ -60,6 +62,12 @@ async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions):
   const { AdminClient } = await import('../client/admin-client.ts');
   const unreachableAfterMs = Math.min(UNREACHABLE_AFTER_MS, timeoutMs);
   return AdminClient.connect({ bootstrap, timeoutMs, unreachableAfterMs, ...(tls && { tls }), ...(sasl && { sasl }) });
+}
+
+/** The thread ends with the process. */
+async function openBrokers(): ReturnType<CliIo['openBrokers']> {
+  const { BrokerThread } = await import('../server/brokers/broker-thread.ts');
+  return new BrokerThread(new Promise(() => {}));
 }
 
 /**

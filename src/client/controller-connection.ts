@@ -139,14 +139,14 @@ export class ControllerConnection {
     const { failure: why, fromController } = callFailureOf(error);
     const foreign = fromController ? null : foreignPort(this.#tls.isOn, error);
     if (foreign !== null) this.#lost(foreign, true);
-    else if (!fromController && !this.#hasStood && isSilent(this.#tls.isOn, error)) void this.#askWhy(why);
+    else if (!fromController && !this.#hasStood && isSilent(error)) void this.#askWhy(why);
     else this.#lost(why);
   }
 
   /** Only used if no connection was ever established: the owner of one that broke must be told at once. */
   async #askWhy(why: Failure): Promise<void> {
     this.#end();
-    const foreign = await silentPort(this.#address);
+    const foreign = await silentPort(this.#address, this.#tls.isOn);
     if (this.#isLeft) return;
     this.#events.lost(foreign === null ? why : failure('UNREACHABLE', foreign), foreign !== null);
   }

@@ -1,17 +1,23 @@
 /** Recognises ports that a client cannot use: of another program, with TLS if the client has plain text, or the other way round. */
 import { get } from 'node:http';
+import { connect as connectPlain } from 'node:net';
 import { connect } from 'node:tls';
 import { type ServiceError, status as Status } from '@grpc/grpc-js';
 import { type Failure, failure } from '../base/error.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
+import { answersAsBroker } from './broker-port.ts';
 
 /** Timeout for a port that accepts connections and sends nothing. Milliseconds. */
 const HANDSHAKE_MS = 1_000;
 
 const NO_GRPC =
   'what listens there does not speak gRPC: a web console, or another program? Commands go to a listener of the controller';
+
+const A_BROKER =
+  "this is a Kafka broker, but Quorate's commands go to a controller: give an address from " +
+  'controller.quorum.bootstrap.servers or controller.quorum.voters (often port 9093), or use -c server.properties';
 
 /**
  * Why connecting cannot work there with this client's settings, and what to do; null: the error does not show it.
@@ -39,24 +45,28 @@ function foundInstead(hasTls: boolean, error: ServiceError): string | null {
 }
 
 /**
- * The same for a port that accepted a plain-text connection and closed it without sending anything. A TLS port does
- * that, but web servers and others do too, so this function tries a handshake.
+ * The same for a port that accepted a connection and closed it without sending anything. Kafka's brokers do that, and
+ * for a client without TLS also TLS ports and web servers, so this function tries their protocols.
  */
-export async function silentPort(address: string): Promise<string | null> {
+export async function silentPort(address: string, hasTls: boolean): Promise<string | null> {
   const colon = address.lastIndexOf(':');
   const name = address.slice(0, colon).replace(/^\[|\]$/g, '');
   const [host] = await nameLookups.addressesOf(name).catch(() => []);
   if (host === undefined) return null;
   const port = Number(address.slice(colon + 1));
-  if (await answersTls(host, port))
-    return 'this port has TLS: name the authority of its certificate with --tls-ca, or tls.caFile in a program';
+  if (hasTls || (await answersTls(host, port))) {
+    // The request has no secret, and only an error message depends on the response.
+    if (await answersAsBroker(connect({ host, port, rejectUnauthorized: false }), HANDSHAKE_MS)) return A_BROKER;
+    return hasTls
+      ? null
+      : 'this port has TLS: name the authority of its certificate with --tls-ca, or tls.caFile in a program';
+  }
+  if (await answersAsBroker(connectPlain({ host, port }), HANDSHAKE_MS)) return A_BROKER;
   return (await answersHttp(host, port)) ? NO_GRPC : null;
 }
 
-export function isSilent(hasTls: boolean, { code, details }: ServiceError): boolean {
-  return (
-    !hasTls && code === Status.UNAVAILABLE && /Failed to connect|Connection closed before|ECONNRESET/.test(details)
-  );
+export function isSilent({ code, details }: ServiceError): boolean {
+  return code === Status.UNAVAILABLE && /Failed to connect|Connection closed before|ECONNRESET/.test(details);
 }
 
 function answersTls(host: string, port: number): Promise<boolean> {

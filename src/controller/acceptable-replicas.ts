@@ -4,20 +4,13 @@
  */
 import type { Uuid } from '../base/uuid.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
-import { DIRECTORY_LOST, DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../metadata/directory-table.ts';
+import { isDirectoryOnline } from '../metadata/directory-table.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 
 /** A broker after this unit; null: it can no longer lead. */
 export interface ChangedBroker {
   readonly brokerId: number;
   readonly registration: BrokerRegistration | null;
-}
-
-/** Whether a broker with these online directories can read and write a replica in `directory`. */
-export function isDirectoryOnline(logDirs: readonly Uuid[], directory: Uuid): boolean {
-  if (directory === DIRECTORY_UNASSIGNED || directory === DIRECTORY_MIGRATING) return true;
-  if (directory === DIRECTORY_LOST) return false;
-  return logDirs.length === 0 || logDirs.includes(directory);
 }
 
 /** Valid for one unit. Caches its results. */

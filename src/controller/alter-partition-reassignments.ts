@@ -6,9 +6,8 @@
  */
 import { type Failure, failure } from '../base/error.ts';
 import type { Uuid } from '../base/uuid.ts';
-import { MAX_REPLICAS } from '../metadata/isr-mask.ts';
+import { cancelLosesRecords, cancelProblem, moveProblem, replicasToRemove } from '../metadata/reassignment-checks.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
-import { isRestored } from '../metadata/restored-partitions.ts';
 import type { Topic } from '../metadata/topics.ts';
 import type {
   AlterPartitionReassignmentsCommand,
@@ -18,12 +17,11 @@ import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
 import { findPartition, findTopic } from './lookups.ts';
-import { replicasProblem } from './manual-assignment.ts';
 import { NewReplicas } from './new-partitions.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 import { buildPartitionChange, goalOf, type PartitionGoal } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
-import { electsUncleanly, elrEnabled, rulesFor } from './topic-settings.ts';
+import { electsUncleanly, rulesFor } from './topic-settings.ts';
 
 type Reassigned = AlterPartitionReassignmentsReply['topics'][number];
 
@@ -82,12 +80,13 @@ class Reassignment {
     const partition = findPartition(this.#decision.state, topic, index);
     if ('code' in partition) return partition;
     const name = `${topic.name}-${index}`;
-    if (isRestored(partition)) {
-      const message = `partition ${name} has had no leader since a restore; elect one first (quorate partitions explain ${name})`;
-      return failure('INVALID_REPLICA_ASSIGNMENT', message);
-    }
-    const goal = replicas === null ? this.#cancelled(name, topic, partition) : this.#begun(name, partition, replicas);
-    if ('code' in goal) return goal;
+    const { brokers } = this.#decision.state;
+    const problem =
+      replicas === null
+        ? cancelProblem(name, partition, brokers, electsUncleanly(this.#decision, topic.name))
+        : moveProblem(name, partition, replicas, brokers, this.#allowsOtherFactor);
+    if (problem !== null) return problem;
+    const goal = replicas === null ? cancelled(partition) : this.#begun(partition, replicas);
     const change = buildPartitionChange(
       partition,
       goal,
@@ -98,26 +97,10 @@ class Reassignment {
   }
 
   /** The state during the reassignment: both new and old replicas, the new ones first. */
-  #begun(name: string, partition: PartitionRecord, target: readonly number[]): PartitionGoal | Failure {
-    const problem = replicasProblem(this.#decision.state, target);
-    if (problem !== null) return failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: ${problem}`);
-    const factor = partition.replicas.length - partition.removingReplicas.length;
-    if (!this.#allowsOtherFactor && target.length !== factor) {
-      const message = `partition ${name} has ${factor} replica(s) and would get ${target.length}; allow another replication factor`;
-      return failure('INVALID_REPLICATION_FACTOR', message);
-    }
-    const { addingReplicas, isr, elr } = partition;
-    // Replicas that an earlier change was adding and this one does not want are dropped at once, unless they are in the ISR or ELR.
-    const isVoid = (broker: number): boolean =>
-      addingReplicas.includes(broker) && !isr.includes(broker) && !elr.includes(broker);
-    const removing = partition.replicas
-      .filter((broker) => !target.includes(broker) && !isVoid(broker))
-      .sort((a, b) => a - b);
+  #begun(partition: PartitionRecord, target: readonly number[]): PartitionGoal {
+    const { addingReplicas } = partition;
+    const removing = replicasToRemove(partition, target);
     const replicas = [...target, ...removing];
-    if (replicas.length > MAX_REPLICAS) {
-      const message = `partition ${name}: ${replicas.length} replicas, old and new, are more than the most, ${MAX_REPLICAS}; go there in two steps`;
-      return failure('INVALID_REPLICA_ASSIGNMENT', message);
-    }
     const isNew = (broker: number): boolean => !partition.replicas.includes(broker) || addingReplicas.includes(broker);
     return {
       ...goalOf(partition, 'ONLINE'),
@@ -131,42 +114,17 @@ class Reassignment {
   #directoryOf({ replicas, directories }: PartitionRecord, broker: number): Uuid {
     return directories[replicas.indexOf(broker)] ?? this.#newReplicas.of(broker).directory;
   }
+}
 
-  /** Without the replicas that were being added, and with those that were being removed. */
-  #cancelled(name: string, topic: Topic, partition: PartitionRecord): PartitionGoal | Failure {
-    const { addingReplicas, removingReplicas, isr, elr } = partition;
-    if (addingReplicas.length + removingReplicas.length === 0) {
-      return failure(
-        'NO_REASSIGNMENT_IN_PROGRESS',
-        `partition ${name} is not being reassigned, so nothing can be cancelled`,
-      );
-    }
-    const stays = (broker: number): boolean => !addingReplicas.includes(broker);
-    const goal: PartitionGoal = {
-      ...goalOf(partition, 'ONLINE'),
-      replicas: partition.replicas.filter(stays),
-      directories: partition.directories.filter((_, at) => stays(partition.replicas[at] ?? -1)),
-      isr: isr.filter(stays),
-      removingReplicas: [],
-      addingReplicas: [],
-    };
-    const hasHeirs = goal.isr.length > 0 || isr.length === 0 || (elrEnabled(this.#decision) && elr.some(stays));
-    if (hasHeirs) return goal;
-    // Only new replicas are in sync, so cancelling loses the records that the others do not have.
-    const refuse = (why: string): Failure =>
-      failure(
-        'INVALID_REPLICA_ASSIGNMENT',
-        `partition ${name}: only replicas that are being added are in sync, ${why}`,
-      );
-    if (!electsUncleanly(this.#decision, topic.name)) {
-      return refuse(
-        'so cancelling could lose records; let it complete, or set unclean.leader.election.enable for the topic',
-      );
-    }
-    const available = goal.replicas.some((broker, at) =>
-      this.#acceptable.accepts(broker, goal.directories[at] as Uuid),
-    );
-    if (!available) return refuse(`and none of ${goal.replicas.join(', ')} is available; start one of them first`);
-    return { ...goal, election: 'UNCLEAN' };
-  }
+/** Without the replicas that were being added, and with those that were being removed. */
+function cancelled(partition: PartitionRecord): PartitionGoal {
+  const stays = (broker: number): boolean => !partition.addingReplicas.includes(broker);
+  return {
+    ...goalOf(partition, cancelLosesRecords(partition) ? 'UNCLEAN' : 'ONLINE'),
+    replicas: partition.replicas.filter(stays),
+    directories: partition.directories.filter((_, at) => stays(partition.replicas[at] ?? -1)),
+    isr: partition.isr.filter(stays),
+    removingReplicas: [],
+    addingReplicas: [],
+  };
 }

@@ -1,8 +1,9 @@
 import { type Failure, failure } from '../base/error.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
+import { isDirectoryOnline } from '../metadata/directory-table.ts';
 import type { AssignReplicasToDirsCommand, AssignReplicasToDirsReply } from '../schema/commands/commands.ts';
-import { AcceptableReplicas, isDirectoryOnline } from './acceptable-replicas.ts';
+import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { Decision } from './context.ts';
 import { findPartition, findSender, findTopic } from './lookups.ts';

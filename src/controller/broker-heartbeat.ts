@@ -30,6 +30,7 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   const registered = new Set(command.offlineLogDirs.length === 0 ? [] : broker.logDirs);
   const lost = new Set(command.offlineLogDirs.filter((directory) => registered.has(directory)));
   const hasDirectory = broker.logDirs.length === 0 || lost.size < broker.logDirs.length;
+  session.lacksDirectory = !hasDirectory;
   const state = brokerStateOf(broker);
   if (state === 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset ??= decision.nextOffset;
   const next = nextBrokerState({

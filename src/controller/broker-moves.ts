@@ -6,8 +6,8 @@
  * transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within a unit.)
  */
 import type { BrokerRegistration } from '../metadata/brokers.ts';
+import { isDirectoryOnline } from '../metadata/directory-table.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
-import { isDirectoryOnline } from './acceptable-replicas.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import type { ControllerContext } from './context.ts';
 import type { Steps } from './outcome.ts';

@@ -28,6 +28,8 @@ export interface BrokerSession {
   metadataEndOffset: number;
   /** The broker asks to stay fenced. */
   wantFence: boolean;
+  /** Its last heartbeat reported all its log directories as offline. */
+  lacksDirectory: boolean;
   /** The broker was told to shut down, or its registration was never written. So its id can be used again before the session expires. */
   ended: boolean;
   /** The epoch that its registration replaced; null: there was none, or it was heard from since. */
@@ -131,6 +133,7 @@ function newSession(nowMs: number): BrokerSession {
     heard: false,
     metadataEndOffset: 0,
     wantFence: false,
+    lacksDirectory: false,
     ended: false,
     begunOver: null,
     shutdownEndOffset: null,

@@ -6,6 +6,7 @@
 import { maskSize } from '../metadata/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import type { Decision } from './context.ts';
+import { FailedDirectories } from './failed-directories.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 import { minInsyncReplicas, neededInSync } from './topic-settings.ts';
 
@@ -15,11 +16,12 @@ const ROW_COST = 16;
 interface Counts {
   underReplicated: number;
   underMinIsr: number;
+  readonly failed: FailedDirectories;
 }
 
 export function checkHealth(decision: Decision): Outcome {
   const { partitions } = decision.state;
-  const counts: Counts = { underReplicated: 0, underMinIsr: 0 };
+  const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories() };
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -29,6 +31,7 @@ export function checkHealth(decision: Decision): Outcome {
       offlinePartitions: partitions.leaderless,
       underReplicatedPartitions: counts.underReplicated,
       underMinIsrPartitions: counts.underMinIsr,
+      failedDirectories: counts.failed.list(),
     }),
   );
 }
@@ -46,6 +49,7 @@ function* countAndProbe(decision: Decision, counts: Counts): Steps {
 /** Rows of a topic are adjacent, so its setting is looked up once for many of them. */
 function countRows(decision: Decision, from: number, to: number, counts: Counts): void {
   const { partitions, topics, brokers } = decision.state;
+  counts.failed.addRows(decision.state, from, to);
   let topicNumber = -1;
   let minIsr = 0;
   for (let row = from; row < to; row++) {

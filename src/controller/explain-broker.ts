@@ -1,6 +1,7 @@
 /** Explains why a broker does not serve, and what to do about it. */
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { BrokerExplanation } from '../schema/commands/explanations.ts';
+import { DIRECTORY_REPAIR } from '../schema/directory-repair.ts';
 import type { Inquiry } from './context.ts';
 
 /** What ends a state, in complete sentences. */
@@ -42,6 +43,8 @@ export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing
     const why = session.fencing?.reason ?? `its session expired: no heartbeat for ${Math.round(silentMs)} ms`;
     return { why, remedy: REMEDIES.heartbeat };
   }
+  if (session.lacksDirectory)
+    return { why: 'all of its log directories are offline', remedy: sentence(DIRECTORY_REPAIR) };
   const wantedEnd = broker.registrationOffset + 1;
   if (session.metadataEndOffset < wantedEnd) {
     const missing = wantedEnd - session.metadataEndOffset;
@@ -55,7 +58,8 @@ export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing
   return { why: `${past}it has caught up and waits for its next heartbeat`, remedy: REMEDIES.heartbeat };
 }
 
-export function explainBroker(context: Inquiry, broker: BrokerRegistration): BrokerExplanation {
+/** `failedReplicas`: how many of its replicas are in failed log directories. */
+export function explainBroker(context: Inquiry, broker: BrokerRegistration, failedReplicas: number): BrokerExplanation {
   const { brokerId } = broker;
   const { partitions } = context.state;
   const [leads, inSync] = [partitions.leadsOf(brokerId), partitions.inIsrOf(brokerId)];
@@ -77,7 +81,17 @@ export function explainBroker(context: Inquiry, broker: BrokerRegistration): Bro
       remedy: REMEDIES.start,
     };
   }
-  const summary = `Broker ${brokerId} serves: it leads ${counted(leads, 'partition')}, and is in sync for ${inSync}.`;
+  const work = `it leads ${counted(leads, 'partition')}, and is in sync for ${inSync}`;
+  if (failedReplicas > 0) {
+    return {
+      brokerId,
+      state: 'unfenced',
+      summary: `Broker ${brokerId} serves only in part: ${work}.`,
+      reason: `A log directory has failed, with ${counted(failedReplicas, 'replica')} in it.`,
+      remedy: sentence(DIRECTORY_REPAIR),
+    };
+  }
+  const summary = `Broker ${brokerId} serves: ${work}.`;
   return { brokerId, state: 'unfenced', summary, reason: null, remedy: null };
 }
 

@@ -13,6 +13,7 @@ import type {
   ReplicaExplanation,
   ReplicaStanding,
 } from '../schema/commands/explanations.ts';
+import { DIRECTORY_REPAIR } from '../schema/directory-repair.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import type { Inquiry } from './context.ts';
 import { counted, fencingOf } from './explain-broker.ts';
@@ -23,6 +24,8 @@ import { canRequestLogEnds, neededInSync, rulesFor } from './topic-settings.ts';
 
 /** Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`: include the cause. */
 type WhyAway = (brokerId: number, inFull?: true) => string | null;
+
+const LOST_DIRECTORY = 'has lost the log directory of this replica';
 
 export function explainPartition(context: Inquiry, topic: Topic, row: number): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
@@ -36,7 +39,7 @@ export function explainPartition(context: Inquiry, topic: Topic, row: number): P
     if (broker.inControlledShutdown) return 'is shutting down';
     const directory = partition.directories[partition.replicas.indexOf(brokerId)];
     const isOnline = directory === undefined || rules.isAcceptable(brokerId, directory);
-    return isOnline ? null : 'has lost the log directory of this replica';
+    return isOnline ? null : LOST_DIRECTORY;
   };
   const logs = replicaLogs(context, partition, rules.isAcceptable);
   const replicas = logs.map((log) => explainReplica(context, partition, log, whyAway(log.brokerId)));
@@ -164,11 +167,14 @@ function explainState(
   const [back, away] = [true, false].map((serves) =>
     missing.filter(({ isAvailable }) => isAvailable === serves).map(({ brokerId }) => brokerId),
   ) as [number[], number[]];
+  const lost = away.filter((id) => whyAway(id) === LOST_DIRECTORY);
+  const stopped = away.filter((id) => !lost.includes(id));
   const remedies = [
     ...(back.length === 0 ? [] : [`${brokers(back)} will join the ISR once caught up.`]),
-    ...(away.length === 0
+    ...(lost.length === 0 ? [] : [repairText(lost)]),
+    ...(stopped.length === 0
       ? []
-      : [`Get ${brokers(away).toLowerCase()} to serve again, or give the partition to other brokers.`]),
+      : [`Get ${brokers(stopped).toLowerCase()} to serve again, or give the partition to other brokers.`]),
     ...(missing.length === 0 ? ['Give it more replicas, or lower min.insync.replicas.'] : []),
   ];
   const isUnderMin = isr.length < minIsr;
@@ -183,6 +189,10 @@ function explainState(
   };
 }
 
+function repairText(ids: readonly number[]): string {
+  return `For ${brokers(ids).toLowerCase()}: ${DIRECTORY_REPAIR}.`;
+}
+
 function explainOffline(
   { isr, elr, lastKnownElr }: PartitionRecord,
   whyAway: WhyAway,
@@ -193,7 +203,11 @@ function explainOffline(
   if (complete.length > 0) {
     const reason = `Only ${brokers(complete).toLowerCase()} is known to have every committed record. ${away}`;
     const several = `Of its replicas, ${brokers(complete).toLowerCase()} are known to have every committed record. ${away}`;
-    const remedy = `It gets a leader, and loses nothing, as soon as ${brokers(complete, 'or').toLowerCase()} serves again.`;
+    const lost = complete.filter((id) => whyAway(id) === LOST_DIRECTORY);
+    const remedy =
+      lost.length === complete.length
+        ? `Repair the disk of ${brokers(lost, 'or').toLowerCase()} and restart the broker, and nothing is lost. If the disk is gone, use an unclean election before you replace it.`
+        : `It gets a leader, and loses nothing, as soon as ${brokers(complete, 'or').toLowerCase()} serves again.`;
     return { reason: complete.length > 1 ? several : reason, remedy };
   }
   const reason = `No replica is known to have every committed record. ${away}`.trim();

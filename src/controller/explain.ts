@@ -6,6 +6,7 @@ import { AnswerRoom } from './answer-room.ts';
 import type { Inquiry } from './context.ts';
 import { explainBroker } from './explain-broker.ts';
 import { explainPartition } from './explain-partition.ts';
+import { FailedDirectories } from './failed-directories.ts';
 
 /** This many take a few milliseconds. */
 const MAX_EXPLAINED = 500;
@@ -19,11 +20,13 @@ export function explain(context: Inquiry, { brokerIds, partitions }: ExplainComm
   }
   const { state } = context;
   const room = new AnswerRoom(context.options.maxAnswerBytes);
+  const failed = new FailedDirectories();
+  if (brokerIds.length > 0) failed.addRows(state, 0, state.partitions.rowEnd);
   const reply: ExplainReply = {
     kind: 'Explain',
     brokers: brokerIds.map((brokerId) => {
       const broker = state.brokers.get(brokerId);
-      if (broker !== undefined) return explainBroker(context, broker);
+      if (broker !== undefined) return explainBroker(context, broker, failed.replicasOf(brokerId));
       return { ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId };
     }),
     partitions: partitions.map(({ topic: name, partition }) => {

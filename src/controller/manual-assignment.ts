@@ -1,8 +1,7 @@
 /** Checks replica lists that a user gave instead of letting the controller place replicas. */
 import { type Failure, failure } from '../base/error.ts';
-import { hasRoomForReplicas } from '../metadata/brokers.ts';
-import { MAX_REPLICAS } from '../metadata/isr-mask.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
+import { replicaListProblem } from '../metadata/reassignment-checks.ts';
 
 /** Partition ids with their replica lists, as in a request. */
 export type Assignments = readonly { readonly partition: number; readonly replicas: readonly number[] }[];
@@ -45,23 +44,10 @@ export function assignmentProblem(
 function listProblem(state: MetadataState, replicas: readonly number[], wanted: number): string | null {
   if (replicas.length > 0 && replicas.length !== wanted)
     return `${replicas.length} replica(s) where the others have ${wanted}`;
-  const problem = replicasProblem(state, replicas);
+  const problem = replicaListProblem(state.brokers, replicas);
   if (problem !== null) return problem;
   if (!replicas.some((broker) => state.brokers.isActive(broker))) {
     return `all of its brokers (${replicas.join(', ')}) are fenced or shutting down, so none could lead`;
-  }
-  return null;
-}
-
-/** Why a partition cannot have these replicas, as text, whether or not one of them could lead now. */
-export function replicasProblem(state: MetadataState, replicas: readonly number[]): string | null {
-  if (replicas.length === 0) return 'the replica list is empty';
-  if (replicas.length > MAX_REPLICAS) return `${replicas.length} replicas are more than the most, ${MAX_REPLICAS}`;
-  for (const [index, broker] of replicas.entries()) {
-    const registration = state.brokers.get(broker);
-    if (registration === undefined) return `broker ${broker} is not registered`;
-    if (!hasRoomForReplicas(registration)) return `all log directories of broker ${broker} are cordoned`;
-    if (replicas.indexOf(broker) !== index) return `broker ${broker} is named twice`;
   }
   return null;
 }

@@ -16,7 +16,10 @@ export interface BrokerRegistration extends Omit<RegisterBrokerRecord, 'kind'> {
 }
 
 /** Whether the broker's directories allow new replicas. */
-export function hasRoomForReplicas({ logDirs, cordonedLogDirs }: BrokerRegistration): boolean {
+export function hasRoomForReplicas({
+  logDirs,
+  cordonedLogDirs,
+}: Pick<BrokerRegistration, 'logDirs' | 'cordonedLogDirs'>): boolean {
   return logDirs.length === 0 || logDirs.some((directory) => !cordonedLogDirs.includes(directory));
 }
 

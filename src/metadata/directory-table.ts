@@ -10,6 +10,13 @@ export const DIRECTORY_MIGRATING: Uuid = ZERO_UUID;
 export const DIRECTORY_UNASSIGNED: Uuid = ONE_UUID;
 export const DIRECTORY_LOST: Uuid = TWO_UUID;
 
+/** Whether a broker with these online directories can read and write a replica in `directory`. */
+export function isDirectoryOnline(logDirs: readonly Uuid[], directory: Uuid): boolean {
+  if (directory === DIRECTORY_UNASSIGNED || directory === DIRECTORY_MIGRATING) return true;
+  if (directory === DIRECTORY_LOST) return false;
+  return logDirs.length === 0 || logDirs.includes(directory);
+}
+
 export class DirectoryTable {
   readonly #ids: Uuid[] = [];
   readonly #indexes = new Map<Uuid, number>();

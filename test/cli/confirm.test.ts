@@ -19,6 +19,7 @@ const cluster = (): FakeAdmin =>
       topics: topics.map((topic) => ({ name: 'name' in topic ? topic.name : null, topicId: null, failure: null })),
     }),
     DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [LIVING_BROKER] }),
+    DescribeTopics: () => ({ kind: 'DescribeTopics', topics: [] }),
     UnregisterBroker: () => ({ kind: 'UnregisterBroker' }),
   });
 
@@ -50,9 +51,9 @@ test('brokers unregister: one that lives, at a terminal: what it means is said, 
   const admin = cluster();
   const openAdmin = async () => admin;
   const { err, exitCode } = await run(['brokers', 'unregister', '--id', '101', ...ON], { openAdmin, answers: 'n' });
-  expect(err).toMatch(/^broker 101 is active and leads \d+ partitions/);
+  expect(err).toMatch(/^broker 101 is active and leads \d+ partitions/m);
   expect(exitCode).not.toBe(0);
-  expect(admin.asked.map(({ kind }) => kind)).toEqual(['DescribeBrokers']);
+  expect(admin.asked.map(({ kind }) => kind)).toEqual(['DescribeTopics', 'DescribeBrokers']);
 });
 
 /** Runs a command, and counts the changes that reach the cluster. */

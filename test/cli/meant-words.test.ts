@@ -7,6 +7,7 @@ import { run } from './run-in-process.ts';
 test.each([
   ['status', 'use quorate cluster health'],
   ['controllers list', 'use quorate quorum describe --replication'],
+  ['groups list', "; only brokers know consumer groups: use Kafka's kafka-consumer-groups"],
   ['topics create orders', 'use --topic orders'],
   ['topics list --bootstrap c:1', 'use --bootstrap-server'],
   ['topics create --topik orders', 'write --topic instead of --topik'],

@@ -16,6 +16,7 @@ export interface Outcome {
 
 export interface Surroundings {
   readonly openAdmin?: (options: OpenAdminOptions) => Promise<Admin>;
+  readonly openBrokers?: CliIo['openBrokers'];
   readonly isServing?: (question: ServingQuestion) => Promise<boolean>;
   readonly startController?: (config: NodeConfig) => Promise<RunningController>;
   readonly interrupted?: AbortSignal;
@@ -65,6 +66,7 @@ export async function run(args: readonly string[], surroundings: Surroundings = 
     pause: async (_ms, over) =>
       over === undefined || surroundings.isSlow ? surroundings.onPause?.() : new Promise(() => {}),
     openAdmin: surroundings.openAdmin ?? (() => Promise.reject(new Error('no cluster in this test'))),
+    openBrokers: surroundings.openBrokers ?? (() => Promise.reject(new Error('no brokers in this test'))),
     isServing: surroundings.isServing ?? (() => Promise.reject(new Error('no controller in this test'))),
     openLogger: async (node) => createLogger({ level: 'info', nodeId: node.nodeId, destination: lines, pretty: false }),
     onParent: () => undefined,

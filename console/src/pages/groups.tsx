@@ -81,7 +81,8 @@ function OneGroup({ id }: { readonly id: string }): JSX.Element {
       {({ group, members, partitions }) => (
         <>
           <p class="lead">
-            {group.state}, {counted(group.members, 'member')}
+            {group.state}
+            {group.members !== null && `, ${counted(group.members, 'member')}`}
             {group.lag !== null && `, ${counted(group.lag, 'message')} behind`}
           </p>
           {members.length > 0 && (

@@ -64,7 +64,11 @@ function Processes({ lab, leaderId }: { readonly lab: Lab; readonly leaderId: nu
         {lab.processes.map((process) => (
           <li key={process.name} class={process.state}>
             {process.kind === 'controller' ? (
-              <Controller id={process.id} leads={process.id === leaderId} isAway={process.state !== 'running'} />
+              <Controller
+                id={process.id}
+                leads={process.id === leaderId}
+                isAway={process.state === 'paused' || process.state === 'ended'}
+              />
             ) : (
               <Broker id={process.id} />
             )}
@@ -92,12 +96,14 @@ function Processes({ lab, leaderId }: { readonly lab: Lab; readonly leaderId: nu
 
 function stateOf({ state, isCutOff, ended, pid }: LabProcess): string {
   if (state === 'ended') return ended ?? 'ended';
+  if (state === 'external') return 'runs, started outside the lab';
   const text = state === 'paused' ? 'paused' : `runs, pid ${pid}`;
   return isCutOff ? `${text}, cut off` : text;
 }
 
 function actionsOf({ state, kind, isCutOff }: LabProcess): readonly (readonly [LabRequest['action'], string])[] {
   if (state === 'ended') return [['start', 'start']];
+  if (state === 'external') return [];
   const link = isCutOff ? (['reconnect', 'reconnect'] as const) : (['cut-off', 'cut off'] as const);
   return [
     state === 'paused' ? ['continue', 'continue'] : ['pause', 'pause'],

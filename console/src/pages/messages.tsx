@@ -6,7 +6,7 @@ import { Time } from '../look/bits.tsx';
 import { count, counted, size } from '../words/amounts.ts';
 
 export function Messages({ page }: { readonly page: MessagePage }): JSX.Element {
-  const { start, end, items } = page;
+  const { start, end, stableEnd, from, before, items } = page;
   return (
     <>
       <p class="pager">
@@ -15,39 +15,45 @@ export function Messages({ page }: { readonly page: MessagePage }): JSX.Element 
         </span>
         <Turning page={page} />
       </p>
+      {stableEnd < end && (
+        <p>
+          A transaction is open since offset {count(stableEnd)}. Until it ends, consumers with{' '}
+          <code>read_committed</code> stop there, and later messages may still be aborted.
+        </p>
+      )}
+      {items.length === 0 && from < before && (
+        <p class="none">
+          Offsets {count(from)} to {count(before - 1)} have no messages, because of aborted transactions or compaction.
+        </p>
+      )}
       <ol class="messages">
         {items.map((message) => (
-          <OneMessage key={message.offset} message={message} />
+          <OneMessage key={message.offset} message={message} isPending={message.offset >= stableEnd} />
         ))}
       </ol>
     </>
   );
 }
 
-function Turning({ page: { start, end, items } }: { readonly page: MessagePage }): JSX.Element {
-  const oldest = items.at(-1)?.offset ?? start;
-  const newest = items[0]?.offset ?? end - 1;
+function Turning({ page: { start, end, from, before } }: { readonly page: MessagePage }): JSX.Element {
   return (
     <span class="actions">
-      <button type="button" disabled={newest >= end - 1} onClick={() => setQuery({ before: null }, 'new entry')}>
+      <button type="button" disabled={before >= end} onClick={() => setQuery({ before: null }, 'new entry')}>
         newest
       </button>
-      <button
-        type="button"
-        disabled={oldest <= start}
-        onClick={() => setQuery({ before: String(oldest) }, 'new entry')}
-      >
+      <button type="button" disabled={from <= start} onClick={() => setQuery({ before: String(from) }, 'new entry')}>
         older →
       </button>
     </span>
   );
 }
 
-function OneMessage({ message: { offset, wallMs, key, value, headers } }: { readonly message: Message }): JSX.Element {
+function OneMessage(props: { readonly message: Message; readonly isPending: boolean }): JSX.Element {
+  const { offset, wallMs, key, value, headers } = props.message;
   return (
     <li>
       <p class="when">
-        <b>{count(offset)}</b> <Time at={wallMs} />
+        <b>{count(offset)}</b> <Time at={wallMs} /> {props.isPending && <span class="label">pending</span>}
       </p>
       <div>
         {key !== null && (

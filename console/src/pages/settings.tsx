@@ -4,6 +4,7 @@ import type { Setting, SettingList } from '../../../src/server/console/api.ts';
 import { useAnswer } from '../live/answers.ts';
 import { CommandLine, Failure } from '../look/bits.tsx';
 import { type Column, Table } from '../look/table.tsx';
+import { sentence } from '../words/verdict.ts';
 import { SetSetting } from './admin-changes.tsx';
 
 export interface SettingsProps {
@@ -21,14 +22,24 @@ const COLUMNS: readonly Column<Setting>[] = [
       </>
     ),
   },
-  {
-    head: 'Value',
-    look: 'topic',
-    cell: ({ value, isSecret }) =>
-      isSecret ? 'hidden' : value === null || value === '' ? 'none' : <code>{value}</code>,
-  },
-  { head: 'Set by', isLabelled: true, cell: ({ source }) => source },
+  { head: 'Value', look: 'topic', cell: (setting) => <Value setting={setting} /> },
+  { head: 'Set by', isLabelled: true, cell: ({ source, isAssumed }) => (isAssumed ? 'not known' : source) },
 ];
+
+function Value({ setting }: { readonly setting: Setting }): JSX.Element {
+  const { value, isSecret, isAssumed, difference } = setting;
+  if (isSecret) return <>hidden</>;
+  const text = value === null || value === '' ? 'none' : <code>{value}</code>;
+  if (!isAssumed && difference === null) return <>{text}</>;
+  return (
+    <>
+      {isAssumed ? 'not known' : 'differs'}
+      <span class="reason">
+        {difference === null ? <>{text} unless a broker's file sets it</> : sentence(difference)}
+      </span>
+    </>
+  );
+}
 
 export function AllSettings({ resourceType, resourceName }: SettingsProps): JSX.Element {
   const folder = resourceType === 'TOPIC' ? 'topics' : 'brokers';
@@ -38,6 +49,7 @@ export function AllSettings({ resourceType, resourceName }: SettingsProps): JSX.
   return (
     <>
       <Failure failure={failure} />
+      {data.problem !== null && <p class="failure">{sentence(data.problem)}</p>}
       <div class="filters">
         <SetSetting resourceType={resourceType} resourceName={resourceName} settings={data.items} />
       </div>

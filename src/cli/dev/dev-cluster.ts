@@ -47,8 +47,8 @@ export class DevCluster {
     const { config, configFile, brokers } = this.#options.layout;
     for (const { id } of config.controllers) {
       const args = [CLI_FILE, 'controller', '-c', configFile, '--node-id', String(id)];
-      const http = ['--http', `127.0.0.1:${this.#options.httpPorts.get(id)}`];
-      this.#add('controller', id, [...args, ...http, '--exit-with-parent']);
+      const port = this.#options.httpPorts.get(id) ?? 0;
+      this.#add('controller', { id, port }, [...args, '--http', `127.0.0.1:${port}`, '--exit-with-parent']);
     }
     await this.#until('no active controller answers', async (admin) => Boolean(await admin.describeQuorum()));
     if (this.#options.classPath === null && brokers.length > 0 && !existsSync(BROKER_FILE)) {
@@ -79,10 +79,10 @@ export class DevCluster {
 
   #addBroker(broker: DevBroker): void {
     const { classPath, layout, io } = this.#options;
-    if (classPath === null) this.#add('broker', broker.id, this.#brokerArgs(broker));
+    if (classPath === null) this.#add('broker', broker, this.#brokerArgs(broker));
     else {
       const file = writeKafkaBroker(layout, broker, io.random);
-      this.#add('broker', broker.id, kafkaBrokerCommand(classPath, file), true);
+      this.#add('broker', broker, kafkaBrokerCommand(classPath, file), true);
     }
   }
 
@@ -95,13 +95,19 @@ export class DevCluster {
     ];
   }
 
-  #add(kind: 'controller' | 'broker', id: number, args: readonly string[], foreign = false): void {
+  #add(
+    kind: 'controller' | 'broker',
+    { id, port }: Pick<DevBroker, 'id' | 'port'>,
+    args: readonly string[],
+    foreign = false,
+  ): void {
     const { io, layout, isVerbose } = this.#options;
     const name = `${kind}-${id}`;
     const process = new DevProcess({
       name,
       kind,
       id,
+      port,
       args,
       foreign,
       logFile: layout.logFile(name),

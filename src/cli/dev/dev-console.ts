@@ -78,7 +78,7 @@ class Gateway {
       body: JSON.stringify(body),
     };
     for (const id of this.#inOrder()) {
-      const patienceMs = path.startsWith('/api/kafka/') ? BROKERS_PATIENCE_MS : ANSWER_PATIENCE_MS;
+      const patienceMs = /^\/api\/(kafka|settings)\//.test(path) ? BROKERS_PATIENCE_MS : ANSWER_PATIENCE_MS;
       const answer = await this.#ask(id, path, method === 'GET' ? {} : change, patienceMs);
       if (answer === null) {
         // The controller may have made the change, so do not send it to another one.
@@ -142,7 +142,9 @@ class Gateway {
   /** Controllers that can answer. A disconnected one has old data, so it is used only if there is no other. */
   #inOrder(): readonly number[] {
     const all = this.#cluster.processes.map(({ status }) => status);
-    const running = all.filter(({ kind, state }) => kind === 'controller' && state === 'running');
+    const running = all.filter(
+      ({ kind, state }) => kind === 'controller' && (state === 'running' || state === 'external'),
+    );
     const reached = running.filter(({ isCutOff }) => !isCutOff);
     return (reached.length > 0 ? reached : running)
       .map(({ id }) => id)

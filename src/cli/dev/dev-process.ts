@@ -1,17 +1,22 @@
 /** One process of `quorate dev`. It can be paused, disconnected, stopped and started again. */
 
+import { connect } from 'node:net';
 import type { LabProcess } from '../../server/console/api.ts';
 import { usageError } from '../errors.ts';
 import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
 import { DevChild, type DevChildOptions } from './dev-child.ts';
 
 export const STOP_PATIENCE_MS = 15_000;
+/** How often the port of a process that has ended is checked. */
+const PROBE_INTERVAL_MS = 500;
 
 interface DevProcessOptions extends Omit<DevChildOptions, 'onEnd'> {
   /** Such as `controller-1` or `broker-101`. */
   readonly name: string;
   readonly kind: 'controller' | 'broker';
   readonly id: number;
+  /** A port of 127.0.0.1 on which it listens. */
+  readonly port: number;
   /** Called when the process ended unexpectedly. */
   readonly onLost: (how: string) => void;
 }
@@ -25,6 +30,9 @@ export class DevProcess {
   #isPaused = false;
   #isCutOff = false;
   #isWanted = true;
+  /** The child has ended, and another process listens on its port: somebody has started it by hand. */
+  #isExternal = false;
+  #probeTimer: NodeJS.Timeout | undefined;
 
   /** Starts the process. */
   constructor(options: DevProcessOptions) {
@@ -35,6 +43,7 @@ export class DevProcess {
 
   get status(): LabProcess {
     const { name, kind, id } = this.#options;
+    if (this.#isExternal) return { name, kind, id, pid: null, isCutOff: false, ended: null, state: 'external' };
     const ended = this.#ended;
     const pid = ended === null ? (this.#child.pid ?? null) : null;
     const state = ended !== null ? 'ended' : this.#isPaused ? 'paused' : 'running';
@@ -42,7 +51,8 @@ export class DevProcess {
   }
 
   start(): void {
-    if (this.#ended === null) throw usageError(`${this.name} runs already`);
+    if (this.#ended === null || this.#isExternal) throw usageError(`${this.name} runs already`);
+    clearInterval(this.#probeTimer);
     this.#ended = null;
     this.#isWanted = true;
     this.#child = this.#spawn();
@@ -69,14 +79,27 @@ export class DevProcess {
 
   /** Stops the process normally. Returns false if it did not stop in time and was killed. */
   async stop(): Promise<boolean> {
-    if (this.#ended !== null) return true;
+    if (this.#ended !== null) {
+      clearInterval(this.#probeTimer);
+      return true;
+    }
     this.#isWanted = false;
     // A paused process does not react to signals.
     if (this.#isPaused) this.pause(false);
     return this.#child.stop(STOP_PATIENCE_MS);
   }
 
+  #probePort(): void {
+    const socket = connect({ host: '127.0.0.1', port: this.#options.port }).unref();
+    const note = (isOpen: boolean): void => {
+      socket.destroy();
+      this.#isExternal = isOpen && this.#ended !== null;
+    };
+    socket.once('connect', () => note(true)).on('error', () => note(false));
+  }
+
   #running(): DevChild {
+    if (this.#isExternal) throw usageError(`${this.name} was started outside the lab: stop it there`);
     if (this.#ended !== null) throw usageError(`${this.name} does not run: start it first`);
     return this.#child;
   }
@@ -88,6 +111,7 @@ export class DevProcess {
         this.#ended = how;
         this.#isPaused = false;
         this.#isCutOff = false;
+        this.#probeTimer = setInterval(() => this.#probePort(), PROBE_INTERVAL_MS).unref();
         if (this.#isWanted) this.#options.onLost(how);
       },
     });

@@ -5,24 +5,39 @@ import { endpointText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { execute } from '../cluster-access.ts';
+import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
-import { idNumber, option } from '../options.ts';
+import { usageError } from '../errors.ts';
+import { argument, idNumber, option, outputFormat } from '../options.ts';
 import { textTable } from '../text-table.ts';
-import { BROKER, explainBroker } from '../topics/explain-commands.ts';
+import { explainBroker } from '../topics/explain-commands.ts';
+import { hostedLines, hostedReplicas } from './hosted-replicas.ts';
 
-const ID = option('--id <id>', "the broker's id", idNumber).makeOptionMandatory();
-const DESCRIBE = [CONSISTENCY, ID] as const;
-const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change nothing')] as const;
+const ID = option('--id <id>', 'the same as the argument', idNumber);
+const ID_ARGUMENT = argument('[id]', "the broker's id").argParser(idNumber);
+const DESCRIBE = [CONSISTENCY, ID, ID_ARGUMENT] as const;
+const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change nothing'), ID_ARGUMENT] as const;
 
 export const BROKERS_COMMANDS = group(
   command('list', 'list the registered brokers', [CONSISTENCY], list),
   command('describe', 'show all about a broker, and why it is fenced', DESCRIBE, describe),
-  command('explain', 'explain why a broker is fenced, and how to fix it', BROKER, explainBroker),
+  command(
+    'explain',
+    'explain why a broker is fenced or lacks a disk, and how to fix it',
+    DESCRIBE,
+    (context, options, id) => explainBroker(context, options, chosenId(options, id)),
+  ),
   command('unregister', 'remove a broker that will not come back', UNREGISTER, unregister),
 );
+
+function chosenId(options: OptionsOf<[typeof ID]>, given: number | undefined): number {
+  const id = given ?? options.id;
+  if (id === undefined) throw usageError("give the broker's id; quorate brokers list shows them");
+  if (id !== (options.id ?? id)) throw usageError(`give one broker, not ${id} and --id ${options.id}`);
+  return id;
+}
 
 async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const brokers = await describedBrokers(io, options, null);
@@ -40,10 +55,14 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
   );
 }
 
-async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
-  const [broker] = await describedBrokers(io, options, [options.id]);
-  if (broker === undefined)
-    throw new QuorateError('BROKER_ID_NOT_REGISTERED', `Broker ${options.id} is not registered.`);
+async function describe(
+  { io, print }: CliContext,
+  options: OptionsOf<typeof DESCRIBE>,
+  given: number | undefined,
+): Promise<void> {
+  const id = chosenId(options, given);
+  const [broker] = await describedBrokers(io, options, [id]);
+  if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `Broker ${id} is not registered.`);
   print(brokerData(broker), () => [
     `Id:             ${broker.brokerId}`,
     `Epoch:          ${broker.brokerEpoch}`,
@@ -61,21 +80,34 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
   ]);
 }
 
-async function unregister({ io, print }: CliContext, options: OptionsOf<typeof UNREGISTER>): Promise<void> {
+async function unregister(
+  { io, print }: CliContext,
+  options: OptionsOf<typeof UNREGISTER>,
+  given: number | undefined,
+): Promise<void> {
+  const id = chosenId(options, given);
+  const hosted = await withAdmin(io, options, (admin) => hostedReplicas(admin, id));
+  const data = { id, ...(typeof hosted === 'string' ? { replicas: null, lastInSync: null } : hosted) };
+  const warnings = hostedLines(id, hosted);
+  const warn = (): void => {
+    // With JSON they are in the result, and scripts parse standard error.
+    if (outputFormat(options) !== 'json') for (const line of warnings) io.err(`warning: ${line}\n`);
+  };
   if (options.dryRun === true || options.yes !== true) {
-    const [broker] = await describedBrokers(io, options, [options.id]);
+    const [broker] = await describedBrokers(io, options, [id]);
     const lives = broker?.fenced === false;
     const what = lives
-      ? `broker ${options.id} is active and leads ${broker.leaderCount} partitions: it will stop serving them until its process is restarted`
-      : `broker ${options.id} is fenced`;
+      ? `broker ${id} is active and leads ${broker.leaderCount} partitions: it will stop serving them until its process is restarted`
+      : `broker ${id} is fenced`;
     if (options.dryRun === true) {
-      print({ id: options.id, lives, dryRun: true }, () => [what]);
+      print({ ...data, lives, dryRun: true }, () => [what, ...warnings]);
       return;
     }
+    warn();
     await confirm(io, options, lives ? what : `${what}, and will be unregistered`, !lives);
-  }
-  await execute(io, options, { kind: 'UnregisterBroker', brokerId: options.id });
-  print({ id: options.id }, () => [`Broker ${options.id} is no longer registered.`]);
+  } else warn();
+  await execute(io, options, { kind: 'UnregisterBroker', brokerId: id });
+  print(data, () => [`Broker ${id} is no longer registered.`]);
 }
 
 async function describedBrokers(

@@ -5,12 +5,14 @@ import { isSecretSetting } from '../../base/secret-settings.ts';
 import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
 import type { Question } from '../../schema/commands/question.ts';
 import type { Admin } from '../admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { CONSISTENCY, questionOf, tellReadFrom } from '../consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
+import { withBrokerValues } from './broker-values.ts';
 import { readSettings } from './setting-list.ts';
 
 /** Entity types by the names that Kafka's tool uses. `source` is that of values that were set for one entity. */
@@ -50,6 +52,7 @@ const DESCRIBE = [
   CONSISTENCY,
   option('--all', 'show all settings, not only those that were changed'),
   option('--documentation', 'explain each setting and its allowed values'),
+  BROKER_COMMAND_CONFIG,
 ] as const;
 
 export const CONFIGS_COMMANDS = group(
@@ -109,7 +112,7 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
 async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   const { type, name } = entityOf(options);
   const documented = options.documentation === true ? ({ includeDocumentation: true } as const) : {};
-  const described = await withAdmin(io, options, async (admin) => {
+  const shown = await withAdmin(io, options, async (admin) => {
     const names = name === null ? await namesOf(admin, type, questionOf(options)) : [name];
     const found: DescribeConfigsReply['resources'][number][] = [];
     for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
@@ -120,14 +123,12 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
       if (from === 0) tellReadFrom(io, options, reply);
       found.push(...reply.resources);
     }
-    return found;
-  });
-  const shown = described.map(({ result, ...resource }) => {
-    const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
-    return {
-      ...resource,
-      configs: succeeded(result).configs.filter(({ source }) => options.all === true || source === own),
-    };
+    const described = found.map(({ result, ...resource }) => ({ ...resource, configs: succeeded(result).configs }));
+    if (options.all === true) return withBrokerValues(io, admin, options, described);
+    return described.map(({ configs, ...resource }) => {
+      const own = resource.resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : ENTITY_TYPES[type].source;
+      return { ...resource, configs: configs.filter(({ source }) => source === own) };
+    });
   });
   const kind = options.all === true ? 'All' : 'Dynamic';
   print(shown, () =>

@@ -11,6 +11,7 @@ import type {
   PartitionExplanation,
 } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
@@ -19,7 +20,7 @@ import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
-import { BROKER_COMMAND_CONFIG, hasBrokerLogin, withLogEnds } from './log-ends.ts';
+import { hasBrokerLogin, withLogEnds } from './log-ends.ts';
 import { readPartitions } from './reassignment-file.ts';
 
 const TYPES = ['preferred', 'unclean'] as const;

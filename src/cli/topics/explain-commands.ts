@@ -3,17 +3,24 @@ import { failure, succeeded } from '../../base/error.ts';
 import { logEndText } from '../../metadata/log-end.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { ReplicaExplanation } from '../../schema/commands/explanations.ts';
+import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
 import { ask, askOn, CONSISTENCY, type ReadOptions } from '../consistency.ts';
 import { usageError } from '../errors.ts';
-import { argument, idNumber } from '../options.ts';
+import { argument, idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
-import { BROKER_COMMAND_CONFIG, withLogEnds } from './log-ends.ts';
+import type { TopicPartition } from './described-partitions.ts';
+import { withLogEnds } from './log-ends.ts';
 
-export const BROKER = [CONSISTENCY, argument('<id>', "the broker's id").argParser(idNumber)] as const;
-export const PARTITION = [CONSISTENCY, BROKER_COMMAND_CONFIG, argument('<topic-partition>', 'such as t-0')] as const;
+export const PARTITION = [
+  CONSISTENCY,
+  BROKER_COMMAND_CONFIG,
+  option('--topic <name>', 'with --partition: instead of the argument'),
+  option('--partition <n>', 'the number of the partition', idNumber),
+  argument('[topic-partition]', 'such as t-0'),
+] as const;
 
 export async function explainBroker({ io, print }: CliContext, options: ReadOptions, id: number): Promise<void> {
   const { brokers } = await ask(io, options, { kind: 'Explain', brokerIds: [id], partitions: [] });
@@ -25,12 +32,9 @@ export async function explainBroker({ io, print }: CliContext, options: ReadOpti
 export async function explainPartition(
   { io, print }: CliContext,
   options: OptionsOf<typeof PARTITION>,
-  name: string,
+  name: string | undefined,
 ): Promise<void> {
-  const [, topic, number] = /^(.+)-(\d{1,10})$/.exec(name) ?? [];
-  if (topic === undefined)
-    throw usageError(`'${name}' is not a partition: write the topic, '-' and a number, such as t-0`);
-  const asked = [{ topic, partition: Number(number) }];
+  const asked = [chosenPartition(options, name)];
   const partition = await withAdmin(io, options, async (admin) => {
     const { partitions } = await askOn(io, admin, options, { kind: 'Explain', brokerIds: [], partitions: asked });
     const explained = succeeded(partitions[0] ?? NOTHING);
@@ -51,6 +55,16 @@ export async function explainPartition(
     `Preferred election:  ${partition.preferredElection.words}`,
     `Unclean election:    ${partition.uncleanElection.words}`,
   ]);
+}
+
+function chosenPartition({ topic, partition }: OptionsOf<typeof PARTITION>, name: string | undefined): TopicPartition {
+  if (name === undefined && topic !== undefined && partition !== undefined) return { topic, partition };
+  if (name === undefined || topic !== undefined || partition !== undefined)
+    throw usageError('name one partition: either as t-0, or with --topic t --partition 0');
+  const [, named, number] = /^(.+)-(\d{1,10})$/.exec(name) ?? [];
+  if (named === undefined)
+    throw usageError(`'${name}' is not a partition: write the topic, '-' and a number, such as t-0`);
+  return { topic: named, partition: Number(number) };
 }
 
 const NOTHING = failure('UNKNOWN_SERVER_ERROR', 'the answer explains nothing');

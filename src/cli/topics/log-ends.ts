@@ -5,15 +5,11 @@ import { brokerKindOf } from '../../metadata/brokers.ts';
 import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/log-end.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
+import type { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import { option } from '../options.ts';
 import { nameOf } from './described-partitions.ts';
 
-export const BROKER_COMMAND_CONFIG = option(
-  '--broker-command-config <file>',
-  'like --command-config, but only to ask the brokers for their log ends',
-);
 type Options = OptionsOf<[typeof BROKER_COMMAND_CONFIG]>;
 
 type Described = Pick<PartitionDescription, 'leaderEpoch' | 'removingReplicas'>;
@@ -34,9 +30,8 @@ export async function withLogEnds(
   const lacks = (one: PartitionExplanation, id?: number): boolean =>
     one.replicas.some(({ brokerId, isAvailable, logEnd }) => isAvailable && !logEnd && brokerId === (id ?? brokerId));
   if (file === undefined || !explained.some((one) => lacks(one))) return explained;
-  const [{ readKafkaClient }, { BrokerThread }, { loginWith }, { requestLogEnds }] = await Promise.all([
+  const [{ readKafkaClient }, { loginWith }, { requestLogEnds }] = await Promise.all([
     import('../../config/kafka-client.ts'),
-    import('../../server/brokers/broker-thread.ts'),
     import('../../server/brokers/choose-login.ts'),
     import('../../server/brokers/request-log-ends.ts'),
   ]);
@@ -51,8 +46,7 @@ export async function withLogEnds(
       .map((partition) => [nameOf(partition), partition]),
   );
   const found = new Map<string, LogEnd>();
-  const finished = new AbortController();
-  const thread = new BrokerThread(new Promise((resolve) => finished.signal.addEventListener('abort', resolve)));
+  const thread = await io.openBrokers();
   for (const broker of brokers) {
     if ('code' in broker || brokerKindOf(broker) !== 'kafka') continue;
     const { brokerId } = broker;
@@ -72,7 +66,6 @@ export async function withLogEnds(
     }
     for (const reason of reasons) io.err(`note: broker ${brokerId} has not reported its log ends: ${reason}\n`);
   }
-  finished.abort();
   return explained.map((one) => completed(one, described.get(nameOf(one)), (id) => found.get(`${nameOf(one)}/${id}`)));
 }
 

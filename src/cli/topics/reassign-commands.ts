@@ -2,6 +2,7 @@
 
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
+import { hasRoomForReplicas } from '../../metadata/brokers.ts';
 import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -23,6 +24,7 @@ import {
   reassign,
   type TopicPartition,
 } from './described-partitions.ts';
+import { checkCancellations } from './reassign-checks.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
@@ -32,7 +34,7 @@ import { matchingTopics } from './topic-names.ts';
 const GENERATE = [
   option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}'),
   option('--topic <name>', 'topics that match this name or regular expression, instead of a file'),
-  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones)'),
+  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones that are not cordoned)'),
   option('--disable-rack-aware', 'ignore racks'),
   option('--save <file>', 'save the plan to a new file, for execute'),
 ] as const;
@@ -65,7 +67,7 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
   const { now, brokers } = await withAdmin(io, options, async (admin) => {
     const names = listed ?? (await matchingTopics(admin, topic ?? ''));
     const partitions = [...(await describedPartitions(admin, names)).values()].sort(byName);
-    return { now: partitions, brokers: await brokersFor(admin, options) };
+    return { now: partitions, brokers: await brokersFor(io, admin, options) };
   });
   const current = now.map((partition) => ({ ...partition, replicas: comingReplicas(partition) }));
   const proposed = planReassignment(current, brokers);
@@ -88,13 +90,19 @@ function summary(differences: readonly Difference[], partitions: number): string
   return `note: ${differences.length === 0 ? 'no partition changes' : `${changed}, ${copies} replica(s) will be copied`}`;
 }
 
-/** The brokers in --broker-list, or else all active brokers. */
-async function brokersFor(admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
+/** The brokers in --broker-list, or else all active brokers that take replicas. */
+async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
   const ids = options.brokerList === undefined ? null : parseBrokerList(options.brokerList);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: ids });
   const places = brokers.map(succeeded).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
     if (ids === null && (fenced || inControlledShutdown)) return [];
+    if (!hasRoomForReplicas(broker)) {
+      const what = `all log directories of broker ${brokerId} are cordoned`;
+      if (ids !== null) throw usageError(`${what}: leave it out of --broker-list`);
+      io.err(`note: ${what}, so the plan does not use it\n`);
+      return [];
+    }
     return [{ brokerId, rack: options.disableRackAware === true ? null : broker.rack }];
   });
   if (places.length === 0) throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active; start one');
@@ -121,9 +129,13 @@ async function cancel(context: CliContext, options: CancelOptions): Promise<void
       copiedTo: [],
       removedFrom: addingReplicas,
     }));
+    const problems = await checkCancellations(io, admin, moves);
     if (options.dryRun === true) {
-      const data = differences.map(({ topic, partition, to }) => ({ topic, partition, replicas: to, dryRun: true }));
-      print(data, () => differenceTable(differences));
+      const possible = differences.filter((one) => !problems.has(nameOf(one)));
+      const data = possible.map(({ topic, partition, to }) => ({ topic, partition, replicas: to, dryRun: true }));
+      print(data, () => (possible.length === 0 ? [] : differenceTable(possible)));
+      for (const [name, { message }] of problems) io.err(`${name}: ${message}\n`);
+      if (problems.size > 0) context.exitWith(EXIT_CODES.failed);
       return;
     }
     await confirm(io, options, `${moves.length} partition(s) keep their old brokers: ${moves.map(nameOf).join(', ')}`);

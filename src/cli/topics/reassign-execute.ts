@@ -4,7 +4,9 @@ import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
 import type { Admin } from '../admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -19,6 +21,7 @@ import {
   nameOf,
   reassign,
 } from './described-partitions.ts';
+import { checkMoves } from './reassign-checks.ts';
 import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
 export const EXECUTE = [
@@ -27,6 +30,7 @@ export const EXECUTE = [
   option('--additional', 'allow it while other partitions are being moved'),
   option('--disallow-replication-factor-change', 'reject plans that change the number of replicas'),
   option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)'),
+  BROKER_COMMAND_CONFIG,
   option('--dry-run', 'show what would change, change nothing'),
 ] as const;
 type ExecuteOptions = OptionsOf<typeof EXECUTE>;
@@ -36,7 +40,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
   const wanted = readReassignment(io, file);
   const dryRun = options.dryRun === true;
   await withAdmin(io, options, async (admin) => {
-    const differences = await differencesOf(admin, wanted, options);
+    const differences = await differencesOf(io, admin, wanted, options);
     const lines = differenceTable(differences);
     const data = differences.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
     if (differences.length === 0 || dryRun) {
@@ -65,8 +69,9 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
   });
 }
 
-/** Throws if the plan cannot be carried out. These checks do not depend on the controller. */
+/** Throws if the plan cannot be carried out. */
 async function differencesOf(
+  io: CliIo,
   admin: Admin,
   wanted: readonly PartitionReplicas[],
   options: ExecuteOptions,
@@ -78,27 +83,16 @@ async function differencesOf(
   }
   const topics = wanted.map(({ topic }) => topic);
   const now = await describedPartitions(admin, topics);
-  const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
-  const known = new Set(brokers.map(({ brokerId }) => brokerId));
-  return wanted.flatMap(({ topic, partition, replicas }) => {
-    const name = nameOf({ topic, partition });
-    const its = now.get(name);
+  const changes = wanted.flatMap(({ topic, partition, replicas }) => {
+    const its = now.get(nameOf({ topic, partition }));
     if (its === undefined) {
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     }
-    const unknown = replicas.find((id) => !known.has(id));
-    if (unknown !== undefined) {
-      const message = `partition ${name}: broker ${unknown} is not registered; see quorate brokers list`;
-      throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
-    }
     const difference = differenceOf(its, replicas);
-    if (difference === null) return [];
-    if (options.disallowReplicationFactorChange === true && difference.from.length !== replicas.length) {
-      const message = `partition ${name} has ${difference.from.length} replica(s) and would get ${replicas.length}`;
-      throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
-    }
-    return [difference];
+    return difference === null ? [] : [{ now: its, to: replicas, difference }];
   });
+  await checkMoves(io, admin, options, changes, options.disallowReplicationFactorChange !== true);
+  return changes.map(({ difference }) => difference);
 }
 
 async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {

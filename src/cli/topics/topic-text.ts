@@ -2,12 +2,13 @@
 
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
 import { isMoving } from './described-partitions.ts';
+import type { MinIsr } from './min-isr.ts';
 
 /** Whether a partition is shown, by the name of the option that selects the filter. */
 export const PARTITION_FILTERS = {
   underReplicatedPartitions: (partition) => partition.isr.length < replicationFactor(partition),
   unavailablePartitions: ({ leader }) => leader < 0,
-  underMinIsrPartitions: ({ isr }, minIsr) => isr.length < minIsr,
+  underMinIsrPartitions: ({ leader, isr }, minIsr) => leader < 0 || isr.length < minIsr,
   atMinIsrPartitions: ({ isr }, minIsr) => isr.length === minIsr,
   topicsWithOverrides: () => false,
 } satisfies Record<string, (partition: PartitionDescription, minIsr: number) => boolean>;
@@ -17,10 +18,11 @@ export type PartitionFilter = keyof typeof PARTITION_FILTERS;
 export function keptPartitions(
   topic: TopicDescription,
   filter: PartitionFilter | null,
-  defaultMinIsr: number,
+  minIsr: MinIsr,
 ): readonly PartitionDescription[] {
-  const minIsr = Number(topic.configs.find(({ name }) => name === 'min.insync.replicas')?.value ?? defaultMinIsr);
-  return topic.partitions.filter((partition) => filter === null || PARTITION_FILTERS[filter](partition, minIsr));
+  return topic.partitions.filter(
+    (partition) => filter === null || PARTITION_FILTERS[filter](partition, minIsr(topic, partition.leader)),
+  );
 }
 
 /** A header line, then one line for each partition. With a filter for partitions there is no header. */

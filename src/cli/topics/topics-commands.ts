@@ -4,14 +4,16 @@ import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { namedServers, whereToAsk, withAdmin } from '../cluster-access.ts';
+import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { ask, askOn, CONSISTENCY } from '../consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
+import { findMinIsr } from './min-isr.ts';
 import { parseReplicaLists } from './replica-lists.ts';
 import { checkUnit } from './setting-list.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
@@ -50,6 +52,7 @@ const DESCRIBE = [
   option('--at-min-isr-partitions', 'only partitions with exactly the minimum of in-sync replicas'),
   option('--topics-with-overrides', 'only topics with settings of their own'),
   EXCLUDE_INTERNAL,
+  BROKER_COMMAND_CONFIG,
 ] as const;
 type DescribeOptions = OptionsOf<typeof DESCRIBE>;
 
@@ -149,7 +152,7 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
       .filter(({ name }) => !isHidden(name, options))
       .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
     const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
-    const minIsr = needsMinIsr ? await defaultMinIsr(options) : 1;
+    const minIsr = await findMinIsr(io, admin, options, needsMinIsr ? topics : []);
     const kept = topics
       .map((topic) => ({ topic, partitions: keptPartitions(topic, filter, minIsr) }))
       .filter(({ partitions }) => partitions.length > 0 || filter === null || filter === 'topicsWithOverrides');
@@ -166,12 +169,6 @@ function partitionFilter(options: DescribeOptions): PartitionFilter | null {
   const given = (Object.keys(PARTITION_FILTERS) as PartitionFilter[]).filter((filter) => options[filter]);
   if (given.length > 1) throw usageError('give only one of the filters of describe');
   return given[0] ?? null;
-}
-
-/** The cluster's default according to the local configuration. A topic's own setting overrides it. */
-async function defaultMinIsr(options: DescribeOptions): Promise<number> {
-  if (namedServers(options) !== undefined) return 1;
-  return (await whereToAsk(options)).config?.defaults.minInsyncReplicas ?? 1;
 }
 
 async function describedTopics(io: CliIo, admin: Admin, options: DescribeOptions): Promise<TopicDescription[]> {

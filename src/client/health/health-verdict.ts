@@ -9,6 +9,7 @@
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
+import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
 import { adviceWithoutLeader, severalLeaders, troubleOfDirectory } from './directory-trouble.ts';
@@ -49,6 +50,7 @@ const PROBLEMS_BY_HARM = [
   'voter-silent',
   'voter-behind',
   'no-spare-voter',
+  'log-directory-failed',
   'under-replicated-partitions',
   'broker-fenced',
   // Others.
@@ -228,5 +230,9 @@ function partitionProblems(proposal: Proposal): HealthProblem[] {
     'with fewer replicas in sync than min.insync.replicas asks for: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);
   add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync');
+  for (const { brokerId, replicas } of proposal.counts.failedDirectories) {
+    const what = `broker ${brokerId} has a failed log directory with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;
+    problems.push({ code: 'log-directory-failed', message: `${what}: ${DIRECTORY_REPAIR}` });
+  }
   return problems;
 }

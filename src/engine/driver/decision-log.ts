@@ -117,7 +117,15 @@ export class DecisionLog {
     }
   }
 
-  #noteChange({ lines }: Decision, { brokerId, fenced, inControlledShutdown }: BrokerRegistrationChangeRecord): void {
+  #noteChange(
+    { lines }: Decision,
+    { brokerId, fenced, inControlledShutdown, logDirs }: BrokerRegistrationChangeRecord,
+  ): void {
+    // Only a failure changes the directories of a registration.
+    if (logDirs !== null)
+      lines.push((leaders) =>
+        this.#log('warn', 'broker-directory-failed', { brokerId, onlineLogDirs: logDirs, ...leaders }),
+      );
     if (fenced === true) {
       const { cause = null, reason = null, sinceMs = this.#nowMs() } = this.#whyFenced(brokerId) ?? {};
       lines.push((leaders) => {

@@ -108,6 +108,13 @@ export const unregisterBroker = change('UnregisterBroker', {
 export type UnregisterBrokerCommand = CommandOf<typeof unregisterBroker>;
 export type UnregisterBrokerReply = ReplyOf<typeof unregisterBroker>;
 
+const failedDirectory = message({
+  brokerId: [1, int32],
+  /** How many of its replicas are in log directories that have failed. */
+  replicas: [2, safe],
+});
+export interface FailedDirectory extends ValueOf<typeof failedDirectory> {}
+
 /** Commits a no-op record, so that the answer proves that a majority can write. */
 export const checkHealth = change('CheckHealth', {
   field: 10,
@@ -120,6 +127,8 @@ export const checkHealth = change('CheckHealth', {
     underReplicatedPartitions: [3, safe],
     /** Partitions with fewer in-sync replicas than their topic's min.insync.replicas. */
     underMinIsrPartitions: [4, safe],
+    /** Brokers that serve, but have a failed log directory with replicas. */
+    failedDirectories: [6, list(failedDirectory)],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

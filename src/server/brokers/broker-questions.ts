@@ -7,6 +7,7 @@ import type { SaslUser } from '../../base/sasl.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerReader } from '../console/kafka/broker-reader.ts';
+import type { ConfigReader } from './config-reader.ts';
 import type { ReplicaReader } from './replica-reader.ts';
 
 export interface BrokerAddress extends Address {
@@ -32,7 +33,9 @@ export interface BrokerLogin {
 }
 
 /** The questions are the public methods of the readers. */
-export type Readers = Pick<BrokerReader, keyof BrokerReader> & Pick<ReplicaReader, keyof ReplicaReader>;
+export type Readers = Pick<BrokerReader, keyof BrokerReader> &
+  Pick<ReplicaReader, keyof ReplicaReader> &
+  Pick<ConfigReader, keyof ConfigReader>;
 export type BrokerQuestion = keyof Readers;
 
 /** From the controller to the thread. */

@@ -56,9 +56,10 @@ export class BrokerThread {
     this.#idle = setTimeout(() => this.#end('nobody asks'), IDLE_MS).unref();
     if (this.#worker !== null) return this.#worker;
     const worker = new Worker(PROGRAM, { resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB }, execArgv: [] });
-    worker.unref();
     worker.on('message', (answered: Answered) => this.#hear(answered));
     worker.on('error', (error) => this.#end(error.message, worker));
+    // A listener for messages keeps the process alive again, so this comes last.
+    worker.unref();
     this.#worker = worker;
     return worker;
   }

@@ -6,6 +6,7 @@ import { BrokerReader } from '../console/kafka/broker-reader.ts';
 import { improveDecompression } from '../console/kafka/decompression.ts';
 import { BrokerConnections } from './broker-connections.ts';
 import type { Answered, Asked, BrokerLogin, BrokerQuestion } from './broker-questions.ts';
+import { ConfigReader } from './config-reader.ts';
 import { ReplicaReader } from './replica-reader.ts';
 
 improveDecompression();
@@ -22,6 +23,7 @@ async function answered({ id, login, question, asked }: Asked): Promise<Answered
 }
 
 function read(connections: BrokerConnections, question: BrokerQuestion, asked: never): Promise<unknown> {
+  if (question === 'configs') return new ConfigReader(connections).configs(asked);
   return question === 'logEnds' || question === 'hostedReplicas'
     ? new ReplicaReader(connections)[question](asked)
     : new BrokerReader(connections)[question](asked);

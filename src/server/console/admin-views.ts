@@ -6,13 +6,16 @@ import { naturalOrder } from '../../base/natural-order.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import type { Acl } from '../../metadata/security-records.ts';
-import type { ConfigSource } from '../../schema/commands/commands.ts';
+import type { ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
+import type { ConfigReport } from '../brokers/config-reader.ts';
+import { effectiveConfigs, isDynamic } from '../brokers/effective-configs.ts';
 import type {
   ExplainedBroker,
   ExplainedPartition,
   FeatureList,
   Move,
   Page,
+  Setting,
   SettingList,
   SnapshotState,
   UserRow,
@@ -35,7 +38,6 @@ const SOURCES: Readonly<Partial<Record<ConfigSource, string>>> = {
   STATIC_BROKER_CONFIG: 'file of the controllers',
   DEFAULT_CONFIG: 'default',
 };
-const UNCHANGED: ReadonlySet<ConfigSource> = new Set(['STATIC_BROKER_CONFIG', 'DEFAULT_CONFIG']);
 const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 
 export async function moves(asker: Asker, query: Query): Promise<Page<Move>> {
@@ -104,19 +106,35 @@ export async function settings(
   asker: Asker,
   resourceType: keyof typeof FLAGS,
   resourceName: string,
+  askBrokers: (resource: ConfigResource) => Promise<readonly ConfigReport[] | string | null>,
 ): Promise<SettingList> {
-  const resources = [{ resourceType, resourceName, names: null }];
+  const resource = { resourceType, resourceName };
+  const resources = [{ ...resource, names: null }];
   const reply = await asker.execute({ kind: 'DescribeConfigs', resources, includeDocumentation: true });
   const { configs } = unlessFailed(reply.resources[0]?.result);
-  const items = configs.map(({ name, value, isSensitive, source, documentation }) => ({
-    name,
-    value,
-    isSecret: isSensitive,
-    source: SOURCES[source] ?? source.toLowerCase().replaceAll('_', ' '),
-    isChanged: !UNCHANGED.has(source),
-    documentation: documentation ?? null,
-  }));
-  return { items, ...told(asker.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
+  const reports = await askBrokers(resource);
+  const effective = effectiveConfigs(configs, typeof reports === 'string' ? [] : (reports ?? []), 0);
+  const items = effective.map(({ config, isKnown, difference }): Setting => {
+    const { name, value, isSensitive, source, documentation } = config;
+    return {
+      name,
+      value,
+      isSecret: isSensitive,
+      isAssumed: reports !== null && !isKnown,
+      difference,
+      source: sourceText(resourceType, source, reports !== null && isKnown),
+      isChanged: isDynamic(config),
+      documentation: documentation ?? null,
+    };
+  });
+  const problem = typeof reports === 'string' ? `the brokers' own files may have other values: ${reports}` : null;
+  return { items, problem, ...told(asker.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
+}
+
+function sourceText(resourceType: keyof typeof FLAGS, source: ConfigSource, isFromBroker: boolean): string {
+  if (isFromBroker && source === 'STATIC_BROKER_CONFIG') return "broker's file";
+  if (resourceType === 'TOPIC' && source === 'DYNAMIC_BROKER_CONFIG') return 'a single broker';
+  return SOURCES[source] ?? source.toLowerCase().replaceAll('_', ' ');
 }
 
 /** Throws BROKER_ID_NOT_REGISTERED. */

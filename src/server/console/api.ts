@@ -298,14 +298,20 @@ export interface UserRow {
 
 export interface SettingList extends Told {
   readonly items: readonly Setting[];
+  /** Why Kafka's brokers could not be asked; null: they have answered, or are not Kafka's. */
+  readonly problem: string | null;
 }
 
-/** A setting as controllers know it. They do not see a broker's own file. */
+/** A setting with its effective value. */
 export interface Setting {
   readonly name: string;
   /** null: no value, or a secret. */
   readonly value: string | null;
   readonly isSecret: boolean;
+  /** No broker has confirmed the value, and a broker's own file may have another. */
+  readonly isAssumed: boolean;
+  /** If the brokers have different values, which has which. */
+  readonly difference: string | null;
   /** Where the value comes from, as text. */
   readonly source: string;
   /** It was set dynamically in the cluster: it is neither a default nor from a file. */
@@ -365,7 +371,8 @@ export interface LabProcess {
   readonly kind: 'controller' | 'broker';
   readonly id: number;
   readonly pid: number | null;
-  readonly state: 'running' | 'paused' | 'ended';
+  /** `external`: it was started again outside the lab, which cannot control it. */
+  readonly state: 'running' | 'paused' | 'ended' | 'external';
   /** It is running, but disconnected from the other controllers. Controllers only. */
   readonly isCutOff: boolean;
   /** How it ended, as text. */

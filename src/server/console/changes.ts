@@ -9,9 +9,19 @@ import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { counted } from '../../controller/explain-broker.ts';
+import { counted, sentence } from '../../controller/explain-broker.ts';
+import { partitionAt } from '../../controller/lookups.ts';
+import { electsUncleanly, minInsyncReplicas } from '../../controller/topic-settings.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import { replicasProblem } from '../../metadata/replica-checks.ts';
+import type { MetadataState } from '../../metadata/metadata-state.ts';
+import {
+  belowMinIsrText,
+  CANCEL_LOSES_RECORDS,
+  cancelLosesRecords,
+  cancelProblem,
+  moveProblem,
+} from '../../metadata/reassignment-checks.ts';
+import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Acl, AclResourceType } from '../../metadata/security-records.ts';
 import { newCredential } from '../../net/tls/scram-keys.ts';
 import type {
@@ -23,13 +33,12 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { Origin } from '../../schema/descriptions.ts';
 import type { HttpRequest } from '../http/http-route.ts';
-import type { ChangeAnswer, ChangeRequest, PartitionRow } from './api.ts';
+import type { ChangeAnswer, ChangeRequest } from './api.ts';
 import { type Asker, unlessFailed } from './asker.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
-import { partitionRow } from './topic-rows.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
 const MAX_NAMES = 10;
@@ -200,15 +209,14 @@ const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
 async function movePartition(change: Change<'move-partition'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
   const { topic, partition, replicas, dryRun } = change;
   const name = `${topic}-${partition}`;
-  const { replicas: now, adding, removing } = partitionNamed(asker, topic, partition);
-  if (replicas === null && adding.length + removing.length === 0)
-    throw new QuorateError('NO_REASSIGNMENT_IN_PROGRESS', `partition ${name} is not being moved`);
-  const { brokers } = asker.node.driver.inspect().state;
-  const problem = replicas === null ? null : replicasProblem(replicas, 0, replicas.length);
-  if (problem !== null) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', problem);
-  const unknown = replicas?.find((id) => brokers.get(id) === undefined);
-  if (unknown !== undefined)
-    throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', `broker ${unknown} is not registered`);
+  const { state } = asker.node.driver.inspect();
+  const settings = { state, options: asker.node.config.defaults };
+  const before = partitionNamed(state, topic, partition);
+  throwFailure(
+    replicas === null
+      ? cancelProblem(name, before, state.brokers, electsUncleanly(settings, topic))
+      : moveProblem(name, before, replicas, state.brokers, true),
+  );
   if (!dryRun) {
     const topics = [{ name: topic, partitions: [{ partition, replicas }] }];
     const command = { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true } as const;
@@ -217,28 +225,32 @@ async function movePartition(change: Change<'move-partition'>, { asker, execute,
   }
   if (replicas === null) {
     const which = ['--topic', topic, '--partition', String(partition)];
+    const loss = cancelLosesRecords(before) ? ` ${sentence(CANCEL_LOSES_RECORDS)}` : '';
     return {
       command: line('partitions', 'reassign', 'cancel', ...which),
-      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.`,
+      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.${loss}`,
     };
   }
+  const now = before.replicas;
+  const minIsr = minInsyncReplicas(settings, topic);
+  const isBelow = replicas.length < Math.min(minIsr, now.length);
+  const warning = isBelow ? ` It gets ${belowMinIsrText(state.brokers.clusterKind(), replicas.length, minIsr)}.` : '';
   const added = replicas.filter((id) => !now.includes(id));
   const copies = added.length === 0 ? 'No data is copied' : `The data is copied to ${listOf(added)} first`;
   const plan = JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
   const words = ['partitions', 'reassign', 'execute', '--reassignment-json-file', PLAN];
   return {
     command: `echo ${shellWord(plan)} > ${PLAN} && ${line(...words)}`,
-    message: `Partition ${name} ${dryRun ? 'moves' : 'is moving'} from ${listOf(now)} to ${listOf(replicas)}. ${copies}.`,
+    message: `Partition ${name} ${dryRun ? 'moves' : 'is moving'} from ${listOf(now)} to ${listOf(replicas)}. ${copies}.${warning}`,
   };
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-function partitionNamed(asker: Asker, name: string, partition: number): PartitionRow {
-  const { state } = asker.node.driver.inspect();
+function partitionNamed(state: MetadataState, name: string, partition: number): PartitionRecord {
   const topic = state.topics.byName(name);
   if (topic === undefined || partition >= topic.partitionCount)
     throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no partition ${name}-${partition}`);
-  return partitionRow(state, asker.node.config.defaults, topic, partition);
+  return partitionAt(state, topic, topic.rowOf(partition));
 }
 
 async function setFeature(change: Change<'set-feature'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {

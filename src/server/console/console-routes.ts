@@ -56,8 +56,12 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     reading('/api/snapshot', [], () => admin.snapshot(asker)),
     reading('/api/users', ['text', ...PAGE], (query) => admin.users(asker, query)),
     reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(asker, query)),
-    reading('/api/settings/topics/:name', [], (_, { name = '' }) => admin.settings(asker, 'TOPIC', name)),
-    reading('/api/settings/brokers/:id', [], (_, { id = '' }) => admin.settings(asker, 'BROKER', id)),
+    reading('/api/settings/topics/:name', [], (_, { name = '' }, request) =>
+      admin.settings(asker, 'TOPIC', name, (resource) => kafka.configs(resource, request)),
+    ),
+    reading('/api/settings/brokers/:id', [], (_, { id = '' }, request) =>
+      admin.settings(asker, 'BROKER', id, (resource) => kafka.configs(resource, request)),
+    ),
     reading('/api/kafka/groups', ['text', ...PAGE], (query, _, request) => kafka.groups(query, request)),
     reading('/api/kafka/groups/:id', [], (_, { id = '' }, request) => kafka.group(id, request)),
     reading('/api/kafka/sizes', TOPICS, async (query, _, request) =>

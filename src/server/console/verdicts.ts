@@ -113,7 +113,10 @@ export class Verdicts {
     const { total, offline, underReplicated, underMinIsr } = survey.counts();
     const partitions = { partitions: total, offlinePartitions: offline };
     const behind = { underReplicatedPartitions: underReplicated, underMinIsrPartitions: underMinIsr };
-    return { tookMs: null, counts: { kind: 'CheckHealth', ...partitions, ...behind } };
+    return {
+      tookMs: null,
+      counts: { kind: 'CheckHealth', ...partitions, ...behind, failedDirectories: survey.failedDirectories() },
+    };
   }
 
   #reign(): string {

@@ -109,8 +109,12 @@ export const CONTROLLER_METRICS = {
     'Partitions whose leader is not the preferred replica.',
     ({ partitions }) => partitions.notPreferred,
   ),
+  quorate_replicas_in_failed_directories: gauge(
+    'Replicas in failed log directories of brokers that are not fenced. quorate cluster health names the brokers.',
+    ({ failedDirectories }) => failedDirectories.reduce((sum, { replicas }) => sum + replicas, 0),
+  ),
   quorate_partitions_counted_timestamp_seconds: gauge(
-    'When the last three were counted. They are counted again when the metadata has changed.',
+    'When the last four were counted. They are counted again when the metadata has changed.',
     ({ partitions }) => seconds(partitions.countedMs),
   ),
   quorate_broker_fencings_total: counter(

@@ -7,8 +7,10 @@
  *   2  a walk begins only if the metadata has changed since the last one began, and there was a request within the last minute
  */
 import type { Clock } from '../../base/clock.ts';
+import { FailedDirectories } from '../../controller/failed-directories.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
+import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { PartitionCounts } from '../console/api.ts';
 import {
   countRows,
@@ -39,6 +41,7 @@ interface Walk {
   /** The state's change counter when the walk began. */
   readonly changes: number;
   readonly counts: RowCounts;
+  readonly failed: FailedDirectories;
   /** By topic number: the problems of any of its partitions. */
   problems: Uint8Array;
   row: number;
@@ -67,6 +70,12 @@ export class PartitionSurvey {
     return { ...counts, total: liveRows, offline: leaderless, countedMs: this.#last?.wallMs ?? null };
   }
 
+  /** The brokers with replicas in failed log directories, at the last walk. */
+  failedDirectories(): readonly FailedDirectory[] {
+    this.#ask();
+    return this.#last?.failed.list() ?? [];
+  }
+
   /** Resolves when the counts are up to date: if the metadata has changed there is a walk first, unless walks must pause. */
   counted(): Promise<void> {
     this.#ask();
@@ -86,7 +95,15 @@ export class PartitionSurvey {
     const state = this.#parts.state();
     const { changes } = state;
     if (this.#last?.state === state && this.#last.changes === changes) return;
-    this.#walk = { state, changes, counts: noCounts(), problems: new Uint8Array(64), row: 0, workedMs: 0 };
+    this.#walk = {
+      state,
+      changes,
+      counts: noCounts(),
+      failed: new FailedDirectories(),
+      problems: new Uint8Array(64),
+      row: 0,
+      workedMs: 0,
+    };
     this.#parts.defer(() => this.#step());
   }
 
@@ -112,6 +129,7 @@ export class PartitionSurvey {
     while (walk.row < partitions.rowEnd && nowMs < startedMs + SLICE_MS) {
       const to = Math.min(partitions.rowEnd, walk.row + ROWS_AT_ONCE);
       countRows(walk.state, defaults, walk.row, to, walk.counts, note);
+      walk.failed.addRows(walk.state, walk.row, to);
       walk.row = to;
       nowMs = clock.monotonicMs();
     }

@@ -2,6 +2,7 @@
 import type { BoundUse } from '../../base/bound.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
+import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BrokerRow, PartitionCounts } from '../console/api.ts';
 import type { Metric } from './exposition.ts';
@@ -12,6 +13,7 @@ import type { RecentAverages } from './recent-averages.ts';
 export interface Scrape extends DriverInspection {
   readonly status: NodeStatus;
   readonly partitions: PartitionCounts;
+  readonly failedDirectories: readonly FailedDirectory[];
   /** Number of brokers in each state. */
   readonly brokers: Readonly<Record<BrokerRow['state'], number>>;
   readonly measures: Measures;

@@ -12,6 +12,8 @@ export const LOG_EVENTS = {
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
   'authentication-failed':
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
+  'broker-directory-failed':
+    'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
   'broker-has-newer-metadata':
     "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",

@@ -96,6 +96,7 @@ export class NodeMetrics {
       ...inspection,
       status: driver.status(),
       partitions: this.survey.counts(),
+      failedDirectories: this.survey.failedDirectories(),
       brokers,
       measures,
       recent: this.#averages,

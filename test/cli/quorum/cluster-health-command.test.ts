@@ -15,6 +15,7 @@ function cluster(answering: readonly number[], underReplicated = 0): FakeAdmin {
       offlinePartitions: 0,
       underReplicatedPartitions: underReplicated,
       underMinIsrPartitions: 0,
+      failedDirectories: [],
     }),
     DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [] }),
   });
@@ -94,7 +95,13 @@ test('-o json: one object, the same', async () => {
     canLose: 1,
     observers: [],
     brokers: { registered: 0, fenced: 0 },
-    partitions: { partitions: 12, offlinePartitions: 0, underReplicatedPartitions: 4, underMinIsrPartitions: 0 },
+    partitions: {
+      partitions: 12,
+      offlinePartitions: 0,
+      underReplicatedPartitions: 4,
+      underMinIsrPartitions: 0,
+      failedDirectories: [],
+    },
   });
 });
 

@@ -20,6 +20,7 @@ const HEALTH = {
   offlinePartitions: 0,
   underReplicatedPartitions: 0,
   underMinIsrPartitions: 0,
+  failedDirectories: [],
 } as const;
 /** In the middle of the first segment. */
 const DAMAGED_BYTE = 150;

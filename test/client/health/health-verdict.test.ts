@@ -78,6 +78,7 @@ function counts(offline: number, underReplicated: number, underMinIsr: number): 
     offlinePartitions: offline,
     underReplicatedPartitions: underReplicated,
     underMinIsrPartitions: underMinIsr,
+    failedDirectories: [],
   };
 }
 

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
+import { ONE_UUID } from '../../../src/base/uuid.ts';
 import { DecisionLog } from '../../../src/engine/driver/decision-log.ts';
 import type {
   BrokerRegistrationChangeRecord,
@@ -41,6 +42,13 @@ test('decision log: a broker is fenced: one line with the reason and its leaders
     leadersLost: 1,
   };
   expect(lines).toEqual([['broker-fenced', detail]]);
+});
+
+test('logs a failed log directory of a broker', () => {
+  log.wrote([leaderChange(0, 102), registrationChange({ brokerId: 101, logDirs: [ONE_UUID] })], offset(2));
+  log.stableTo(offset(2));
+  const detail = { brokerId: 101, onlineLogDirs: [ONE_UUID], leadersMoved: 1, leadersLost: 0 };
+  expect(lines).toEqual([['broker-directory-failed', detail]]);
 });
 
 test('decision log: a transaction: is one decision; an aborted one is none', () => {

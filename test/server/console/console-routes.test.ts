@@ -292,7 +292,7 @@ describe('changes', () => {
     );
     expect((await change({ ...move, replicas: null, dryRun: true })).body.code).toBe('NO_REASSIGNMENT_IN_PROGRESS');
     expect((await change({ ...move, replicas: [999], dryRun: true })).body.message).toBe(
-      'broker 999 is not registered',
+      'partition orders.us-0: broker 999 is not registered',
     );
     await change({ ...move, replicas: [101], dryRun: false });
     expect((await get<Page<Move>>('/api/moves')).items).toMatchObject([

@@ -270,16 +270,30 @@ function brokersTell(
       const items = values.map((value, index) => {
         return { offset: 41 - index, wallMs: cluster.startedMs, key: index === 0 ? null : text('key'), value, headers };
       });
-      return { asOf: cluster.asOf(), start: 0, end: 42, items, command: 'kafka-console-consumer' };
+      return {
+        asOf: cluster.asOf(),
+        start: 0,
+        end: 42,
+        stableEnd: 41,
+        from: 42 - items.length,
+        before: 42,
+        items,
+        command: 'kafka-console-consumer',
+      };
     }),
     get('/api/settings/:kind/:name', () => {
-      const setting = { isSecret: false, documentation: 'How long records are kept.' };
+      const setting = {
+        isSecret: false,
+        isAssumed: false,
+        difference: null,
+        documentation: 'How long records are kept.',
+      };
       const items = [
-        { ...setting, name: 'cleanup.policy', value: 'delete', source: 'default', isChanged: false },
+        { ...setting, name: 'cleanup.policy', value: 'delete', source: 'default', isChanged: false, isAssumed: true },
         { ...setting, name: 'retention.ms', value: '86400000', source: 'this topic', isChanged: true },
         { ...setting, name: 'ssl.key.password', value: null, isSecret: true, source: 'all brokers', isChanged: true },
       ];
-      return { asOf: cluster.asOf(), items, command: 'quorate configs describe --all' };
+      return { asOf: cluster.asOf(), items, problem: null, command: 'quorate configs describe --all' };
     }),
   ];
 }

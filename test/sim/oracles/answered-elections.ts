@@ -1,4 +1,4 @@
-import { isDirectoryOnline } from '../../../src/controller/acceptable-replicas.ts';
+import { isDirectoryOnline } from '../../../src/metadata/directory-table.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../../src/schema/commands/commands.ts';
 import {
   type BrokerContents,

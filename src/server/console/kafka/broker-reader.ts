@@ -1,5 +1,6 @@
 /** Asks Kafka's brokers about groups, sizes and messages. */
 import {
+  apiVersionsV3,
   describeGroupsV5,
   describeLogDirsV4,
   FetchIsolationLevels,
@@ -9,8 +10,8 @@ import {
   listOffsetsV8,
   metadataV12,
   offsetFetchV9,
-  type RecordsBatch,
 } from '@platformatic/kafka';
+import { QuorateError } from '../../../base/error.ts';
 import { naturalOrder } from '../../../base/natural-order.ts';
 import type { BrokerConnections } from '../../brokers/broker-connections.ts';
 import type { BrokerAddress } from '../../brokers/broker-questions.ts';
@@ -22,22 +23,22 @@ import type {
   GroupMember,
   GroupPartition,
   GroupRow,
-  Message,
   MessagePage,
   TopicSize,
 } from './kafka-api.ts';
-import { contentOf } from './message-bytes.ts';
+import { FETCH_BYTES, type Fetch, readNewestMessages } from './newest-messages.ts';
+import {
+  DESCRIBE_SHARE_GROUP_OFFSETS,
+  type ShareGroupOffsets,
+  shareGroupDescribe,
+  shareGroupOffsetsV0,
+  shareGroupOffsetsV1,
+  VERSION_WITH_LAG,
+} from './share-groups.ts';
 
-/** Maximum size of a fetch. Only a single batch may be larger. */
-const FETCH_BYTES = 1024 * 1024;
-const FETCH_WAIT_MS = 500;
-/** Maximum number of headers that are shown for a message. */
-const MAX_HEADERS = 20;
-/** The attribute of batches that mark the end of a transaction. */
-const IS_CONTROL = 0x20;
 /** In requests: the client is not a replica, or knows no epoch. */
 const NONE = -1;
-const { READ_COMMITTED } = FetchIsolationLevels;
+const { READ_COMMITTED, READ_UNCOMMITTED } = FetchIsolationLevels;
 
 /** An answer of the console without the fields that the controller adds. */
 type Found<Answer> = Omit<Answer, keyof Told>;
@@ -57,6 +58,9 @@ interface Place {
   readonly partition: number;
 }
 
+/** `lag` is left out if it is the distance to the end of the partition. */
+type Committed = Place & { readonly committed: number; readonly lag?: number | null };
+
 export class BrokerReader {
   readonly #brokers: BrokerConnections;
 
@@ -75,9 +79,13 @@ export class BrokerReader {
 
   /** null: there is no such group. */
   async group({ id }: { id: string }): Promise<Found<GroupDetail> | null> {
-    const { groups } = await this.#listed();
+    const { groups, silent } = await this.#listed();
     const [found] = await this.#known(groups.filter((group) => group.id === id));
-    return found ?? null;
+    if (found !== undefined || silent.length === 0) return found ?? null;
+    throw new QuorateError(
+      'BROKER_NOT_AVAILABLE',
+      `broker ${silent.join(', ')} did not answer, and no other has group '${id}'`,
+    );
   }
 
   async #listed(): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
@@ -95,19 +103,26 @@ export class BrokerReader {
 
   async #known(groups: readonly ListedGroup[]): Promise<readonly Found<GroupDetail>[]> {
     const members = new Map<string, readonly GroupMember[]>();
-    const committed = new Map<string, readonly (Place & { readonly committed: number })[]>();
+    const committed = new Map<string, readonly Committed[]>();
     const askCoordinator = async (broker: BrokerAddress): Promise<void> => {
       const idsOf = (wanted: string): string[] =>
         groups.filter(({ coordinator, type }) => coordinator === broker && type === wanted).map(({ id }) => id);
-      const [classic, modern] = [idsOf('classic'), idsOf('consumer')];
-      const offsets = [...classic, ...modern].map((groupId) => ({ groupId, memberEpoch: NONE, topics: null }));
-      const [old, recent, fetched] = await Promise.all([
+      const [classic, modern, share] = [idsOf('classic'), idsOf('consumer'), idsOf('share')];
+      const offsets = [...classic, ...modern, ...idsOf('streams')].map((groupId) => ({
+        groupId,
+        memberEpoch: NONE,
+        topics: null,
+      }));
+      const [old, recent, fetched, shared, shareOffsets] = await Promise.all([
         classic.length === 0 ? null : this.#brokers.ask(broker, describeGroupsV5, classic, false),
         modern.length === 0 ? [] : this.#brokers.ask(broker, consumerGroupDescribe, modern),
         offsets.length === 0 ? null : this.#brokers.ask(broker, offsetFetchV9, offsets, false),
+        share.length === 0 ? [] : this.#brokers.ask(broker, shareGroupDescribe, share),
+        share.length === 0 ? [] : this.#shareOffsets(broker, share),
       ]);
       for (const group of old?.groups ?? []) members.set(group.groupId, classicMembers(group));
-      for (const group of recent) members.set(group.groupId, group.members);
+      for (const group of [...recent, ...shared]) members.set(group.groupId, group.members);
+      for (const { groupId, partitions } of shareOffsets) committed.set(groupId, partitions);
       for (const { groupId, topics } of fetched?.groups ?? []) {
         const all = partitionsIn(topics).map(([place, one]) => ({ ...place, committed: Number(one.committedOffset) }));
         committed.set(groupId, all);
@@ -116,23 +131,33 @@ export class BrokerReader {
     await Promise.all([...new Set(groups.map(({ coordinator }) => coordinator))].map(askCoordinator));
     const ends = await this.#offsets([...committed.values()].flat(), ListOffsetTimestamps.LATEST);
     return groups.map(({ id, type, state }) => {
-      const partitions = (committed.get(id) ?? []).map((place): GroupPartition => {
-        const end = ends.get(keyOf(place)) ?? null;
-        return { ...place, end, lag: end === null ? null : Math.max(0, end - place.committed) };
-      });
+      const partitions = (committed.get(id) ?? [])
+        .filter((place) => place.committed >= 0)
+        .map((place): GroupPartition => {
+          const end = ends.get(keyOf(place)) ?? null;
+          const { lag = end === null ? null : Math.max(0, end - place.committed) } = place;
+          return { ...place, end, lag };
+        });
       partitions.sort((a, b) => naturalOrder(a.topic, b.topic) || a.partition - b.partition);
       const lags = partitions.flatMap(({ lag }) => (lag === null ? [] : [lag]));
-      const own = members.get(id) ?? [];
+      const own = members.get(id);
       const group: GroupRow = {
         id,
         type,
         state,
-        members: own.length,
+        members: own?.length ?? null,
         topics: new Set(partitions.map(({ topic }) => topic)).size,
-        lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0),
+        lag: lags.length === 0 || lags.length < partitions.length ? null : lags.reduce((sum, lag) => sum + lag, 0),
       };
-      return { group, members: own, partitions };
+      return { group, members: own ?? [], partitions };
     });
+  }
+
+  async #shareOffsets(broker: BrokerAddress, groups: string[]): Promise<readonly ShareGroupOffsets[]> {
+    const { apiKeys } = await this.#brokers.ask(broker, apiVersionsV3, 'quorate', '1');
+    const newest = apiKeys.find(({ apiKey }) => apiKey === DESCRIBE_SHARE_GROUP_OFFSETS)?.maxVersion;
+    if (newest === undefined) return [];
+    return this.#brokers.ask(broker, newest < VERSION_WITH_LAG ? shareGroupOffsetsV0 : shareGroupOffsetsV1, groups);
   }
 
   async sizes({ topics }: { topics: readonly { name: string; partitions: number }[] }): Promise<readonly TopicSize[]> {
@@ -155,41 +180,45 @@ export class BrokerReader {
 
   /** The last messages below the offset `before`, the newest first; null: the partition has no leader. */
   async messages(asked: Place & { before: number | null; limit: number }): Promise<Found<MessagePage> | null> {
-    const { before, limit, ...place } = asked;
-    const [starts, ends] = await Promise.all([
-      this.#offsets([place], ListOffsetTimestamps.EARLIEST),
-      this.#offsets([place], ListOffsetTimestamps.LATEST),
+    const { limit, before: wanted, ...place } = asked;
+    const offsetOf = async (timestamp: bigint, isolation?: number): Promise<number | undefined> =>
+      (await this.#offsets([place], timestamp, isolation)).get(keyOf(place));
+    // The end is requested first, so that messages which arrive in between do not look like an open transaction.
+    const end = await offsetOf(ListOffsetTimestamps.LATEST);
+    const [start, stable, topics] = await Promise.all([
+      offsetOf(ListOffsetTimestamps.EARLIEST),
+      offsetOf(ListOffsetTimestamps.LATEST, READ_COMMITTED),
+      this.#topics([place.topic]),
     ]);
-    const [start, newest] = [starts.get(keyOf(place)), ends.get(keyOf(place))];
-    if (start === undefined || newest === undefined) return null;
-    const end = Math.min(newest, before ?? newest);
-    // If large messages fill the fetch before it reaches the end, ask for fewer.
-    for (let wanted = Math.min(limit, end - start); wanted > 0; wanted = Math.floor(wanted / 4)) {
-      const batches = await this.#fetch(place, end - wanted);
-      const last = batches.at(-1);
-      const reached = last === undefined ? end : Number(last.firstOffset) + last.lastOffsetDelta + 1;
-      if (reached < end && wanted > 1) continue;
-      const items = batches.flatMap(messagesIn).filter(({ offset }) => offset >= end - wanted && offset < end);
-      return { start, end: newest, items: items.toReversed() };
-    }
-    return { start, end: newest, items: [] };
-  }
-
-  async #fetch(place: Place, from: number): Promise<readonly RecordsBatch[]> {
-    const topics = await this.#topics([place.topic]);
     const leader = this.#leaderOf(place, topics);
-    if (leader === undefined) return [];
-    const position = { fetchOffset: BigInt(from), partitionMaxBytes: FETCH_BYTES };
-    const partition = { partition: place.partition, ...position, currentLeaderEpoch: NONE, lastFetchedEpoch: NONE };
-    const asked = [{ topicId: topics.get(place.topic)?.topicId ?? '', partitions: [partition] }];
-    const wait = [FETCH_WAIT_MS, 1, FETCH_BYTES] as const;
-    const { responses } = await this.#brokers.ask(leader, fetchV17, ...wait, READ_COMMITTED, 0, NONE, asked, [], '');
-    const { records = [], abortedTransactions = [] } = responses[0]?.partitions[0] ?? {};
-    return withoutAborted(records, abortedTransactions);
+    if (start === undefined || stable === undefined || end === undefined || leader === undefined) return null;
+    const range = { start, end, stableEnd: Math.min(stable, end) };
+    const before = Math.max(start, Math.min(end, wanted ?? end));
+    const fetch = this.#fetchAt(leader, topics.get(place.topic)?.topicId ?? '', place);
+    return { ...range, before, ...(await readNewestMessages(fetch, range, before, limit)) };
   }
 
-  /** Offsets by {@link keyOf}. Partitions without a leader are missing. */
-  async #offsets(places: readonly Place[], timestamp: bigint): Promise<ReadonlyMap<string, number>> {
+  #fetchAt(leader: BrokerAddress, topicId: string, place: Place): Fetch {
+    return async (offset, isStable) => {
+      const position = { fetchOffset: BigInt(offset), partitionMaxBytes: FETCH_BYTES };
+      const partition = { partition: place.partition, ...position, currentLeaderEpoch: NONE, lastFetchedEpoch: NONE };
+      const asked = [{ topicId, partitions: [partition] }];
+      const atOnce = [0, 0, FETCH_BYTES] as const;
+      const isolation = isStable ? READ_COMMITTED : READ_UNCOMMITTED;
+      const { responses } = await this.#brokers.ask(leader, fetchV17, ...atOnce, isolation, 0, NONE, asked, [], '');
+      const found = responses[0]?.partitions[0];
+      if (found?.errorCode !== 0)
+        throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `broker ${leader.id} no longer leads ${keyOf(place)}`);
+      return { batches: found.records ?? [], aborted: found.abortedTransactions };
+    };
+  }
+
+  /** Offsets by {@link keyOf}. Partitions without a leader are missing. By default, the latest is the high watermark. */
+  async #offsets(
+    places: readonly Place[],
+    timestamp: bigint,
+    isolation: number = READ_UNCOMMITTED,
+  ): Promise<ReadonlyMap<string, number>> {
     if (places.length === 0) return new Map();
     const topics = await this.#topics([...new Set(places.map(({ topic }) => topic))]);
     const byLeader = new Map<BrokerAddress, Place[]>();
@@ -203,7 +232,7 @@ export class BrokerReader {
           name,
           partitions: partitions.map((partitionIndex) => ({ partitionIndex, currentLeaderEpoch: NONE, timestamp })),
         }));
-        return (await this.#brokers.ask(leader, listOffsetsV8, NONE, READ_COMMITTED, asked)).topics;
+        return (await this.#brokers.ask(leader, listOffsetsV8, NONE, isolation, asked)).topics;
       }),
     );
     const found = partitionsIn(told.flat()).filter(([, { errorCode }]) => errorCode === 0);
@@ -230,38 +259,6 @@ export class BrokerReader {
     const found = topics.get(topic)?.partitions.find(({ partitionIndex }) => partitionIndex === partition);
     return found === undefined ? undefined : this.#brokers.broker(found.leaderId);
   }
-}
-
-function messagesIn({ attributes, firstOffset, firstTimestamp, records }: RecordsBatch): readonly Message[] {
-  if ((attributes & IS_CONTROL) !== 0) return [];
-  return records.map(({ offsetDelta, timestampDelta, key, value, headers }) => ({
-    offset: Number(firstOffset) + offsetDelta,
-    wallMs: Number(firstTimestamp + timestampDelta),
-    key: contentOf(key),
-    value: contentOf(value),
-    headers: headers
-      .slice(0, MAX_HEADERS)
-      .map(([name, content]) => ({ name: contentOf(name), value: contentOf(content) })),
-  }));
-}
-
-/** Removes messages of aborted transactions. These end with the next control batch of their producer. */
-function withoutAborted(
-  batches: readonly RecordsBatch[],
-  transactions: readonly { readonly producerId: bigint; readonly firstOffset: bigint }[],
-): readonly RecordsBatch[] {
-  return batches.filter(({ producerId, firstOffset }) => {
-    const begun = transactions.filter((one) => one.producerId === producerId && one.firstOffset <= firstOffset);
-    const last = begun.reduce((latest, one) => (one.firstOffset > latest ? one.firstOffset : latest), -1n);
-    const hasEnded = batches.some(
-      (batch) =>
-        (batch.attributes & IS_CONTROL) !== 0 &&
-        batch.producerId === producerId &&
-        batch.firstOffset > last &&
-        batch.firstOffset < firstOffset,
-    );
-    return begun.length === 0 || hasEnded;
-  });
 }
 
 /** The partitions in an answer that lists them under their topics. */

@@ -28,17 +28,26 @@ export interface DescribedGroup {
   readonly members: readonly GroupMember[];
 }
 
+type DescribeApi = API<[groups: string[]], readonly DescribedGroup[]>;
+
 /** ConsumerGroupDescribe, version 0. The client library has it too, but reads the subscribed topics wrongly. */
-export const consumerGroupDescribe: { readonly api: API<[groups: string[]], readonly DescribedGroup[]> } = {
-  api: createAPI(
-    69,
-    0,
+export const consumerGroupDescribe: { readonly api: DescribeApi } = { api: groupDescribeApi(69, 0, memberIn) };
+
+/** ConsumerGroupDescribe and ShareGroupDescribe differ only in the fields of a member. */
+export function groupDescribeApi(
+  key: number,
+  version: number,
+  readMember: (reader: Reader) => GroupMember,
+): DescribeApi {
+  return createAPI(
+    key,
+    version,
     (groups: string[]) =>
       Writer.create()
         .appendArray(groups, (writer, group) => writer.appendString(group), true, false)
         .appendBoolean(false)
         .appendTaggedFields(),
-    (_correlation, key, version, reader) => {
+    (_correlation, _key, _version, reader) => {
       reader.readInt32(); // throttle time
       const errors: Record<string, [number, string | null]> = {};
       const groups = reader.readArray((_, index): DescribedGroup => {
@@ -50,15 +59,15 @@ export const consumerGroupDescribe: { readonly api: API<[groups: string[]], read
         reader.readInt32(); // epoch of the group
         reader.readInt32(); // epoch of the assignment
         reader.readString(); // assignor
-        const members = reader.readArray(() => memberIn(reader));
+        const members = reader.readArray(() => readMember(reader));
         reader.readInt32(); // authorized operations
         return { groupId, members };
       });
       if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, groups);
       return groups;
     },
-  ),
-};
+  );
+}
 
 function memberIn(reader: Reader): GroupMember {
   const id = reader.readString();
@@ -73,7 +82,7 @@ function memberIn(reader: Reader): GroupMember {
   return { id, clientId, host, assigned };
 }
 
-function assignmentIn(reader: Reader): readonly Assigned[] {
+export function assignmentIn(reader: Reader): readonly Assigned[] {
   const assigned = reader.readArray(() => {
     reader.readUUID();
     return { topic: reader.readString(), partitions: reader.readArray(() => reader.readInt32(), true, false) };
@@ -83,6 +92,6 @@ function assignmentIn(reader: Reader): readonly Assigned[] {
 }
 
 /** Java's addresses begin with a slash. */
-function hostOf(host: string): string {
+export function hostOf(host: string): string {
   return host.replace(/^\//, '');
 }

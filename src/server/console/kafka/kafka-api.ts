@@ -12,10 +12,11 @@ export interface GroupRow {
   /** `classic`, `consumer`, `share`, `streams` */
   readonly type: string;
   readonly state: string;
-  readonly members: number;
+  /** null: not known for this type of group. */
+  readonly members: number | null;
   /** Topics with committed offsets. */
   readonly topics: number;
-  /** Messages that the group has not committed yet; null: not known. */
+  /** Messages that the group has not committed yet; null: not known for one of its partitions. */
   readonly lag: number | null;
 }
 
@@ -64,7 +65,13 @@ export interface TopicSize {
 /** GET /api/kafka/messages/:topic/:partition?before=OFFSET&limit=20 */
 export interface MessagePage extends Told {
   readonly start: number;
+  /** The high watermark. */
   readonly end: number;
+  /** The first offset of the oldest open transaction, or `end`. Messages from here on may be aborted. */
+  readonly stableEnd: number;
+  /** The page covers the offsets from `from` up to, but without, `before`. Older messages are before `from`. */
+  readonly from: number;
+  readonly before: number;
   /** Newest first. */
   readonly items: readonly Message[];
 }

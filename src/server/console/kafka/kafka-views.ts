@@ -1,9 +1,12 @@
-/** GET /api/kafka/…: consumer groups, sizes and messages. This controller asks the brokers, with the login of the console's user. */
+/** GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the login of the console's user. */
 import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/shell-word.ts';
+import { orWhy } from '../../../client/health/survey.ts';
 import { addressText } from '../../../config/address.ts';
+import type { ConfigResource } from '../../../schema/commands/commands.ts';
 import type { BrokerLogin } from '../../brokers/broker-questions.ts';
 import { BrokerThread } from '../../brokers/broker-thread.ts';
+import type { ConfigReport } from '../../brokers/config-reader.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import type { TopicRow } from '../api.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';
@@ -16,6 +19,9 @@ const MAX_MESSAGES = 100;
 const DEFAULT_MESSAGES = 20;
 /** How many partitions one request for sizes may cover. */
 const MAX_PARTITIONS = 5_000;
+
+/** Kafka's tools for groups that are not consumer groups, by type. */
+const GROUP_TOOLS: Readonly<Record<string, string>> = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' };
 
 type Asker = Pick<HttpRequest, 'login'>;
 
@@ -42,7 +48,8 @@ export class KafkaViews {
     const login = this.#loginOf(asker);
     const found = await this.#thread.ask(login, 'group', { id });
     if (found === null) throw new QuorateError('RESOURCE_NOT_FOUND', `there is no group '${id}'`);
-    const command = toolLine(login, 'kafka-consumer-groups', '--describe', '--group', id);
+    const tool = GROUP_TOOLS[found.group.type] ?? 'kafka-consumer-groups';
+    const command = toolLine(login, tool, '--describe', '--group', id);
     return { asOf: asOf(this.#node), ...found, command };
   }
 
@@ -69,9 +76,22 @@ export class KafkaViews {
     const found = await this.#thread.ask(login, 'messages', { topic, partition, before, limit });
     if (found === null)
       throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `partition ${partition} of topic ${topic} has no leader now`);
-    const from = ['--partition', String(partition), '--offset', String(found.items.at(-1)?.offset ?? found.start)];
+    const from = ['--partition', String(partition), '--offset', String(found.items.at(-1)?.offset ?? found.from)];
     const command = toolLine(login, 'kafka-console-consumer', '--topic', topic, ...from);
     return { asOf: asOf(this.#node), ...found, command };
+  }
+
+  /** What the brokers report about one resource; a text: why they do not; null: they are not Kafka's. */
+  async configs(resource: ConfigResource, asker: Asker): Promise<readonly ConfigReport[] | string | null> {
+    if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
+    return orWhy(async () => {
+      const login = this.#loginOf(asker);
+      const { resourceType, resourceName } = resource;
+      // Only a broker itself describes its settings.
+      const brokers = login.brokers.filter(({ id }) => resourceType !== 'BROKER' || `${id}` === resourceName);
+      if (brokers.length === 0) return `broker ${resourceName} does not serve`;
+      return this.#thread.ask({ ...login, brokers }, 'configs', { resources: [resource], names: null });
+    });
   }
 
   #loginOf({ login }: Asker): BrokerLogin {

@@ -2,6 +2,7 @@
 import {
   describeGroupsV5,
   describeLogDirsV4,
+  FetchIsolationLevels,
   ListOffsetTimestamps,
   listGroupsV5,
   listOffsetsV8,
@@ -30,14 +31,19 @@ function answerOf(id: number, api: unknown, asked: readonly unknown[]): unknown 
     case consumerGroupDescribe:
       return [{ groupId, members: [MEMBER, MEMBER] }];
     case offsetFetchV9: {
-      const partitions = [2, 1, 0].map((partitionIndex) => ({ partitionIndex, committedOffset: BigInt(id) }));
+      const partitions = (id === 1 ? [2, 1, 0] : [1, 0]).map((partitionIndex) => ({
+        partitionIndex,
+        committedOffset: BigInt(id),
+      }));
       return { groups: [{ groupId, topics: orders(...partitions) }] };
     }
     case metadataV12:
       return { topics: orders(...[1, 2, -1].map((leaderId, partitionIndex) => ({ partitionIndex, leaderId }))) };
     case listOffsetsV8: {
       const [topic] = asked[2] as { partitions: { timestamp: bigint }[] }[];
-      const offset = topic?.partitions[0]?.timestamp === ListOffsetTimestamps.LATEST ? BigInt(10 * id) : 1n;
+      // A transaction is open since offset 1.
+      const isEnd = topic?.partitions[0]?.timestamp === ListOffsetTimestamps.LATEST;
+      const offset = isEnd && asked[1] === FetchIsolationLevels.READ_UNCOMMITTED ? BigInt(10 * id) : 1n;
       return { topics: orders({ partitionIndex: id - 1, errorCode: 0, offset }) };
     }
     case describeLogDirsV4:
@@ -60,13 +66,13 @@ const reader = new BrokerReader(
   ),
 );
 
-test('groups of both protocols: are listed by name, with their members and lag', async () => {
+test('lists groups with their lag up to the high watermark, unless one partition has no leader', async () => {
   expect(await reader.groups({ text: '', offset: 0, limit: 10 })).toEqual({
     total: 2,
     silent: [],
     items: [
       { id: 'new', type: 'consumer', state: 'Stable', members: 2, topics: 1, lag: 26 },
-      { id: 'old', type: 'classic', state: 'Stable', members: 1, topics: 1, lag: 28 },
+      { id: 'old', type: 'classic', state: 'Stable', members: 1, topics: 1, lag: null },
     ],
   });
 });

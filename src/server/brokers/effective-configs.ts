@@ -1,0 +1,57 @@
+/** Combines the settings that the controllers have with those that Kafka's brokers report. Pure. */
+import type { ConfigDescription, ConfigSource } from '../../schema/commands/commands.ts';
+import type { ConfigReport } from './config-reader.ts';
+
+export interface EffectiveConfig {
+  readonly config: ConfigDescription;
+  /** False: no broker has reported it, and a broker's own file may have another value. */
+  readonly isKnown: boolean;
+  /** If the brokers have different values, which has which; otherwise null. */
+  readonly difference: string | null;
+}
+
+/** Values from these sources are the same on all brokers, and the controllers have the newest. */
+const SET_FOR_RESOURCE: ReadonlySet<ConfigSource> = new Set([
+  'DYNAMIC_TOPIC_CONFIG',
+  'GROUP_CONFIG',
+  'CLIENT_METRICS_CONFIG',
+]);
+
+/** Whether the value was set in the cluster, and so overrides the brokers' files. */
+export function isDynamic({ source }: Pick<ConfigDescription, 'source'>): boolean {
+  return source !== 'STATIC_BROKER_CONFIG' && source !== 'DEFAULT_CONFIG';
+}
+
+/** `stored`: what the controllers have for the resource with this `index` in the reports. */
+export function effectiveConfigs(
+  stored: readonly ConfigDescription[],
+  reports: readonly ConfigReport[],
+  index: number,
+): readonly EffectiveConfig[] {
+  return stored.map((config) => {
+    const reported = reports.flatMap(({ brokerId, resources }) => {
+      const found = resources[index]?.find(({ name }) => name === config.name);
+      return found === undefined || isOutdated(found, config) ? [] : [{ brokerId, found }];
+    });
+    const [first] = reported;
+    if (first === undefined) {
+      // A broker that reports other settings of the resource, but not this one, is of a release without it.
+      const lacksIt = ({ resources }: ConfigReport): boolean => {
+        const configs = resources[index] ?? [];
+        return configs.length > 0 && configs.every(({ name }) => name !== config.name);
+      };
+      return { config, isKnown: isDynamic(config) || reports.some(lacksIt), difference: null };
+    }
+    const differ = reported.some(({ found }) => found.value !== first.found.value);
+    const each = reported.map(({ brokerId, found }) => `broker ${brokerId} has ${found.value}`);
+    return { config: { ...config, ...first.found }, isKnown: true, difference: differ ? each.join(', ') : null };
+  });
+}
+
+/** Whether the broker has not applied the latest change of this setting yet. */
+function isOutdated(reported: ConfigDescription, stored: ConfigDescription): boolean {
+  if (reported.source === stored.source) return isDynamic(stored) && reported.value !== stored.value;
+  if (SET_FOR_RESOURCE.has(stored.source) || SET_FOR_RESOURCE.has(reported.source)) return true;
+  // For a topic, the controllers do not include what was set for a single broker.
+  return reported.source !== 'DYNAMIC_BROKER_CONFIG' && (isDynamic(stored) || isDynamic(reported));
+}

@@ -1,0 +1,56 @@
+/** Commands on the real decisions, with three Kafka brokers that are mocks. Each has two log directories. */
+import type { QuorateError } from '../../src/base/error.ts';
+import type { CliIo } from '../../src/cli/cli-io.ts';
+import type { ConfigDescription, ConfigSource } from '../../src/schema/commands/commands.ts';
+import type { BrokerLogin } from '../../src/server/brokers/broker-questions.ts';
+import type { ConfigQuery, ConfigReport } from '../../src/server/brokers/config-reader.ts';
+import { named, newIsr, startBroker } from '../controller/requests.ts';
+import { activeWorld, type World } from '../controller/world.ts';
+import { type Outcome, run } from './run-in-process.ts';
+import { WorldAdmin } from './world-admin.ts';
+
+export class KafkaWorld {
+  readonly world: World;
+  /** The settings that a broker reports for any resource. By default they are from its file. */
+  settingsOf: (brokerId: number) => Readonly<Record<string, string | readonly [string, ConfigSource]>> = () => ({});
+  /** If set, requests to the brokers fail with it. */
+  failure: QuorateError | null = null;
+  readonly logins: BrokerLogin[] = [];
+
+  constructor(options: Parameters<typeof activeWorld>[0] = {}) {
+    this.world = activeWorld(options);
+    const features = [
+      { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
+      { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+    ];
+    for (const id of [1, 2, 3])
+      startBroker(this.world, id, { brokerKind: 'kafka', features, logDirs: [named(`${id}a`), named(`${id}b`)] });
+  }
+
+  /** The leader, which is the first of `isr`, reports this ISR. */
+  setIsr(topic: string, partition: number, isr: readonly number[]): void {
+    const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
+    this.world.run(newIsr(this.world, isr[0] ?? -1, topic, partition, { isr: members }));
+  }
+
+  run(line: string): Promise<Outcome> {
+    const ask = async (login: BrokerLogin, _question: string, query: ConfigQuery): Promise<readonly ConfigReport[]> => {
+      this.logins.push(login);
+      if (this.failure !== null) throw this.failure;
+      return login.brokers.map(({ id }) => ({ brokerId: id, resources: query.resources.map(() => this.#configs(id)) }));
+    };
+    const admin = new WorldAdmin(this.world);
+    admin.nodes = new Map([['controller:1', { id: 2, leader: 2, changes: [] }]]);
+    return run([...line.split(' '), '--bootstrap-server', 'controller:1'], {
+      openAdmin: async () => admin,
+      openBrokers: async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>,
+    });
+  }
+
+  #configs(brokerId: number): readonly ConfigDescription[] {
+    return Object.entries(this.settingsOf(brokerId)).map(([name, given]) => {
+      const [value, source] = typeof given === 'string' ? ([given, 'STATIC_BROKER_CONFIG'] as const) : given;
+      return { name, value, source, type: 'STRING', isSensitive: false, synonyms: [{ name, value, source }] };
+    });
+  }
+}
