@@ -33,9 +33,14 @@ export function readBrokerListeners(file: KafkaFile, hasController: boolean): re
   const all = file.has('listeners') ? parseListeners(file, 'listeners') : [DEFAULT_LISTENER];
   const own = all.filter(({ name }) => !file.controllerListeners.includes(name));
   if (file.controllerListeners.length === 0)
-    file.refuse(NAMES, "is missing; allowed: the name of the controllers' listener, such as CONTROLLER");
+    file.refuse(NAMES, "is missing or empty; allowed: the name of the controllers' listener, such as CONTROLLER");
   else if (file.has('listeners') && brokerItems(file, 'listeners').length === 0)
     file.refuse('listeners', 'has none for the broker; allowed: PLAINTEXT://host:9092 beside that of the controller');
+  else if (hasController && own.length === all.length && file.problems.length === 0)
+    file.refuse(
+      NAMES,
+      `is ${shown(file.value(NAMES))}, but listeners has no such name; allowed: one of ${namesOf(all)}`,
+    );
   else if (!hasController && own.length < all.length)
     file.refuse('listeners', `has a listener of ${NAMES}, but this node is only a broker; allowed: the others`);
   checkPorts(file, all, own);

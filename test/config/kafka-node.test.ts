@@ -112,6 +112,7 @@ describe('keys that belong to one half of the node', () => {
       'listener.security.protocol.map=PLAINTEXT:PLAINTEXT',
       ':7:32 listener.security.protocol.map: does not name CONTROLLER',
     ],
+    ['controller.listener.names=CONTROLER', ":7:27 controller.listener.names: is 'CONTROLER', but listeners has no"],
     ['process.roles=broker', ':2:9 node.id: 1 is among controller.quorum.voters'],
     ['ssl.keystore.location=C:\\users\\node.p12', ':7:23 ssl.keystore.location: has \\u without four'],
   ])('rejects %s with its line and key', (line, message) => {
