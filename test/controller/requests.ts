@@ -30,13 +30,13 @@ export function registration(brokerId: number, fields: Partial<RegisterBrokerCom
   });
 }
 
-export function brokerEpochOf(world: World, brokerId: number): number {
+export function brokerEpochOf(world: Pick<World, 'state'>, brokerId: number): number {
   return world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
 }
 
 /** By default one that has seen everything and wants to serve. */
 export function heartbeat(
-  world: World,
+  world: Pick<World, 'state' | 'endOffset'>,
   brokerId: number,
   fields: Partial<BrokerHeartbeatCommand> = {},
 ): BrokerHeartbeatCommand {
@@ -84,7 +84,7 @@ export interface IsrRequest {
 
 /** From the leader, with the newest epochs. */
 export function newIsr(
-  world: World,
+  world: Pick<World, 'state'>,
   brokerId: number,
   topicName: string,
   partition: number,

@@ -43,8 +43,9 @@ export function stateOf(log: readonly Entry[]): MetadataState {
   return state;
 }
 
-export function segmentBytes(log: readonly Entry[]): Uint8Array {
-  const batches = log.map(({ epoch, record }, baseOffset) => {
+export function segmentBytes(log: readonly Entry[], firstOffset = 0): Uint8Array {
+  const batches = log.map(({ epoch, record }, index) => {
+    const baseOffset = firstOffset + index;
     const batch = new BatchWriter({ baseOffset, epoch, appendTimeMs: 1000 + baseOffset, control: isControl(record) });
     if (isControl(record)) addControlRecord(batch, record);
     else addRecord(batch, record, recordEncoder(33));

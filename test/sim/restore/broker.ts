@@ -2,6 +2,11 @@
 import type { LogEnd } from '../../../src/metadata/log-end.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 
+export type Partition = Pick<
+  PartitionRecord,
+  'partition' | 'replicas' | 'isr' | 'leader' | 'leaderEpoch' | 'partitionEpoch'
+>;
+
 export interface Entry {
   readonly epoch: number;
   readonly message: number;
@@ -14,7 +19,7 @@ export class Broker {
   /** It sends heartbeats and gets metadata. */
   isConnected = false;
   failsToReport = false;
-  #partitions: readonly PartitionRecord[] = [];
+  #partitions: readonly Partition[] = [];
   readonly #logs = new Map<number, Entry[]>();
 
   constructor(id: number) {
@@ -28,14 +33,15 @@ export class Broker {
     this.#partitions = [];
   }
 
-  /** Drops the logs of partitions that no longer list this broker. */
-  applyMetadata(partitions: readonly PartitionRecord[]): void {
+  /** Drops the logs of partitions that are missing or no longer list this broker. */
+  applyMetadata(partitions: readonly Partition[]): void {
     this.#partitions = partitions;
-    for (const { partition, replicas } of partitions) if (!replicas.includes(this.id)) this.#logs.delete(partition);
+    for (const partition of this.#logs.keys())
+      if (partitions[partition]?.replicas.includes(this.id) !== true) this.#logs.delete(partition);
   }
 
   /** The partition, if this broker believes that it leads it. */
-  leading(partition: number): PartitionRecord | null {
+  leading(partition: number): Partition | null {
     const known = this.#partitions[partition];
     return known?.leader === this.id ? known : null;
   }

@@ -1,13 +1,11 @@
 /**
- * The production controller, model brokers and a producer.
+ * Controllers, model brokers and a producer.
  *
  * Invariant: the log of a partition's leader has every acknowledged message.
  */
-import type { LogEndRequest, LogEndResult } from '../../../src/controller/log-end-reports.ts';
 import { heartbeat, named, newIsr, registration } from '../../controller/requests.ts';
-import { activeWorld, type World } from '../../controller/world.ts';
 import { Broker } from './broker.ts';
-import { OPTIONS, PARTITIONS, partitionsOf, TOPIC } from './controllers.ts';
+import { type Controllers, PARTITIONS, partitionsOf, TOPIC } from './controllers.ts';
 
 const FEATURES = [
   { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
@@ -17,54 +15,43 @@ const FEATURES = [
 export class Cluster {
   readonly brokers: readonly Broker[] = [1, 2, 3, 4].map((id) => new Broker(id));
   readonly acknowledged: readonly Set<number>[] = PARTITIONS.map(() => new Set());
-  #world = activeWorld(OPTIONS);
-  #responses: { readonly request: LogEndRequest; readonly results: readonly LogEndResult[] }[] = [];
+  /** Replace them to move the cluster to other controllers. */
+  controllers: Controllers;
   #messages = 0;
   #incarnations = 0;
 
-  get world(): World {
-    return this.#world;
+  constructor(controllers: Controllers) {
+    this.controllers = controllers;
   }
 
-  replaceController(world: World): void {
-    this.#world = world;
-    this.#responses = [];
+  countAcknowledged(): number {
+    return this.acknowledged.reduce((sum, { size }) => sum + size, 0);
   }
 
   /** A running broker goes on if the controller knows its epoch. Otherwise it restarts, which may be refused. */
   connect(broker: Broker): void {
     const { id } = broker;
-    const registeredEpoch = (): number | undefined => this.#world.state.brokers.get(id)?.brokerEpoch;
+    const registeredEpoch = (): number | undefined => this.controllers.state.brokers.get(id)?.brokerEpoch;
     const before = registeredEpoch();
     if (before !== broker.brokerEpoch) {
       broker.stop();
       const incarnationId = named(`incarnation ${this.#incarnations++}`);
       const logDirs = [named(`directory of ${id}`)];
-      this.#world.run(registration(id, { brokerKind: 'kafka', features: FEATURES, incarnationId, logDirs }));
+      this.controllers.run(registration(id, { brokerKind: 'kafka', features: FEATURES, incarnationId, logDirs }));
       if (registeredEpoch() === before) return;
       broker.brokerEpoch = registeredEpoch() ?? -1;
     }
     broker.isConnected = true;
-    this.#world.run(heartbeat(this.#world, id));
+    this.controllers.run(heartbeat(this.controllers, id));
   }
 
-  /** Lets time pass: heartbeats, the controller's own work, metadata and log ends. A response takes one call. */
+  /** Lets time pass: heartbeats, the controller's own work, metadata and log ends. */
   advance(ms: number, mayReport: (broker: Broker) => boolean): void {
-    const world = this.#world;
-    world.nowMs += ms;
+    const { controllers } = this;
+    controllers.passTime(ms);
     const connected = this.brokers.filter(({ isConnected }) => isConnected);
-    for (const { id } of connected) world.run(heartbeat(world, id));
-    for (const { request, results } of this.#responses) world.controller.noteLogEnds(request, results, world.nowMs);
-    while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
-    const partitions = partitionsOf(world);
-    for (const broker of connected) broker.applyMetadata(partitions);
-    this.#responses = world.controller.takeLogEndRequests().map((request) => {
-      const broker = connected.find(({ id }) => id === request.broker.brokerId);
-      const results = request.partitions.map(({ partition }) =>
-        broker && mayReport(broker) ? broker.logEnd(partition) : { reason: 'timeout', isPermanent: false },
-      );
-      return { request, results };
-    });
+    for (const { id } of connected) controllers.run(heartbeat(controllers, id));
+    controllers.serve(connected, mayReport);
   }
 
   /** Every broker that believes that it leads takes a message. It is acknowledged when the whole ISR has it. */
@@ -91,13 +78,15 @@ export class Cluster {
         broker.follows(leader, partition) && broker.matchedOffset(leader, partition) === leader.log(partition).length;
       const isr = this.brokers.filter(isInSync).map(({ id, brokerEpoch }) => ({ brokerId: id, brokerEpoch }));
       const { leaderEpoch, partitionEpoch } = known;
-      this.#world.run(newIsr(this.#world, leader.id, TOPIC, partition, { isr, leaderEpoch, partitionEpoch }));
+      this.controllers.run(newIsr(this.controllers, leader.id, TOPIC, partition, { isr, leaderEpoch, partitionEpoch }));
     }
   }
 
   /** Describes a violation of the invariant; null: there is none. */
   findLostMessage(): string | null {
-    for (const { partition, leader } of partitionsOf(this.#world)) {
+    const partitions = partitionsOf(this.controllers);
+    if (partitions.length === 0) return 'the topic is gone';
+    for (const { partition, leader } of partitions) {
       const log = this.brokers.find(({ id }) => id === leader)?.log(partition);
       if (log === undefined) continue;
       const held = new Set(log.map(({ message }) => message));

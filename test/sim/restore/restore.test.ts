@@ -19,6 +19,10 @@ test('loses no acknowledged message across a restore or a recovery, and elects a
 });
 
 test('loses messages with the same seeds if the saved ISRs are trusted', { timeout: TIMEOUT_MS }, () => {
-  const losses = SEEDS.filter((seed) => runRestore(seed, true).violation?.kind === 'lost-after-restore');
+  const losses = SEEDS.map((seed) => runRestore(seed, true)).filter(
+    ({ violation }) => violation?.kind === 'lost-message',
+  );
+  const recoveries = losses.filter(({ isRecovery }) => isRecovery).length;
   expect(losses.length).toBeGreaterThan(SEEDS.length / 4);
+  expect(Math.min(recoveries, losses.length - recoveries)).toBeGreaterThan(SEEDS.length / 20);
 });

@@ -1,0 +1,62 @@
+/** One seed: a cluster with messages runs on Kafka's controllers, is adopted, handed back and adopted again. */
+import { SeededRandom } from '../../../src/base/random.ts';
+import { adoptNode } from '../../../src/cli/server/adopt-node.ts';
+import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
+import { adoptedNode } from '../../cli/migration/kafka-log-files.ts';
+import { PARTITIONS } from '../restore/controllers.ts';
+import { History, type Violation } from '../restore/history.ts';
+import { between, chance, pick } from '../world/random-streams.ts';
+import { KafkaControllers } from './kafka-controllers.ts';
+import { NODE_IDS, type Node, newNode } from './nodes.ts';
+import { QuorateControllers } from './quorate-controllers.ts';
+
+export type Move = 'adopt' | 'hand back' | 'adopt again';
+
+export interface RunResult {
+  readonly seed: number;
+  readonly violation: Violation | null;
+  /** The last move before the run ended; null: there was none. */
+  readonly lastMove: Move | null;
+  /** The number of messages that were acknowledged before the first move, and after each. */
+  readonly acknowledged: readonly number[];
+}
+
+/** `afterMove` may damage the files of a node, to test the invariant. */
+export function runAdoption(seed: number, afterMove: (move: Move, node: Node) => void = () => {}): RunResult {
+  const random = new SeededRandom(seed, 'adoption');
+  const nodes = NODE_IDS.map(newNode);
+  let controllers: KafkaControllers | QuorateControllers = new KafkaControllers(nodes, random);
+  const history = new History(seed, controllers);
+  const { cluster } = history;
+  history.steps(between(random, 20, 50));
+  const acknowledged = [cluster.countAcknowledged()];
+  let lastMove: Move | null = null;
+  for (const move of ['adopt', 'hand back', 'adopt again'] as const) {
+    if (history.violation !== null) break;
+    lastMove = move;
+    // On Kafka, this leaves records that only the leader has.
+    if (chance(random, 0.5)) history.reassign(pick(random, PARTITIONS));
+    controllers.stop();
+    for (const node of nodes) {
+      const config = adoptedNode(node.id);
+      if (move === 'hand back') handBackNode(node, { ...config, hasVoters: true });
+      else adoptNode(node, { node: config, random, wallMs: 0, checkStopped: () => {} });
+      afterMove(move, node);
+    }
+    controllers = move === 'hand back' ? new KafkaControllers(nodes, random) : new QuorateControllers(nodes, random);
+    cluster.controllers = controllers;
+    // The broker without a controller may keep running, and take messages by its old metadata.
+    for (const broker of cluster.brokers) {
+      if (NODE_IDS.includes(broker.id)) broker.stop();
+      else broker.isConnected = false;
+    }
+    // The manual requires that Kafka runs on all nodes before they are adopted again.
+    if (controllers instanceof KafkaControllers) controllers.failOver(nodes);
+    const before = cluster.countAcknowledged();
+    if (chance(random, 0.7)) history.heal();
+    history.steps(between(random, 10, 30));
+    acknowledged.push(cluster.countAcknowledged() - before);
+  }
+  history.heal();
+  return { seed, violation: history.violation, lastMove, acknowledged };
+}

@@ -1,0 +1,104 @@
+/** A random history of a cluster: messages, ISR changes, reassignments, restarts of brokers and fail-overs. */
+import { SeededRandom } from '../../../src/base/random.ts';
+import { topic } from '../../controller/requests.ts';
+import type { Broker } from './broker.ts';
+import { Cluster } from './cluster.ts';
+import { type Controllers, PARTITIONS, partitionsOf, TOPIC } from './controllers.ts';
+
+const STEP_MS = 500;
+const MAX_HEALING_STEPS = 60;
+/** It is not among the first brokers, so older metadata may not know it. */
+export const LATE_BROKER = 4;
+/** It may start after at most this many steps. */
+const LATE_BROKER_STEPS = 30;
+
+export interface Violation {
+  readonly kind: 'lost-message' | 'no-leader';
+  readonly details: string;
+}
+
+export class History {
+  readonly cluster: Cluster;
+  readonly random: SeededRandom;
+  isRestored = false;
+  /** This broker does not report before the late broker has registered. */
+  lastToReport: number | null = null;
+  /** The first one. */
+  violation: Violation | null = null;
+  #step = 0;
+  readonly #lateBrokerStep: number;
+
+  constructor(seed: number, controllers: Controllers) {
+    this.cluster = new Cluster(controllers);
+    this.random = new SeededRandom(seed, 'restore');
+    this.#lateBrokerStep = this.random.nextInt(LATE_BROKER_STEPS);
+    for (const broker of this.cluster.brokers) if (broker.id !== LATE_BROKER) this.cluster.connect(broker);
+    const count = 1 + this.random.nextInt(3);
+    const assignments = PARTITIONS.map((partition) => ({ partition, replicas: this.#pickReplicas(count) }));
+    controllers.run({ kind: 'CreateTopics', topics: [topic(TOPIC, { assignments })], validateOnly: false });
+  }
+
+  steps(count: number): void {
+    for (let done = 0; done < count && this.violation === null; done++) {
+      this.#act();
+      this.#finishStep();
+    }
+  }
+
+  /** All brokers come back and report. Then every partition must get a leader. */
+  heal(): void {
+    const { cluster } = this;
+    for (let done = 0; done < MAX_HEALING_STEPS && this.violation === null; done++) {
+      for (const broker of cluster.brokers) {
+        broker.failsToReport = false;
+        cluster.connect(broker);
+      }
+      this.#finishStep();
+      const isBack = cluster.brokers.every(({ isConnected }) => isConnected);
+      if (isBack && partitionsOf(cluster.controllers).every(({ leader }) => leader >= 0)) return;
+    }
+    this.violation ??= { kind: 'no-leader', details: JSON.stringify(partitionsOf(cluster.controllers)) };
+  }
+
+  /** Starts to move a partition to random brokers. */
+  reassign(partition: number): void {
+    const replicas = this.#pickReplicas(1 + this.random.nextInt(3));
+    const topics = [{ name: TOPIC, partitions: [{ partition, replicas }] }];
+    this.cluster.controllers.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
+  }
+
+  #act(): void {
+    const { cluster, random } = this;
+    const { controllers } = cluster;
+    const broker = cluster.brokers[random.nextInt(cluster.brokers.length)] as Broker;
+    const partition = random.nextInt(PARTITIONS.length);
+    const roll = random.nextInt(100);
+    const fetchSize = (): number => [0, 1, 100, 100][random.nextInt(4)] ?? 0;
+    if (roll < 32) for (const each of PARTITIONS) cluster.produce(each, fetchSize);
+    else if (roll < 52) for (const each of PARTITIONS) cluster.alterIsr(each);
+    else if (roll < 74) {
+      if (broker.id !== LATE_BROKER || this.#step >= this.#lateBrokerStep) cluster.connect(broker);
+    } else if (roll < 79) broker.stop();
+    else if (roll < 91) this.reassign(partition);
+    else if (roll < 94) controllers.run({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null });
+    else if (roll < 97) broker.failsToReport = this.isRestored && !broker.failsToReport;
+    else controllers.failOver();
+  }
+
+  #finishStep(): void {
+    const { cluster } = this;
+    const isLateBrokerBack = cluster.controllers.state.brokers.get(LATE_BROKER) !== undefined;
+    cluster.advance(
+      STEP_MS,
+      ({ id, failsToReport }) => !failsToReport && (isLateBrokerBack || id !== this.lastToReport),
+    );
+    const lost = cluster.findLostMessage();
+    if (lost !== null) this.violation = { kind: 'lost-message', details: `step ${this.#step}: ${lost}` };
+    this.#step++;
+  }
+
+  #pickReplicas(count: number): readonly number[] {
+    const ids = this.cluster.controllers.state.brokers.all().map(({ brokerId }) => brokerId);
+    return Array.from({ length: count }).flatMap(() => ids.splice(this.random.nextInt(ids.length), 1));
+  }
+}
