@@ -70,8 +70,10 @@ export class FaultInjector extends Actor {
         return true;
       case 'pause': {
         const process = this.#node(fault.node)?.process ?? this.world.brokers.get(fault.node)?.process ?? null;
-        process?.pauseFor(fault.durationMs);
-        return process !== null;
+        if (process === null) return false;
+        process.pauseFor(fault.durationMs);
+        this.world.bench.tell('paused', process.nodeId, process.pausedUntilMs);
+        return true;
       }
       case 'cut':
         this.#cut(fault.links, fault.durationMs);

@@ -29,6 +29,7 @@ import { type Plan, WAIT_MS } from './plan.ts';
 
 const NO_CLIENTS = {
   submitted: () => () => {},
+  evidenceSeen: () => {},
   carried: () => {},
   quorumAsked: () => () => {},
   votersAsked: () => {},

@@ -27,9 +27,20 @@ describe('life of a broker', () => {
   let ledSinceMs = 0;
   let log: CommittedLog;
   let law: BrokerLife;
+  let hasEvidence = false;
+  const newLaw = (): BrokerLife =>
+    new BrokerLife({
+      now: () => log.nowMs,
+      sessionMs: 1000,
+      leaderOf: () => 1,
+      ledSinceMs: () => ledSinceMs,
+      isInTransaction: () => false,
+      evidence: { provesCrash: () => hasEvidence },
+    });
   beforeEach(() => {
     ledSinceMs = 0;
-    law = new BrokerLife({ now: () => log.nowMs, sessionMs: 1000, leaderOf: () => 1, ledSinceMs: () => ledSinceMs });
+    hasEvidence = false;
+    law = newLaw();
     log = new CommittedLog(law);
   });
   const beat = (id: number, epoch: number, applied: number, shouldShutDown = false): void => {
@@ -48,7 +59,7 @@ describe('life of a broker', () => {
 
   test('M10: told to go before another active broker knows: fires; once it knows: silent', () => {
     const leave = (knows: boolean): void => {
-      law = new BrokerLife({ now: () => log.nowMs, sessionMs: 1000, leaderOf: () => 1, ledSinceMs: () => ledSinceMs });
+      law = newLaw();
       log = new CommittedLog(law);
       for (const id of [1, 2]) law.asked(question(heartbeat(id, 2 * id - 2, 10)));
       log.broker(1);
@@ -69,7 +80,7 @@ describe('life of a broker', () => {
 
   test('M10: fenced within its session: fires; after it, or at its wish: silent', () => {
     const fence = (afterMs: number, wish: boolean): void => {
-      law = new BrokerLife({ now: () => log.nowMs, sessionMs: 1000, leaderOf: () => 1, ledSinceMs: () => ledSinceMs });
+      law = newLaw();
       log = new CommittedLog(law);
       law.asked(question(heartbeat(1, 0, 10)));
       log.broker(1);
@@ -81,6 +92,26 @@ describe('life of a broker', () => {
     fence(1000, false);
     fence(100, true);
     breaks('M10', () => fence(900, false));
+  });
+
+  test('M10 does not excuse a fencing by a request that was answered long ago', () => {
+    const request = question({ ...heartbeat(1, 0, 10), wantFence: true });
+    law.asked(request);
+    const reply = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: true, shouldShutDown: false } as const;
+    law.answered(answer(request, { kind: 'reply', reply }));
+    log.broker(1);
+    beat(1, 0, 10);
+    breaks('M10', () => log.commit(change(1, 0, { fenced: true })));
+  });
+
+  test('M10 lets a new leader fence within the first session only on evidence', () => {
+    law.asked(question(heartbeat(1, 0, 10)));
+    log.broker(1);
+    beat(1, 0, 10);
+    [ledSinceMs, log.nowMs] = [5000, 5500];
+    breaks('M10', () => log.commit(change(1, 0, { fenced: true })));
+    hasEvidence = true;
+    log.commit(change(1, 0, { fenced: true }));
   });
 
   test('M9: registered with another rack than it named: fires; with its own: silent', () => {

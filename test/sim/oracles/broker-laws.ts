@@ -2,11 +2,11 @@
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { BrokerCommand } from '../../../src/client/core/broker-events.ts';
-import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord, RegisterBrokerRecord } from '../../../src/metadata/records.ts';
 import type { BrokerHeartbeatCommand, RegisterBrokerCommand } from '../../../src/schema/commands/commands.ts';
+import type { CrashEvidence } from './crash-evidence.ts';
 import {
   type Answer,
   allPartitions,
@@ -31,10 +31,16 @@ interface Successor {
   readonly committedMs: number;
 }
 
+/** A heartbeat that asks for fencing or shutdown, and whose effect may still be committed. */
+interface FenceRequest {
+  readonly controller: number;
+  readonly brokerEpoch: number;
+  /** When it failed or its controller died; Infinity: it is still waiting. */
+  endedMs: number;
+}
+
 /** How much slower than true time a controller's clock may run. */
 const SLOWEST_CLOCK = 0.94;
-/** A firewall that begins to reject within this time before a broker's connection closes looks like a crash. */
-const LIKE_A_CRASH_MS = 600;
 
 /** M10, and the part of M9 which says that a living incarnation is not replaced. Compares the committed log with the brokers' messages. */
 export class BrokerLife extends RecordLaw<{
@@ -42,18 +48,22 @@ export class BrokerLife extends RecordLaw<{
   readonly sessionMs: number;
   readonly leaderOf: (epoch: number) => number | null;
   readonly ledSinceMs: (epoch: number) => number;
+  readonly isInTransaction: (controller: number) => boolean;
+  readonly evidence: Pick<CrashEvidence, 'provesCrash'>;
 }> {
   readonly id = 'M10';
   readonly law =
-    'a broker is unfenced only when it has its registration, fenced only for its death, its silence or at its wish, and sent away only when nobody needs it';
+    'a broker is unfenced only when it has its registration, fenced only on evidence of a crash, after its session or at its request, and sent away only when nobody needs it';
   /** The highest offset that each incarnation reported as applied, by broker epoch. */
   readonly #applied = new Map<number, number>();
   readonly #contacts = new Map<number, Contact>();
   /** The latest heartbeats whose answer was "not fenced". */
   readonly #lifeSigns = new Map<number, Contact>();
+  /** The numbers of heartbeats that arrived during a transaction. That may be the fencing, which was decided earlier. */
+  readonly #duringTransaction = new Set<number>();
   readonly #newest = new Map<number, Successor>();
-  /** Incarnations that asked to be fenced or to shut down. */
-  readonly #wishes = new Set<number>();
+  /** By the number of the question. */
+  readonly #fenceRequests = new Map<number, FenceRequest>();
   /** Incarnations that asked to shut down. */
   readonly #leaving = new Set<number>();
   /** Directories that each incarnation reported as lost. Without a directory, a broker cannot serve. */
@@ -69,45 +79,47 @@ export class BrokerLife extends RecordLaw<{
   readonly #leftEarly = new Map<number, number>();
 
   readonly #dead = new Set<number>();
-  /** When a firewall last began to reject a controller's connections to an incarnation. */
-  readonly #firewalledMs = new Map<number, number>();
 
   override brokerDied(brokerEpoch: number): void {
     this.#dead.add(brokerEpoch);
   }
 
-  override brokerFirewalled(brokerEpoch: number): void {
-    this.#firewalledMs.set(brokerEpoch, this.given.now());
+  override died(node: NodeId): void {
+    for (const request of this.#fenceRequests.values())
+      if (request.controller === node) request.endedMs = Math.min(request.endedMs, this.given.now());
   }
 
-  /** Whether a controller that heard the incarnation at this time may rightly conclude from evidence that it is gone. */
-  #mayBeGone({ brokerEpoch, askedMs }: Contact): boolean {
-    if (this.#dead.has(brokerEpoch) || this.given.now() - askedMs >= MIN_DISCONNECT_TIMEOUT_MS * SLOWEST_CLOCK)
-      return true;
-    return (this.#firewalledMs.get(brokerEpoch) ?? Number.NEGATIVE_INFINITY) >= askedMs - LIKE_A_CRASH_MS;
-  }
-
-  override asked({ command }: Question): void {
+  override asked({ number, controller, command }: Question): void {
     if (command.kind === 'RegisterBroker') {
       this.#previousEpochs.set(command.incarnationId, command.previousBrokerEpoch);
       this.#registrations.set(command.incarnationId, command);
     }
     if (command.kind !== 'BrokerHeartbeat') return;
-    if (command.wantFence || command.wantShutDown) this.#wishes.add(command.brokerEpoch);
+    if (this.given.isInTransaction(controller)) this.#duringTransaction.add(number);
+    if (command.wantFence || command.wantShutDown)
+      this.#fenceRequests.set(number, {
+        controller,
+        brokerEpoch: command.brokerEpoch,
+        endedMs: Number.POSITIVE_INFINITY,
+      });
     if (command.wantShutDown) this.#leaving.add(command.brokerEpoch);
     if (command.offlineLogDirs.length > 0) this.#lost.set(command.brokerEpoch, new Set(command.offlineLogDirs));
     const applied = this.#applied.get(command.brokerEpoch) ?? 0;
     this.#applied.set(command.brokerEpoch, Math.max(applied, command.metadataEndOffset));
   }
 
-  override answered({ command, result, controller, askedMs }: Answer): void {
+  override answered({ number, command, result, controller, askedMs }: Answer): void {
+    const request = this.#fenceRequests.get(number);
+    // A reply follows the commit of the request's records.
+    if (result.kind === 'reply') this.#fenceRequests.delete(number);
+    else if (request !== undefined) request.endedMs = this.given.now();
     if (command.kind !== 'BrokerHeartbeat' || result.kind !== 'reply' || result.reply.kind !== 'BrokerHeartbeat')
       return;
     this.#checkIncarnation(command, controller, askedMs);
     if (result.reply.shouldShutDown) this.#toldToGo(command, controller, askedMs);
     const contact = { controller, brokerEpoch: command.brokerEpoch, askedMs };
     this.#contacts.set(command.brokerId, contact);
-    if (!result.reply.isFenced) this.#lifeSigns.set(command.brokerId, contact);
+    if (!result.reply.isFenced && !this.#duringTransaction.has(number)) this.#lifeSigns.set(command.brokerId, contact);
   }
 
   override before({ record, epoch }: PlacedRecord, state: MetadataState): void {
@@ -124,7 +136,8 @@ export class BrokerLife extends RecordLaw<{
     if (record.fenced === false && broker.fenced) this.#checkUnfencing(broker);
     if (record.fenced === true && !broker.fenced) this.#checkFencing(broker, epoch);
     if (record.fenced === true && broker.inControlledShutdown && !this.#othersKnow(broker, state)) {
-      this.#leftEarly.set(broker.brokerEpoch, this.given.now());
+      if (!this.given.evidence.provesCrash(epoch, broker, this.#lastHeardMs(broker, epoch)))
+        this.#leftEarly.set(broker.brokerEpoch, this.given.now());
     }
   }
 
@@ -159,16 +172,32 @@ export class BrokerLife extends RecordLaw<{
   }
 
   /** Time passes between decision and commit, so the broker had been silent for less than this. */
-  #checkFencing({ brokerId, brokerEpoch, inControlledShutdown, logDirs }: BrokerRegistration, epoch: number): void {
-    const sign = this.#lifeSigns.get(brokerId);
-    if (sign?.brokerEpoch !== brokerEpoch || sign.controller !== this.given.leaderOf(epoch)) return;
-    if (inControlledShutdown || this.#wishes.has(brokerEpoch)) return;
+  #checkFencing(broker: BrokerRegistration, epoch: number): void {
+    const { brokerId, brokerEpoch, inControlledShutdown, logDirs } = broker;
+    if (inControlledShutdown || this.#hasRequestedFencing(brokerEpoch, epoch)) return;
     const lost = this.#lost.get(brokerEpoch);
     if (lost !== undefined && logDirs.every((directory) => lost.has(directory))) return;
-    const silentMs = this.given.now() - sign.askedMs;
+    const heardMs = this.#lastHeardMs(broker, epoch);
+    const silentMs = this.given.now() - heardMs;
     this.judged('M10: a silent broker is fenced');
-    if (silentMs >= this.given.sessionMs * SLOWEST_CLOCK || this.#mayBeGone(sign)) return;
-    this.fail(`broker ${brokerId} is fenced; it was heard ${silentMs.toFixed(1)} ms ago`);
+    if (silentMs >= this.given.sessionMs * SLOWEST_CLOCK) return;
+    if (this.given.evidence.provesCrash(epoch, broker, heardMs)) return;
+    this.fail(`broker ${brokerId} is fenced ${silentMs.toFixed(1)} ms into its session, without evidence of a crash`);
+  }
+
+  /** Whether the leader of this epoch may have acted on a request of the broker. */
+  #hasRequestedFencing(brokerEpoch: number, epoch: number): boolean {
+    const [leader, sinceMs] = [this.given.leaderOf(epoch), this.given.ledSinceMs(epoch)];
+    return [...this.#fenceRequests.values()].some(
+      (request) => request.brokerEpoch === brokerEpoch && request.controller === leader && request.endedMs >= sinceMs,
+    );
+  }
+
+  /** The earliest time at which the broker's session may have begun at the leader of this epoch. */
+  #lastHeardMs({ brokerId, brokerEpoch }: BrokerRegistration, epoch: number): number {
+    const sign = this.#lifeSigns.get(brokerId);
+    const isHeard = sign?.brokerEpoch === brokerEpoch && sign.controller === this.given.leaderOf(epoch);
+    return Math.max(this.given.ledSinceMs(epoch), isHeard ? sign.askedMs : 0);
   }
 
   /** A controller that has registered a newer incarnation must reject heartbeats of the older one. */
@@ -196,7 +225,7 @@ export class BrokerLife extends RecordLaw<{
     const last = this.#contacts.get(command.brokerId);
     if (leftMs === undefined || leftMs < askedMs || last?.controller !== controller) return;
     const wasLive = leftMs - last.askedMs < this.given.sessionMs * SLOWEST_CLOCK;
-    if (wasLive && !this.#mayBeGone(last) && last.brokerEpoch === command.brokerEpoch) {
+    if (wasLive && !this.#dead.has(last.brokerEpoch) && last.brokerEpoch === command.brokerEpoch) {
       this.fail(`broker ${command.brokerId} is told to go before all active brokers know of its shutdown`);
     }
   }
@@ -216,7 +245,8 @@ export class BrokerLife extends RecordLaw<{
       existing.inControlledShutdown ||
       isSentAway ||
       (existing.fenced && this.#previousEpochs.get(newcomer) === existing.brokerEpoch);
-    if (isOver || this.#mayBeGone(contact)) return;
+    if (isOver || this.#dead.has(existing.brokerEpoch)) return;
+    if (this.given.evidence.provesCrash(epoch, existing, contact.askedMs)) return;
     throw new Violation(
       'M9',
       'another incarnation of a broker registers only when the one before is gone',

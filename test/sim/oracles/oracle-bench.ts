@@ -3,6 +3,8 @@
 import { must } from '../../../src/base/assert.ts';
 import type { ErrorCode, Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
+import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
+import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { violations } from '../../../src/metadata/invariants.ts';
@@ -23,6 +25,7 @@ import { HonestHeartbeats } from './broker-laws.ts';
 import { ClientHistories } from './client-histories.ts';
 import { ClientLedger } from './client-ledger.ts';
 import { CommittedFold, ControlLaw, invariantViolation, MetadataInvariants } from './committed-fold.ts';
+import { CrashEvidence } from './crash-evidence.ts';
 import { EqualImages } from './equal-images.ts';
 import { HeldFetches } from './held-fetches.ts';
 import { History } from './history.ts';
@@ -64,6 +67,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
   readonly kafkaBrokers: KafkaBrokers;
   readonly #timeline: Timeline;
   readonly #counters: Counters;
+  readonly #view: (id: NodeId) => NodeView | null;
   readonly #logMatching = new LogMatching(this.history);
   readonly #streams = new ObserverStreams(this);
   readonly #codec = new FaithfulCodec();
@@ -103,6 +107,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const now = (): number => timeline.nowMs;
     this.#timeline = timeline;
     this.#counters = counters;
+    this.#view = view;
     this.#sentSnapshots = new SentSnapshots({ witness: this, now, fetchTimeoutMs });
     this.#owedAnswers = new OwedAnswers({ now, readPatienceMs: scenario.config.timers.commandTimeoutMs });
     this.strongReads = new StrongReads({ ledger: this.clientLedger, readsAreProven: scenario.config.readsAreProven });
@@ -132,7 +137,19 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const sessionMs = scenario.config.timers.brokerSessionTimeoutMs;
     const ledSinceMs = (epoch: number): number => leaders.ledSinceMs(epoch);
     this.kafkaBrokers = new KafkaBrokers({ isPresent: scenario.config.kafkaObserver });
-    const laws = recordLaws({ now, leaderOf, ledSinceMs, sessionMs, mostStaleMs: staleMs, clusterId });
+    const disconnectTimeoutMs = Math.max(MIN_DISCONNECT_TIMEOUT_MS, sessionMs / 3);
+    const evidence = new CrashEvidence({ now, disconnectTimeoutMs });
+    const isInTransaction = (id: NodeId): boolean => (view(id)?.state.openTransactionOffset ?? null) !== null;
+    const laws = recordLaws({
+      now,
+      leaderOf,
+      ledSinceMs,
+      isInTransaction,
+      evidence,
+      sessionMs,
+      mostStaleMs: staleMs,
+      clusterId,
+    });
     const foldLaws = [...laws, this.kafkaBrokers];
     this.fold = new CommittedFold(
       this.history,
@@ -143,6 +160,7 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const oracles: readonly Oracle<unknown>[] = [
       new SameInstant({ now }),
       leaders,
+      evidence,
       new OneVotePerEpoch(this),
       new DurableEpochs(this),
       this.#logMatching,
@@ -307,6 +325,11 @@ export class OracleBench implements Witness, NetworkTap, RpcTap {
     const question: Question = { number, client, controller, command, askedMs: this.#timeline.nowMs };
     this.tell('asked', question);
     return (result) => this.#answers.push({ ...question, result, answeredMs: this.#timeline.nowMs });
+  }
+
+  evidenceSeen(controller: NodeId, evidence: BrokerEvidence): void {
+    const node = this.#view(controller);
+    if (node !== null) this.tell('evidenceSeen', node, evidence);
   }
 
   carried(sent: unknown, received: unknown): void {

@@ -1,6 +1,7 @@
 import { AnsweredElections } from './answered-elections.ts';
 import { BrokerLife, Departures, ForeignBrokers } from './broker-laws.ts';
 import { BrokerContents, PartitionContents } from './contents.ts';
+import type { CrashEvidence } from './crash-evidence.ts';
 import { Elections, EligibleReplicas } from './election-laws.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-laws.ts';
 import { FeatureLevels } from './feature-laws.ts';
@@ -19,6 +20,8 @@ export function recordLaws(parts: {
   readonly now: () => number;
   readonly leaderOf: (epoch: number) => number | null;
   readonly ledSinceMs: (epoch: number) => number;
+  readonly isInTransaction: (controller: number) => boolean;
+  readonly evidence: CrashEvidence;
   readonly sessionMs: number;
   readonly mostStaleMs: number;
   readonly clusterId: string;

@@ -56,7 +56,7 @@ export class BrokerListeners extends Actor {
 
   #look(node: SimNode, broker: SimBroker, held: Map<SimProcess, boolean>): void {
     const { process } = node;
-    const { bench, counters, scenario, timeline } = this.world;
+    const { counters, scenario, timeline } = this.world;
     if (process === null || node.driver === null || held.get(process) === false) return;
     if (!held.has(process)) {
       const isReachable = !chance(this.#random, UNREACHABLE);
@@ -69,20 +69,22 @@ export class BrokerListeners extends Actor {
     } else if (chance(this.#random, FIREWALL)) {
       counters.add('listener.firewall');
       held.set(process, false);
-      this.#report(node, broker, REFUSED, (brokerEpoch) => bench.tell('brokerFirewalled', brokerEpoch));
+      this.#report(node, broker, REFUSED);
     }
   }
 
-  #report(node: SimNode, broker: SimBroker, kinds: Kinds, onSeen: (brokerEpoch: number) => void = () => {}): void {
+  #report(node: SimNode, broker: SimBroker, kinds: Kinds): void {
     const { driver, process } = node;
     const { brokerEpoch } = broker.core;
     if (driver === null || process === null || brokerEpoch === null) return;
     const brokerId = broker.process.nodeId;
     this.world.timeline.after(0, 'listener.evidence', node.id, () =>
       process.run(() => {
-        onSeen(brokerEpoch);
-        for (const kind of kinds)
-          driver.noteEvidence({ kind, brokerId, brokerEpoch, address: `broker-${brokerId}:9092` });
+        for (const kind of kinds) {
+          const evidence = { kind, brokerId, brokerEpoch, address: `broker-${brokerId}:9092` };
+          this.world.bench.evidenceSeen(node.id, evidence);
+          driver.noteEvidence(evidence);
+        }
       }),
     );
   }

@@ -6,6 +6,7 @@ import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
 import type { ErrorCode } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
+import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import type {
   ControllerService,
@@ -47,6 +48,8 @@ export interface Served {
 export interface RpcTap {
   /** A command has reached a controller. The returned function is called with the controller's answer, if there is one. */
   submitted(client: number, controller: number, command: Command): (result: CommandResult) => void;
+  /** A broker's connection to a controller has opened or closed. */
+  evidenceSeen(controller: number, evidence: BrokerEvidence): void;
   /** A message as it was sent, and as it was received. */
   carried(sent: unknown, received: unknown): void;
   /** A request about the quorum has reached a controller. The returned function gets its error, or null for success. */
@@ -181,7 +184,12 @@ export class RpcConnection {
   opened(served: Served): void {
     if (this.#ended) return;
     this.#served = served;
-    this.#broker = new BrokerConnection(served.service);
+    this.#broker = new BrokerConnection({
+      noteEvidence: (evidence) => {
+        if (served.process.alive) this.#tap.evidenceSeen(this.#to, evidence);
+        served.service.noteEvidence(evidence);
+      },
+    });
     const queue = this.#queue;
     this.#queue = [];
     for (const send of queue) send();
