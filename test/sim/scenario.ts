@@ -56,6 +56,8 @@ const configSchema = z.strictObject({
   errands: z.boolean().default(false),
   /** A Kafka broker follows the log. */
   kafkaObserver: z.boolean().default(false),
+  /** That broker often restarts with a log that ends at a boundary of the leader's log. */
+  kafkaAtBoundaries: z.boolean().default(false),
   /** Operations go through the logic of AdminClient. */
   throughAdminClient: z.boolean().default(false),
   /** Reads are confirmed by a round of the quorum, so that oracle C4 can require it. */
@@ -213,8 +215,11 @@ const opSchema = z.discriminatedUnion('kind', [
   timed('strayFollow', { node, epochsOff: z.number().int(), fromLogStart: z.boolean().default(false) }),
 ]);
 
+/** `lite` and `swarm` mix all kinds of faults. Each of the others has one subject. */
+export const PROFILES = ['lite', 'swarm', 'evidence', 'kafka', 'narrow'] as const;
+
 export const scenarioSchema = z.strictObject({
-  profile: z.enum(['lite', 'swarm']),
+  profile: z.enum(PROFILES),
   /** The seed for the run itself (delays, torn writes, election jitter). */
   seed: whole,
   config: configSchema.prefault({}),
@@ -226,6 +231,7 @@ type DeepReadonly<T> = T extends object ? { readonly [K in keyof T]: DeepReadonl
 
 export type Scenario = DeepReadonly<z.output<typeof scenarioSchema>>;
 export type Profile = Scenario['profile'];
+export type MixedProfile = Extract<Profile, 'lite' | 'swarm'>;
 export type ScenarioConfig = Scenario['config'];
 export type ClientOp = Scenario['ops'][number];
 export type Fault = Scenario['faults'][number];
@@ -234,6 +240,15 @@ export type CrashTrigger = Extract<Fault, { kind: 'crash' }>['trigger'];
 
 /** The default settings of a scenario. */
 export const DEFAULT_CONFIG: ScenarioConfig = configSchema.parse({});
+
+export function isProfile(name: string): name is Profile {
+  return PROFILES.some((profile) => profile === name);
+}
+
+/** A record with one value for each profile. */
+export function byProfile<T>(valueFor: (profile: Profile) => T): Record<Profile, T> {
+  return Object.fromEntries(PROFILES.map((profile) => [profile, valueFor(profile)])) as Record<Profile, T>;
+}
 
 export function isController(nodeId: number): boolean {
   return nodeId < FIRST_BROKER_ID;

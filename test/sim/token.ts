@@ -1,6 +1,6 @@
 /** The name of a run: `sim:v1:<commit>:<profile>:<seed>[:<path>]`. The path describes the steps of shrinking. */
 import { generate } from './generate/generate.ts';
-import type { Profile, Scenario } from './scenario.ts';
+import { isProfile, type Profile, type Scenario } from './scenario.ts';
 import { followPath } from './shrink/scenario-arbitrary.ts';
 
 export interface Token {
@@ -12,7 +12,7 @@ export interface Token {
   readonly path: string;
 }
 
-const TOKEN = /^sim:v1:([0-9a-z]+):(lite|swarm):(\d+)(?::([\d:]+))?$/;
+const TOKEN = /^sim:v1:([0-9a-z]+):([a-z]+):(\d+)(?::([\d:]+))?$/;
 
 export function formatToken({ commit, profile, seed, path }: Token): string {
   return `sim:v1:${commit}:${profile}:${seed}${path === '' ? '' : `:${path}`}`;
@@ -22,8 +22,8 @@ export function formatToken({ commit, profile, seed, path }: Token): string {
 export function parseToken(text: string): Token | null {
   const match = TOKEN.exec(text);
   if (match === null) return null;
-  const [, commit = '', profile, seed, path = ''] = match;
-  return { commit, profile: profile === 'swarm' ? 'swarm' : 'lite', seed: Number(seed), path };
+  const [, commit = '', profile = '', seed, path = ''] = match;
+  return isProfile(profile) ? { commit, profile, seed: Number(seed), path } : null;
 }
 
 /** The scenario of a token, if the generators have not changed since. */

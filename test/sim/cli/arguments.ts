@@ -1,14 +1,14 @@
 /** The command line of `npm run sim`. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { Profile } from '../scenario.ts';
+import { isProfile, PROFILES } from '../scenario.ts';
 
 export const USAGE = `usage: npm run sim -- [options]
 
 seeds
   --seeds N            how many seeds to run (default 100)
   --seed S             the first seed, or the only one without --seeds (default 1)
-  --profile P          lite (default) or swarm
+  --profile P          ${PROFILES.join(', ')} (default lite)
   --swarm N            so many swarm seeds besides
   --keep-going         do not stop at the first failure
   --shrink-failures    shrink each failure and write its scenario to a file
@@ -66,11 +66,11 @@ export function readArguments(argv: readonly string[]) {
     },
   });
   const { profile } = values;
-  if (profile !== 'lite' && profile !== 'swarm') throw new TypeError(`--profile is lite or swarm, not ${profile}`);
+  if (!isProfile(profile)) throw new TypeError(`--profile is one of ${PROFILES.join(', ')}, not ${profile}`);
   return {
     first: wholeNumber('--seed', values.seed ?? '1'),
     count: wholeNumber('--seeds', values.seeds ?? (values.seed === undefined ? '100' : '1')),
-    profile: profile as Profile,
+    profile,
     swarm: wholeNumber('--swarm', values.swarm),
     help: values.help,
     keepGoing: values['keep-going'],

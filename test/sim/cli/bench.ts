@@ -1,12 +1,12 @@
 /** `--bench`: measures the speed of the simulator, with all oracles. It also prints the number of checks per event. */
 import { generate } from '../generate/generate.ts';
 import { run } from '../run.ts';
-import type { Profile } from '../scenario.ts';
+import type { MixedProfile, Profile } from '../scenario.ts';
 import { print } from './print.ts';
 
 /** This many runs are not measured, because the engine must compile the code first. */
 const WARM_UP = 5;
-const SEEDS: Readonly<Record<Profile, number>> = { lite: 20, swarm: 2 };
+const SEEDS: Readonly<Record<MixedProfile, number>> = { lite: 20, swarm: 2 };
 
 export function bench(): boolean {
   for (let seed = 1; seed <= WARM_UP; seed++) run(generate('lite', seed));

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { byProfile } from '../scenario.ts';
 import { type Progress, remainingBatches } from './nightly.ts';
 import { NO_SEEDS } from './seed-batch.ts';
 
-const PROGRESS: Progress = { first: 5000, done: { lite: { ...NO_SEEDS, seeds: 100 }, swarm: NO_SEEDS } };
+const PROGRESS: Progress = { first: 5000, done: { ...byProfile(() => NO_SEEDS), lite: { ...NO_SEEDS, seeds: 100 } } };
 
 function outline(share: number, hasTime: () => boolean): string[] {
   const batches = [...remainingBatches(PROGRESS, share, hasTime)];
@@ -10,10 +11,17 @@ function outline(share: number, hasTime: () => boolean): string[] {
 }
 
 test('a nightly run continues after the seeds that are done and alternates between the profiles', () => {
-  expect(outline(0.01, () => true)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'swarm 5005-5009']);
+  expect(outline(0.01, () => true)).toEqual([
+    'lite 5100-5199',
+    'swarm 5000-5004',
+    'evidence 5000-5009',
+    'kafka 5000-5004',
+    'narrow 5000-5004',
+    'swarm 5005-5009',
+  ]);
 });
 
 test('a nightly run begins no batch after its time is up', () => {
   let batchesLeft = 3;
-  expect(outline(1, () => batchesLeft-- > 0)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'lite 5200-5299']);
+  expect(outline(1, () => batchesLeft-- > 0)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'evidence 5000-5024']);
 });

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Profile } from '../scenario.ts';
+import { byProfile, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
 import { tellTotals } from './run-seeds.ts';
@@ -16,6 +16,9 @@ import { commit } from './subject.ts';
 const PARTS = [
   { profile: 'lite', seeds: 20_000, batch: 100 },
   { profile: 'swarm', seeds: 1_000, batch: 5 },
+  { profile: 'evidence', seeds: 1_000, batch: 25 },
+  { profile: 'kafka', seeds: 500, batch: 10 },
+  { profile: 'narrow', seeds: 500, batch: 10 },
 ] as const;
 
 export interface Progress {
@@ -68,7 +71,7 @@ function verdict(profile: Profile, done: BatchResult): boolean {
 
 function load(file: string): Progress {
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as Progress;
-  return { first: Date.now() % 2 ** 40, done: { lite: NO_SEEDS, swarm: NO_SEEDS } };
+  return { first: Date.now() % 2 ** 40, done: byProfile(() => NO_SEEDS) };
 }
 
 /** Writes the file completely or not at all. */

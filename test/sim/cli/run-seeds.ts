@@ -6,22 +6,22 @@ import { shortfalls } from '../coverage/floors.ts';
 import { LAW_FLOORS } from '../coverage/law-floors.ts';
 import { formatUnreached, markFloors } from '../coverage/marks.ts';
 import { formatTotals } from '../report.ts';
-import type { Profile } from '../scenario.ts';
+import { byProfile, PROFILES, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
 import { type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 
 /** Long enough to make the start of the second process negligible, short enough to distribute. */
-const BATCH: Readonly<Record<Profile, number>> = { lite: 750, swarm: 1 };
+const BATCH: Readonly<Record<Profile, number>> = { lite: 750, swarm: 1, evidence: 100, kafka: 50, narrow: 50 };
 
 /** Returns whether all seeds passed. */
 export async function runSeeds(args: Arguments): Promise<boolean> {
   const { first } = args;
-  const counts = { lite: 0, swarm: args.swarm };
+  const counts = { ...byProfile(() => 0), swarm: args.swarm };
   counts[args.profile] += args.count;
-  const profiles = (['lite', 'swarm'] as const).filter((profile) => counts[profile] > 0);
-  const totals = { lite: NO_SEEDS, swarm: NO_SEEDS };
+  const profiles = PROFILES.filter((profile) => counts[profile] > 0);
+  const totals = byProfile(() => NO_SEEDS);
   const startedAt = performance.now();
   const batches = profiles.flatMap((profile) => {
     const size = Math.min(BATCH[profile], Math.ceil(counts[profile] / args.jobs));
@@ -31,7 +31,7 @@ export async function runSeeds(args: Arguments): Promise<boolean> {
     totals[profile] = merged(totals[profile], result);
   });
   const seconds = (performance.now() - startedAt) / 1000;
-  const { events, simulatedMs } = merged(totals.lite, totals.swarm);
+  const { events, simulatedMs } = Object.values(totals).reduce(merged);
   const areSound = profiles.map((profile) => {
     const isWhole = tellTotals(profile, totals[profile], args.counters);
     const { seeds, failures, runTwice, differing } = totals[profile];

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { generate } from '../generate/generate.ts';
 import { formatEvent } from '../report.ts';
 import { type RunOutcome, run } from '../run.ts';
-import type { Profile } from '../scenario.ts';
+import { isProfile, type Profile } from '../scenario.ts';
 import { CHECKPOINT } from '../world/trace.ts';
 import { print } from './print.ts';
 import { replayLine, tokenOf } from './subject.ts';
@@ -55,8 +55,8 @@ export function firstDifference(a: readonly string[], b: readonly string[]): num
 
 /** Answers {@link askSecondProcess}: prints the fingerprints of `profile:seed,seed`, or the events of `profile:seed:block`. */
 export function printFingerprints(question: string): boolean {
-  const [profileName, seedList = '', block] = question.split(':');
-  const profile: Profile = profileName === 'swarm' ? 'swarm' : 'lite';
+  const [profile = '', seedList = '', block] = question.split(':');
+  if (!isProfile(profile)) throw new TypeError(`there is no profile ${profile}`);
   const seeds = seedList.split(',').map(Number);
   const answer =
     block === undefined

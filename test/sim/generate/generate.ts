@@ -4,7 +4,7 @@
  */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { DEFAULT_METADATA_VERSION } from '../../../src/config/metadata-versions.ts';
-import { controllerIds, type Profile, type Scenario, type ScenarioConfig } from '../scenario.ts';
+import { controllerIds, type MixedProfile, type Profile, type Scenario, type ScenarioConfig } from '../scenario.ts';
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import {
   generateAcls,
@@ -15,6 +15,7 @@ import {
   generateUsers,
 } from './chores.ts';
 import { generateDiskPlots } from './disk-plots.ts';
+import { generateEvidenceScenario } from './evidence-profile.ts';
 import { generateFaults } from './faults.ts';
 import { generateImpostors, generateWrongEpochs } from './impostors.ts';
 import {
@@ -26,11 +27,26 @@ import {
   withoutReboot,
 } from './incidents.ts';
 import { generateInterruptedElections, generateSettingsDuringOutages } from './interruptions.ts';
+import { generateKafkaScenario } from './kafka-profile.ts';
 import { generateMembership, generateReleases, generateRemovals } from './membership.ts';
+import { generateNarrowScenario } from './narrow-profile.ts';
 import { atRushHours, generateOps, longTransactions } from './ops.ts';
 import { generateDirectoryLosses, generateLostLeaders, generatePlots } from './plots.ts';
 
 export function generate(profile: Profile, seed: number): Scenario {
+  switch (profile) {
+    case 'evidence':
+      return generateEvidenceScenario(seed);
+    case 'kafka':
+      return generateKafkaScenario(seed);
+    case 'narrow':
+      return generateNarrowScenario(seed);
+    default:
+      return generateMixed(profile, seed);
+  }
+}
+
+function generateMixed(profile: MixedProfile, seed: number): Scenario {
   // Each part has its own random numbers, so that a change of one leaves the rest of the scenario as it is.
   const random = (part: string): Random => new SeededRandom(seed, part);
   const world = generateConfig(profile, random('config'));
@@ -109,7 +125,7 @@ const MANY_BROKERS = { lite: 0.03, swarm: 0.1 } as const;
 /** How long faults continue. With tiny batches and messages, everything takes many times as many events. */
 const SWARM_MS = { usual: [15_000, 20_000, 30_000, 40_000, 60_000], tiny: [15_000, 30_000] } as const;
 
-function generateConfig(profile: Profile, random: Random): ScenarioConfig {
+function generateConfig(profile: MixedProfile, random: Random): ScenarioConfig {
   const lite = profile === 'lite';
   const voters = lite ? pick(random, LITE_VOTERS) : pick(random, [1, 2, 3, 3, 3, 4, 5, 5, 7]);
   const fetchTimeoutMs = lite ? 400 : pick(random, [200, 400, 400, 1000]);
@@ -170,6 +186,7 @@ function generateConfig(profile: Profile, random: Random): ScenarioConfig {
     throughAdminClient: false,
     errands: false,
     kafkaObserver: false,
+    kafkaAtBoundaries: false,
     formerStarts: [],
     lateStarts: [],
     secondDirectories: chance(random, 0.08),

@@ -7,7 +7,7 @@ import {
   FIRST_COPY_ID,
   firstVoters,
   LEADER,
-  type Profile,
+  type MixedProfile,
   type ScenarioConfig,
 } from '../scenario.ts';
 import { chance, pick, uniform } from '../world/random-streams.ts';
@@ -20,7 +20,7 @@ const FIRST_MS = 300;
 const TIMEOUTS_TO_GIVE_UP = 4.8;
 
 /** Generates copies of controllers' directories, on which second processes start. */
-export function generateCopies(profile: Profile, config: ScenarioConfig, random: Random): Fault[] {
+export function generateCopies(profile: MixedProfile, config: ScenarioConfig, random: Random): Fault[] {
   // The former release does not identify its process, so a copy of it cannot be recognised.
   if (config.formerStarts.length > 0) return [];
   if (config.voters < 3 || !chance(random, HAS_COPIES[profile])) return [];
@@ -101,7 +101,7 @@ const ALL_MOVE = 0.6;
  * Generates changes of controllers' addresses. Either all stop, and all configurations are updated, or one moves, and only its own
  * configuration is updated.
  */
-export function generateMoves(profile: Profile, config: ScenarioConfig, random: Random): Fault[] {
+export function generateMoves(profile: MixedProfile, config: ScenarioConfig, random: Random): Fault[] {
   if (!chance(random, MOVES[profile])) return [];
   const ids = controllerIds(config);
   const atMs = uniform(random, FIRST_MS, 0.95 * config.activeMs);

@@ -5,7 +5,7 @@ import {
   controllerIds,
   type Fault,
   firstVoters,
-  type Profile,
+  type MixedProfile,
   type ScenarioConfig,
 } from '../scenario.ts';
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
@@ -71,7 +71,7 @@ export interface Releases {
 }
 
 /** Generates controllers of the former release, and a rolling restart that upgrades them. */
-export function generateReleases(profile: Profile, config: ScenarioConfig, random: Random): Releases {
+export function generateReleases(profile: MixedProfile, config: ScenarioConfig, random: Random): Releases {
   const { metadataVersion } = config;
   // Controllers that ask for a vote by themselves need a leader that supports this.
   if (config.autoJoin || !chance(random, MIXED[profile]))

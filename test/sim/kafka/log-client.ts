@@ -96,6 +96,26 @@ export class LogClient {
     return this.#receiving !== null;
   }
 
+  /** The snapshot that it is receiving; null: none. */
+  get receivingId(): SnapshotId | null {
+    return this.#receiving?.id ?? null;
+  }
+
+  /** A restarted broker with this one's files as they were at `endOffset`; null: its log never ended there. */
+  copyUpTo(endOffset: number): LogClient | null {
+    const copy = new LogClient(this.options);
+    copy.#snapshot = this.#snapshot;
+    copy.#log = this.#log.filter((batch) => batch.endOffset <= endOffset);
+    if (copy.logEnd !== endOffset) return null;
+    copy.restart();
+    return copy;
+  }
+
+  /** The offsets at which its snapshot and its batches end. */
+  get batchEnds(): readonly number[] {
+    return [this.#snapshot?.id.endOffset ?? 0, ...this.#log.map(({ endOffset }) => endOffset)];
+  }
+
   /** The next request to the leader. */
   question(): Uint8Array {
     this.#correlationId++;

@@ -14,7 +14,7 @@ const USAGE = `usage: npm run sim:mutants -- [options]
 
   --only NAMES       only these, in this order, with commas between
   --bases N          how many unrelated places to begin at (default and most: 3)
-  --max-lite N       lite seeds from each at the most (default 2000)
+  --max-lite N       seeds of the bug's profile, usually lite, from each at the most (default 2000)
   --max-swarm N      swarm seeds after them at the most (default 200)
   --table            print what each bug plants, and what each oracle is good for`;
 

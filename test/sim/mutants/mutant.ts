@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { isProfile, type Profile } from '../scenario.ts';
 
 export interface Mutant {
   /** The file name without its extension. */
@@ -9,6 +10,8 @@ export interface Mutant {
   readonly plants: string;
   /** Ids of oracles. One of them must be the first to report the bug. */
   readonly killers: readonly string[];
+  /** The profile whose seeds are tried before those of `swarm`. */
+  readonly profile: Profile;
   /** A published bug, with a link; null: none. */
   readonly after: string | null;
 }
@@ -37,7 +40,10 @@ export function readMutant(path: string): Mutant {
     return (found?.[1] ?? '').replace(/\s+/g, ' ').trim();
   };
   const after = field('After');
+  const profile = field('Profile') || 'lite';
+  if (!isProfile(profile)) throw new TypeError(`${path}: there is no profile ${profile}`);
   return {
+    profile,
     name: basename(path, '.patch'),
     path,
     area: field('Area'),

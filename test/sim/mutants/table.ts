@@ -87,11 +87,11 @@ function oraclesOf(kills: readonly Kill[]): string {
 }
 
 function formatSeeds({ profile, seeds }: Kill): string {
-  return profile === 'lite' ? String(seeds) : `${seeds} swarm`;
+  return profile === 'lite' ? String(seeds) : `${seeds} ${profile}`;
 }
 
 function formatMedian(kills: readonly Kill[]): string {
-  const cost = ({ profile, seeds }: Kill): number => (profile === 'lite' ? seeds : 1e6 + seeds);
+  const cost = ({ profile, seeds }: Kill): number => (profile === 'swarm' ? 1e6 + seeds : seeds);
   const middle = [...kills].sort((a, b) => cost(a) - cost(b))[Math.floor((kills.length - 1) / 2)];
   return middle === undefined ? '' : formatSeeds(middle);
 }

@@ -37,7 +37,7 @@ const BASES: readonly number[] = [1, 700_000_001, 3_100_000_001];
 /** If the mutant survives, this many seeds from each starting point must reach its code. */
 const SEEDS_TO_REACH = 10;
 /** A mutant may loop forever. No normal seed takes this long. */
-const PATIENCE_SECONDS: Readonly<Record<Profile, number>> = { lite: 45, swarm: 300 };
+const PATIENCE_SECONDS = { usual: 45, swarm: 300 } as const;
 
 export class Judge {
   readonly #sound: Build;
@@ -69,8 +69,8 @@ export class Judge {
     const bases = BASES.slice(0, this.#limits.bases);
     let open = bases;
     let first: { readonly profile: Profile; readonly kill: TrialKill } | null = null;
-    for (const profile of ['lite', 'swarm'] as const) {
-      const count = profile === 'lite' ? this.#limits.maxLite : this.#limits.maxSwarm;
+    for (const profile of new Set<Profile>([mutant.profile, 'swarm'])) {
+      const count = profile === 'swarm' ? this.#limits.maxSwarm : this.#limits.maxLite;
       if (open.length === 0 || count === 0) continue;
       const asked = await ask<KillAnswer>(this.#planted, { kind: 'kill', profile, firsts: open, count });
       if (typeof asked === 'string') return { kind: 'error', why: asked };
@@ -84,7 +84,7 @@ export class Judge {
     for (const kill of kills) fired.add(kill.oracle);
     const tried = Math.min(this.#limits.maxLite, SEEDS_TO_REACH);
     const seeds = bases.flatMap((base) => Array.from({ length: tried }, (_, n) => base + n));
-    const { profile, kill } = first ?? { profile: 'lite', kill: null };
+    const { profile, kill } = first ?? { profile: mutant.profile, kill: null };
     const reached = await ask<ReachAnswer>(this.#planted, { kind: 'reach', profile, seeds, kill, planted });
     if (typeof reached === 'string') return { kind: 'error', why: reached };
     for (const oracle of reached.fired) fired.add(oracle);
@@ -118,7 +118,7 @@ export class Judge {
 function ask<Answer>({ directory }: Build, question: KillQuestion | ReachQuestion): Promise<Answer | string> {
   const program = join('dist-test', 'test', 'sim', 'mutants', 'trial-main.js');
   const child = spawn(process.execPath, [program, JSON.stringify(question)], { cwd: directory });
-  const seconds = PATIENCE_SECONDS[question.profile];
+  const seconds = PATIENCE_SECONDS[question.profile === 'swarm' ? 'swarm' : 'usual'];
   let [said, complaint, isHanging] = ['', '', false];
   const giveUp = (): void => {
     isHanging = true;

@@ -1,6 +1,7 @@
 import { BrokerDeath } from '../kafka/broker-death.ts';
 import { LogClient } from '../kafka/log-client.ts';
 import { Client } from './actor.ts';
+import { KafkaBoundaries } from './kafka-boundaries.ts';
 import { chance, pick, uniform } from './random-streams.ts';
 import type { RpcConnection } from './rpc.ts';
 
@@ -13,6 +14,8 @@ const RETRY_MS = 50;
 const BREAKS = 0.05;
 /** The longest time between two of its failures. */
 const QUIET_MS = 1_000;
+/** The longest time between two restarts at a boundary of the log. */
+const BOUNDARY_MS = 200;
 
 export class KafkaObserver extends Client {
   #client = this.#newClient();
@@ -20,6 +23,7 @@ export class KafkaObserver extends Client {
   /** The number of the present request. Answers to others are ignored. */
   #question = 0;
   #isCalm = false;
+  readonly #boundaries = this.world.scenario.config.kafkaAtBoundaries ? new KafkaBoundaries(this.world) : null;
 
   get logEnd(): number {
     return this.#client.logEnd;
@@ -33,6 +37,7 @@ export class KafkaObserver extends Client {
   start(): void {
     this.#ask();
     this.#troubleLater();
+    if (this.#boundaries !== null) this.#restartAtBoundaryLater(this.#boundaries);
   }
 
   /** From now on it has no more failures. A broker of 3.9 may be rejected for good, so it is replaced by one of 4.4. */
@@ -60,6 +65,22 @@ export class KafkaObserver extends Client {
       if (this.#isCalm) return;
       this.process.run(() => this.#suffer());
       this.#troubleLater();
+    });
+  }
+
+  #restartAtBoundaryLater(boundaries: KafkaBoundaries): void {
+    const { timeline } = this.world;
+    timeline.after(uniform(this.random, 0, BOUNDARY_MS), 'kafka.boundary', this.process.nodeId, () => {
+      if (this.#isCalm) return;
+      this.process.run(() => {
+        // A transfer of a snapshot is left to the other faults.
+        const client = this.#client.isReceiving ? null : boundaries.pickClient(this.#client, this.random);
+        if (client === null) return;
+        this.#leave();
+        this.#client = client;
+        this.#ask();
+      });
+      this.#restartAtBoundaryLater(boundaries);
     });
   }
 
@@ -121,7 +142,9 @@ export class KafkaObserver extends Client {
   #take(frame: Uint8Array): void {
     const { counters } = this.world;
     const { snapshots, pieces } = this.#client.counts;
+    const { receivingId, leaderId } = this.#client;
     this.#guarded(() => this.#client.answer(frame));
+    if (receivingId !== null) this.#countTransfer(receivingId.endOffset, leaderId);
     counters.add('kafka.answers');
     counters.add('kafka.snapshots', this.#client.counts.snapshots - snapshots);
     counters.add('kafka.pieces', this.#client.counts.pieces - pieces);
@@ -131,6 +154,21 @@ export class KafkaObserver extends Client {
       this.#leave();
     }
     this.#ask();
+  }
+
+  /** Counts what has happened around a snapshot in transfer. `leaderId`: the leader before the last response. */
+  #countTransfer(endOffset: number, leaderId: number | null): void {
+    const { counters, nodes } = this.world;
+    const client = this.#client;
+    if (client.leaderId === null) return;
+    if (leaderId !== null && leaderId !== client.leaderId) counters.add('kafka.transfer.newLeader');
+    if (client.isReceiving) {
+      counters.add('kafka.transfer.partial');
+      return;
+    }
+    const newest = nodes.get(client.leaderId)?.driver?.inspect().snapshot?.id.offset ?? 0;
+    const outcome = client.logEnd === endOffset ? 'finished' : 'abandoned';
+    counters.add(`kafka.transfer.${outcome}${newest > endOffset ? '.newerSnapshot' : ''}`);
   }
 
   #guarded(work: () => void): void {

@@ -1,0 +1,69 @@
+/**
+ * The profile `evidence`: brokers crash or only look as if they had, while controllers stall and fail over. Sessions
+ * are as long as in production, so that an early fencing stands out.
+ */
+import { type Random, SeededRandom } from '../../../src/base/random.ts';
+import { type Fault, FIRST_BROKER_ID, LEADER, type Scenario, scenarioSchema } from '../scenario.ts';
+import { chance, pick, uniform } from '../world/random-streams.ts';
+
+const ACTIVE_MS = 16_000;
+const FIRST_INCIDENT_MS = 1_500;
+
+export function generateEvidenceScenario(seed: number): Scenario {
+  const random = new SeededRandom(seed, 'evidence');
+  // A single voter keeps its leadership through a pause of any length.
+  const voters = pick(random, [[1], [1, 2, 3], [1, 2, 3]]);
+  const brokers = Array.from({ length: pick(random, [2, 3, 3, 4]) }, (_, index) => FIRST_BROKER_ID + index);
+  const faults: Fault[] = [];
+  for (let atMs = FIRST_INCIDENT_MS; atMs < ACTIVE_MS; atMs += uniform(random, 500, 4_000)) {
+    faults.push(...drawBrokerFaults(atMs, brokers, voters, random));
+    if (chance(random, 0.6)) faults.push(drawLeaderFault(atMs + pick(random, [0, uniform(random, 0, 1_500)]), random));
+  }
+  return scenarioSchema.parse({
+    profile: 'evidence',
+    seed,
+    config: {
+      voters: voters.length,
+      core: voters,
+      brokers: brokers.length,
+      activeMs: ACTIVE_MS,
+      timers: { brokerSessionTimeoutMs: 9_000, fetchTimeoutMs: 1_000 },
+      clocks: voters.map(() => ({ rate: uniform(random, 0.95, 1.05) })),
+    },
+    ops: [{ kind: 'createTopic', atMs: FIRST_INCIDENT_MS - 200, name: 't', partitions: 4, replicationFactor: 2 }],
+    faults,
+  });
+}
+
+function drawBrokerFaults(
+  atMs: number,
+  brokers: readonly number[],
+  voters: readonly number[],
+  random: Random,
+): Fault[] {
+  const node = pick(random, brokers);
+  const durationMs = uniform(random, 200, 5_000);
+  const reset = (a: number, afterMs = 0): Fault[] => voters.map((b) => ({ kind: 'reset', atMs: atMs + afterMs, a, b }));
+  const pause: Fault = { kind: 'pause', atMs, node, durationMs };
+  const links = voters.map((voter): [number, number] => [node, voter]);
+  const crash = { kind: 'crash', atMs, node, trigger: { kind: 'now' }, power: null, downMs: durationMs } as const;
+  return pick<Fault[]>(random, [
+    reset(node),
+    brokers.flatMap((broker) => reset(broker)),
+    [pause],
+    [pause, ...reset(node, 1)],
+    [{ kind: 'cut', atMs, durationMs, shape: `mute ${node}`, links }],
+    [{ ...crash, silent: false }],
+    [{ ...crash, silent: true }],
+  ]);
+}
+
+function drawLeaderFault(atMs: number, random: Random): Fault {
+  const node = LEADER;
+  return pick<Fault>(random, [
+    { kind: 'pause', atMs, node, durationMs: uniform(random, 200, 700) },
+    { kind: 'pause', atMs, node, durationMs: uniform(random, 700, 5_000) },
+    { kind: 'crash', atMs, node, trigger: { kind: 'now' }, power: null, silent: chance(random, 0.3), downMs: 500 },
+    { kind: 'shutdown', atMs, node, downMs: 500 },
+  ]);
+}
