@@ -44,6 +44,7 @@ export function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
  */
 export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean): Generator<DecodedKafkaBatch> {
   const file = new ChunkedFile(disk, path, CHUNK_BYTES);
+  if (file.size === 0 && disk.size(path) === null) throw new QuorateError('CORRUPT', `${path} is missing`);
   for (let position = 0; position < file.size; ) {
     const length = lengthAt(file, position);
     const isWhole = length !== null && position + length <= file.size;

@@ -5,7 +5,7 @@ import { summaryOf } from '../../metadata/state-summary.ts';
 
 export function contentText(state: Parameters<typeof summaryOf>[0]): string {
   const { topics, partitions, brokers, metadataVersion } = summaryOf(state);
-  const release = metadataVersionName(metadataVersion);
+  const release = metadataVersion === 0 ? 'not set yet' : metadataVersionName(metadataVersion);
   return `${topics} topics with ${partitions} partitions, ${brokers} brokers, metadata.version ${release}`;
 }
 

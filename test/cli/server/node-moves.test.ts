@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
-import { adoptNode, kafkaMetadataIn } from '../../../src/cli/server/adopt-node.ts';
+import { firstUsers } from '../../../src/cli/security/first-users.ts';
+import { adoptNode, hasQuorateController, kafkaMetadataIn } from '../../../src/cli/server/adopt-node.ts';
 import { exists, makeFolder, move, remove, writeFile } from '../../../src/cli/server/file-tree.ts';
 import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
 import { guardState, prepareGuardedBroker } from '../../../src/cli/server/kafka-guard.ts';
@@ -11,11 +12,19 @@ import type { NodeLayout } from '../../../src/cli/server/node-layout.ts';
 import type { KafkaBroker } from '../../../src/config/kafka-broker.ts';
 import { writeBaseSnapshot } from '../../../src/engine/storage/base-snapshot.ts';
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
+import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE } from '../../../src/engine/storage/quorum-state-file.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { topic } from '../migration/kafka-files.ts';
-import { adoptedNode, type Entry, LEVEL, stateOf, writeKafkaFiles } from '../migration/kafka-log-files.ts';
+import {
+  adoptedNode,
+  type Entry,
+  LEVEL,
+  segmentBytes,
+  stateOf,
+  writeKafkaFiles,
+} from '../migration/kafka-log-files.ts';
 import { Interrupted, MemoryFiles } from './memory-files.ts';
 
 type Node = NodeLayout & { readonly files: MemoryFiles };
@@ -126,6 +135,27 @@ describe('a move that is killed or loses power at any step', () => {
     },
     120_000,
   );
+});
+
+test('keeps the users of a controller that Kafka has only formatted, wherever the adoption is interrupted', async () => {
+  const records = [LEVEL, ...(await firstUsers(['SCRAM-SHA-256=[name=alice,password=a]']))];
+  for (let steps = 0, isInterrupted = true; isInterrupted; steps++) {
+    const node = onKafka('/home');
+    remove(node.files, KAFKA_LOG);
+    writeFile(node.files, CHECKPOINT, segmentBytes(records.map((record) => ({ epoch: 0, record }))));
+    isInterrupted = interrupt(node, adopt, steps);
+    node.files.losePower(new SeededRandom(steps));
+    expect(hasQuorateController(node) || kafkaMetadataIn(node) !== null, `step ${steps}`).toBe(true);
+    expect(readFormatted(subDisk(adopt(node).files, '/home')).bootstrapRecords).toEqual(records);
+  }
+});
+
+test('adopts and hands back a node whose meta.properties has version 0', () => {
+  const node = onKafka();
+  const text = textOf(node, '/home/meta.properties').replace('version=1', 'version=0').replace('node.id', 'broker.id');
+  writeFile(node.files, '/home/meta.properties', text);
+  expect(whatStarts(adopt(node)).quorate).toBe('ab');
+  expect(whatStarts(handBack(node)).kafka).toBe('ab');
 });
 
 test("gives Kafka's own log back to a node that has no record from Quorate", () => {
