@@ -47,4 +47,7 @@ export interface CliIo {
 }
 
 /** The parts that commands need of a controller in this process. */
-export type RunningController = Pick<NodeController, 'address' | 'cutOff' | 'noteBrokerEnded' | 'stop' | 'stopped'>;
+export type RunningController = Pick<
+  NodeController,
+  'address' | 'cutOff' | 'isReady' | 'noteBrokerEnded' | 'registrationOf' | 'stop' | 'stopped'
+>;

@@ -36,7 +36,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   ready: {
     isSingle: true,
-    what: "check whether this machine's controller is ready (exit code 0 or 10)",
+    what: "check whether this machine's node is ready (exit code 0 or 10)",
     load: async () => (await import('./quorum/ready-command.ts')).READY_COMMAND,
   },
   storage: {
@@ -44,7 +44,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./storage/storage-commands.ts')).STORAGE_COMMANDS,
   },
   config: {
-    what: "check and show a controller's configuration",
+    what: "check and show a node's configuration",
     load: async () => (await import('./config-commands.ts')).CONFIG_COMMANDS,
   },
   certs: {
@@ -53,7 +53,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   doctor: {
     isSingle: true,
-    what: "check a controller's configuration, disk and network; changes nothing",
+    what: "check a node's configuration, Java, disks and network; changes nothing",
     load: async () => (await import('./doctor/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {

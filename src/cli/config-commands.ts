@@ -1,48 +1,101 @@
-/** `quorate config validate` and `show`: read a configuration as a controller does at its start. */
+/** `quorate config validate` and `show`: read a configuration as a node does at its start. */
 
-import { QuorateError } from '../base/error.ts';
+import { existsSync } from 'node:fs';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
-import { type LoadedConfig, loadConfigOrDefault } from '../config/load-config.ts';
+import { loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig, ownIdOf } from '../config/node-config.ts';
 import { type ShownSetting, withoutSecrets } from '../config/shown-settings.ts';
+import { surroundingsOf } from '../config/surroundings.ts';
 import type { CliContext } from './cli-context.ts';
+import type { CliIo } from './cli-io.ts';
 import { command, group } from './command.ts';
+import {
+  CONFIG_FILE,
+  type ConfigOptions,
+  type Configuration,
+  type ConfiguredNode,
+  configurationOrProblems,
+  nodeOf,
+  OVERRIDE,
+} from './configured-node.ts';
+import { checkNode } from './doctor/check-node.ts';
 import { EXIT_CODES } from './exit-codes.ts';
-import { argument, idNumber, type NodeOptions, option } from './options.ts';
+import { idNumber, option } from './options.ts';
 import { textTable } from './text-table.ts';
 import { yamlText } from './yaml-text.ts';
 
-const FILE = argument('[file]', 'cluster.yaml or a Kafka .properties file; the same as -c');
-const VALIDATE = [FILE, option('--node-id <id>', 'also show the settings of this controller', idNumber)] as const;
-const SHOW = [FILE, option('--node-id <id>', 'show only the settings of this controller', idNumber)] as const;
+const VALIDATE = [
+  CONFIG_FILE,
+  option('--node-id <id>', 'check this controller, and show its settings', idNumber),
+  OVERRIDE,
+] as const;
+const SHOW = [
+  CONFIG_FILE,
+  option('--node-id <id>', 'show only the settings of this controller', idNumber),
+  OVERRIDE,
+] as const;
 
 export const CONFIG_COMMANDS = group(
-  command('validate', 'list all problems in a configuration file, with line and column', VALIDATE, validate),
+  command(
+    'validate',
+    'list all problems in a configuration, and what would keep its node from starting',
+    VALIDATE,
+    validate,
+  ),
   command('show', 'show each setting in effect, and where it comes from', SHOW, show),
 );
 
-function validate({ print, exitWith }: CliContext, options: NodeOptions, named?: string): void {
-  const loaded = loadedOrProblems(named ?? options.config);
+async function validate({ io, print, exitWith }: CliContext, given: ConfigOptions, named?: string): Promise<void> {
+  const options = { ...given, ...(named !== undefined && { config: named }) };
+  const loaded = configurationOrProblems(options);
   if (!('config' in loaded)) {
-    const file = named ?? options.config ?? DEFAULT_CONFIG_FILE;
-    print({ file, valid: false, problems: loaded, warnings: [] }, () => loaded);
+    print({ file: options.config ?? DEFAULT_CONFIG_FILE, valid: false, problems: loaded, warnings: [] }, () => loaded);
     exitWith(EXIT_CODES.usage);
     return;
   }
-  const { config, warnings } = loaded;
-  const { file } = config;
-  const nodeId = options.nodeId ?? ownIdOf(config);
-  const node = nodeId === null ? null : withoutSecrets(nodeConfig(config, nodeId));
-  const data = { file, valid: true, problems: [], warnings, ...(node === null ? {} : { node }) };
-  print(data, () => [
+  const { file, config } = loaded;
+  const nodeId = options.nodeId ?? (config === null ? null : ownIdOf(config));
+  const node = nodeId === null && (config?.controllers.length ?? 0) > 1 ? null : nodeOf(loaded, nodeId);
+  const checked = node === null ? { problems: [], warnings: [] } : await checkHere(io, node);
+  const { problems } = checked;
+  const warnings = [...loaded.warnings, ...checked.warnings];
+  const valid = problems.length === 0;
+  const settings = config === null || nodeId === null ? null : withoutSecrets(nodeConfig(config, nodeId));
+  print({ file, valid, problems, warnings, ...(settings !== null && { node: settings }) }, () => [
     ...warnings.map((warning) => `warning: ${warning}`),
-    `${file} is valid: controllers ${config.controllers.map(({ id }) => id).join(', ')}`,
-    ...(node === null ? [] : yamlText(node).trimEnd().split('\n')),
+    ...(valid ? [`${file} is valid: ${contentOf(loaded)}`] : problems),
+    ...(settings === null || options.nodeId === undefined ? [] : yamlText(settings).trimEnd().split('\n')),
   ]);
+  if (!valid) exitWith(EXIT_CODES.usage);
 }
 
-function show({ io, print }: CliContext, options: NodeOptions, named?: string): void {
-  const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config);
+/**
+ * Makes the checks of a start. Files are also validated on other machines, which lack the node's stores and addresses. So
+ * unless the node's directory is here, only settings that Kafka rejects are problems, and the rest are warnings.
+ */
+async function checkHere(
+  io: CliIo,
+  node: ConfiguredNode,
+): Promise<{ readonly problems: readonly string[]; readonly warnings: readonly string[] }> {
+  const isHere = [node.controller?.dir, ...(node.broker?.dirs ?? [])].some(
+    (dir) => dir !== undefined && existsSync(dir),
+  );
+  const [problems, warnings]: [string[], string[]] = [[], []];
+  for (const { check, status, message } of await checkNode(io, node, 'validate')) {
+    if (status === 'warning') warnings.push(message);
+    else if (status === 'problem' && (isHere || check === 'settings')) problems.push(message);
+    else if (status === 'problem') warnings.push(`it would not start on this machine: ${message}`);
+  }
+  return { problems, warnings };
+}
+
+function contentOf({ config, broker }: Configuration): string {
+  const controllers = config === null ? [] : [`controllers ${config.controllers.map(({ id }) => id).join(', ')}`];
+  return [...controllers, ...(broker === null ? [] : [`broker ${broker.nodeId}`])].join('; ');
+}
+
+function show({ io, print }: CliContext, options: ConfigOptions, named?: string): void {
+  const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config, surroundingsOf(options));
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   const nodeId = options.nodeId ?? ownIdOf(config);
   // Throws if there is no such controller.
@@ -56,14 +109,4 @@ function show({ io, print }: CliContext, options: NodeOptions, named?: string): 
 function valueText({ value }: ShownSetting): string {
   if (value === null) return '-';
   return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-/** The configuration, or one line for each problem. `file` undefined: the default configuration. */
-export function loadedOrProblems(file: string | undefined): LoadedConfig | readonly string[] {
-  try {
-    return loadConfigOrDefault(file);
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError) || thrown.code !== 'INVALID_ARGUMENT') throw thrown;
-    return thrown.message.split('\n');
-  }
 }

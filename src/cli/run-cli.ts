@@ -11,23 +11,19 @@ import { addCompletionCommands } from './completion-command.ts';
 import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
 import { meant } from './meant-words.ts';
 import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';
+import { splitShortOptions } from './short-options.ts';
 
-export async function runCli(args: readonly string[], io: CliIo): Promise<number> {
+export async function runCli(given: readonly string[], io: CliIo): Promise<number> {
   const context = new CliContext(io);
-  const program = await buildProgram(args, context);
+  const program = await buildProgram(given, context);
+  const args = splitShortOptions(program, given);
   try {
-    await program.parseAsync(splitShortOptions(args), { from: 'user' });
+    await program.parseAsync(args, { from: 'user' });
     return context.exitCode;
   } catch (thrown) {
     if (thrown instanceof CommanderError) return reportUsage(io, args, thrown);
     return reportError(io, args, thrown);
   }
-}
-
-/** Kafka's storage tool reads `-t=ID` as `-t ID`. For commander the `=` would be part of the value. */
-function splitShortOptions(args: readonly string[]): readonly string[] {
-  if (args[0] !== 'storage') return args;
-  return args.flatMap((arg) => (/^-[A-Za-z]=/.test(arg) ? [arg.slice(0, 2), arg.slice(3)] : [arg]));
 }
 
 async function buildProgram(args: readonly string[], context: CliContext): Promise<Command> {

@@ -1,5 +1,6 @@
-/** Reads from a Kafka server's .properties file how its broker connects to other brokers. */
+/** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../base/sasl.ts';
+import type { CertificateFiles } from './config.ts';
 import { configError, shown } from './config-problem.ts';
 import { ENVIRONMENT } from './environment-source.ts';
 import type { KafkaClient } from './kafka-client.ts';
@@ -40,29 +41,49 @@ export function readInterBrokerLogin(
   const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
   if (named === null && !file.isForBroker) return null;
   const listener = (named ?? 'PLAINTEXT').toUpperCase();
-  const mappings = file.list('listener.security.protocol.map').map((mapping) => mapping.toUpperCase().split(':'));
-  const protocol = mappings.find(([mapped]) => mapped?.trim() === listener)?.[1]?.trim() ?? listener;
-  const prefix = `listener.name.${listener.toLowerCase()}.`;
-  const keyOf = (key: string): string => (file.has(prefix + key) ? prefix + key : key);
-  const { keys: _, ...stores } = protocol.endsWith('SSL') ? readStores(file, keyOf) : { keys: null };
-  const base = workingDirectoryOf(around);
-  const login = {
-    listener,
-    tls: 'caFile' in stores ? withPaths(stores, base) : null,
-    sasl: protocol.startsWith('SASL') ? readUser(file, listener, prefix) : null,
-    checksHostName: readHostCheck(file, prefix).checkHostName,
-  };
+  const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(around)) };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return login;
 }
 
-function readUser(file: KafkaFile, listener: string, prefix: string): SaslUser | null {
-  const mechanism = file.value(MECHANISM_KEY) ?? 'GSSAPI';
+/** How the broker connects to a listener. `mechanismKey` names its SASL mechanism, and relative paths start at `base`. */
+export function readListenerLogin(
+  file: KafkaFile,
+  listener: string,
+  mechanismKey: string,
+  base: string,
+): Omit<InterBrokerLogin, 'listener'> {
+  return {
+    tls: readListenerStores(file, listener, base),
+    sasl: protocolOf(file, listener).startsWith('SASL') ? readUser(file, listener, mechanismKey) : null,
+    checksHostName: readHostCheck(file, prefixOf(listener)).checkHostName,
+  };
+}
+
+/** null: the listener has no TLS. */
+export function readListenerStores(file: KafkaFile, listener: string, base: string): CertificateFiles | null {
+  if (!protocolOf(file, listener).endsWith('SSL')) return null;
+  const prefix = prefixOf(listener);
+  const { keys: _, ...stores } = readStores(file, (key) => (file.has(prefix + key) ? prefix + key : key));
+  return withPaths(stores, base);
+}
+
+function protocolOf(file: KafkaFile, listener: string): string {
+  const mappings = file.list('listener.security.protocol.map').map((mapping) => mapping.toUpperCase().split(':'));
+  return mappings.find(([mapped]) => mapped?.trim() === listener)?.[1]?.trim() ?? listener;
+}
+
+function prefixOf(listener: string): string {
+  return `listener.name.${listener.toLowerCase()}.`;
+}
+
+function readUser(file: KafkaFile, listener: string, mechanismKey: string): SaslUser | null {
+  const mechanism = file.value(mechanismKey) ?? 'GSSAPI';
   if (!isSaslMechanism(mechanism)) {
-    file.refuse(MECHANISM_KEY, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
+    file.refuse(mechanismKey, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
-  const key = `${prefix}${mechanism.toLowerCase()}.sasl.jaas.config`;
+  const key = `${prefixOf(listener)}${mechanism.toLowerCase()}.sasl.jaas.config`;
   const logins = readLogins(file, key, serverSections(listener));
   const user = logins === null ? null : requireUser(file, key, logins);
   return user === null ? null : { mechanism, ...user };

@@ -2,12 +2,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { freePorts } from '../e2e/cluster.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { type Outcome, run } from './run-in-process.ts';
 
 const dir = scratchForAllTests();
 
-const CONTROLLER = '  - id: 1\n    dir: c1\n    listeners: { QUORATE: 127.0.0.1:19091 }\n';
+const [PORT] = await freePorts(1);
+const CONTROLLER = `  - id: 1\n    dir: c1\n    listeners: { QUORATE: 127.0.0.1:${PORT} }\n`;
 
 function file(name: string, text: string): string {
   const path = join(dir, name);
@@ -57,7 +59,12 @@ describe('config validate', () => {
   });
 
   test("a .properties file of Kafka's: names its own node; warnings do not make it bad", async () => {
-    const lines = ['process.roles=controller', 'node.id=5', 'listeners=QUORATE://127.0.0.1:9093', 'log.dirs=/var/q'];
+    const lines = [
+      'process.roles=controller',
+      'node.id=5',
+      `listeners=QUORATE://127.0.0.1:${PORT}`,
+      `log.dirs=${dir}/q`,
+    ];
     const kafka = file('server.properties', [...lines, 'num.network.threads=3', ''].join('\n'));
     const outcome = await validate(kafka, '-o', 'json');
     expect(outcome.exitCode).toBe(0);

@@ -168,7 +168,7 @@ describe('doctor', () => {
     const before = readdirSync(join(dir, 'c1'));
     const { exitCode, trouble, checks } = await diagnose(file);
     expect([exitCode, trouble]).toEqual([0, []]);
-    const everything = ['config', 'directory', 'format', 'lock', 'space', 'disk', 'listener', 'peer', 'clock', 'node'];
+    const everything = ['config', 'directory', 'format', 'listener', 'lock', 'space', 'disk', 'peer', 'clock', 'node'];
     expect(checks).toEqual([...everything, 'open-files']);
     expect(readdirSync(join(dir, 'c1'))).toEqual(before);
   });
@@ -193,7 +193,7 @@ describe('doctor', () => {
     const how = 'run `quorate storage format -t <cluster id> -c {dir}/cluster.yaml --node-id 1`';
     expect(await diagnose(file)).toMatchObject({
       exitCode: 10,
-      trouble: [`problem directory: {dir}/c1 does not exist: ${how}`],
+      trouble: [`problem directory: {dir}/c1 does not exist, so it is not formatted: ${how}`],
     });
     mkdirSync(join(dir, 'c1'));
     expect((await diagnose(file)).trouble).toEqual([`problem format: {dir}/c1 is not formatted: ${how}`]);

@@ -1,14 +1,12 @@
 /** `quorate server` and `quorate adopt`, as far as no Kafka is needed for it. */
 
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { BrokerSupervisor } from '../../src/cli/server/broker-supervisor.ts';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { releaseProblem } from '../../src/cli/server/kafka-program.ts';
-import { loadKafkaBroker } from '../../src/config/kafka-broker.ts';
-import { until } from '../e2e/until.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { run } from './run-in-process.ts';
+import { useFakeRelease } from './server/fake-release.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const dir = scratchForEachTest();
@@ -60,19 +58,8 @@ describe('storage format for a broker and a controller', () => {
 describe('server --format-if-empty for a broker alone', () => {
   beforeEach(() => {
     appendFileSync(file, '\nprocess.roles=broker\nnode.id=7\nlisteners=PLAINTEXT://127.0.0.1:0\n');
-    const release = {
-      'bin/java': 'echo \'openjdk version "17"\' >&2',
-      'bin/kafka-server-start.sh': 'exit 0',
-      'libs/kafka_2.13-4.0.0.jar': '',
-    };
-    for (const [name, script] of Object.entries(release)) {
-      mkdirSync(join(dir, name, '..'), { recursive: true });
-      writeFileSync(join(dir, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-    }
-    vi.stubEnv('JAVA_HOME', dir);
-    vi.stubEnv('KAFKA_HOME', dir);
+    useFakeRelease(dir);
   });
-  afterEach(() => vi.unstubAllEnvs());
 
   const startOnce = (...args: readonly string[]) =>
     run(['server', '-c', file, '--format-if-empty', ...args], { interrupted: AbortSignal.abort() });
@@ -89,34 +76,10 @@ describe('server --format-if-empty for a broker alone', () => {
     expect(idIn('a')).toBe(CLUSTER);
   });
 
-  test('without a cluster id: starts no broker, and says how to format', async () => {
+  test('without a cluster id: starts no broker, and says how to give one', async () => {
     const { exitCode, out, err } = await startOnce();
-    expect([exitCode, out, err]).toEqual([5, '', expect.stringContaining('quorate storage format -t <cluster id>')]);
+    expect([exitCode, out, err]).toEqual([5, '', expect.stringContaining('give -t or QUORATE_CLUSTER_ID')]);
   });
-});
-
-test('a broker that dies is started again, and stops when it is told to; its file is for its owner alone', async () => {
-  mkdirSync(join(dir, 'a'));
-  const broker = loadKafkaBroker(file);
-  if (broker === null) throw new Error('the file has a broker');
-  const events: { readonly event: string; readonly line?: unknown; readonly level: string }[] = [];
-  const logger = {
-    log: (level: string, event: string, detail: Readonly<Record<string, unknown>> = {}) =>
-      void events.push({ level, event, ...detail }),
-    setEpochSource: () => undefined,
-  };
-  const seen = join(dir, 'seen');
-  // Fails in its first life, and waits in its second.
-  const script = `echo "[main] WARN life"; [ -e ${seen} ] && exec sleep 600; touch ${seen}; exit 3`;
-  const supervisor = new BrokerSupervisor(broker, () => ['sh', '-c', script], logger);
-  const lives = (): number => events.filter(({ line }) => line === '[main] WARN life').length;
-  await until(() => lives() === 2, 'the second life');
-  expect(events).toContainEqual(expect.objectContaining({ how: 'ended with exit code 3', startsAgainInMs: 1000 }));
-  expect(events.find(({ event }) => event === 'kafka-log')?.level).toBe('warn');
-  const written = join(dir, 'a', 'broker.properties');
-  expect([statSync(written).mode & 0o777, readFileSync(written, 'utf8').includes('secret')]).toEqual([0o600, true]);
-  await supervisor.stop();
-  expect(events.at(-1)).toMatchObject({ event: 'kafka-broker-ended', how: 'was ended by SIGTERM' });
 });
 
 test.each([

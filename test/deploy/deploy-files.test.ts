@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { judgeOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
 import type { NodeConfig } from '../../src/config/config.ts';
 import { DEFAULT_DIRECTORY } from '../../src/config/environment-value.ts';
 import { readKafkaBroker } from '../../src/config/kafka-broker.ts';
@@ -181,8 +182,29 @@ describe('deploy/systemd/quorate.service', () => {
     for (const line of [/^Type=notify$/m, /^NotifyAccess=all$/m, /^WatchdogSec=[1-9]/m]) expect(unit).toMatch(line);
   });
 
+  test('a broker may write its logs and the fetched release, outside of its data', () => {
+    const variables = [...unit.matchAll(/^Environment=(.*)$/gm)].flatMap(([, line = '']) => line.split(' '));
+    const writable = [
+      `/var/log/${/^LogsDirectory=(.*)$/m.exec(unit)?.[1]}`,
+      `/var/cache/${/^CacheDirectory=(.*)$/m.exec(unit)?.[1]}`,
+    ];
+    const inside = variables.filter((variable) => writable.some((dir) => variable.includes(`=${dir}`)));
+    expect(inside.map((variable) => variable.split('=')[0])).toEqual([
+      'LOG_DIR',
+      'QUORATE_KAFKA_CACHE',
+      'HOME',
+      'MAVEN_OPTS',
+    ]);
+  });
+
+  test('a broker has enough open files, and is stopped by Quorate alone', () => {
+    expect(judgeOpenFiles(Number(/^LimitNOFILE=(.*)$/m.exec(unit)?.[1]), true).status).toBe('ok');
+    for (const line of [/^ExecStart=quorate server /m, /^KillMode=mixed$/m, /^OOMPolicy=continue$/m])
+      expect(unit).toMatch(line);
+  });
+
   test('what it starts exists, and it may write where controllers keep their data', async () => {
-    const command = /^ExecStart=(.*)$/m.exec(unit)?.[1] ?? '';
+    const command = /^ExecStart=(.*) \$SERVER_ARGS$/m.exec(unit)?.[1] ?? '';
     expect([command.startsWith('quorate '), await wrongCommands(command)]).toEqual([true, []]);
     expect(`/var/lib/${/^StateDirectory=(.*)$/m.exec(unit)?.[1]}`).toBe(DEFAULT_DIRECTORY);
   });

@@ -1,64 +1,101 @@
 /**
- * `quorate doctor`: checks the environment of one controller, running or not. It changes nothing, except for a temporary file in the
- * directory to measure the disk. Exit code 0, or 10 if there are problems.
+ * `quorate doctor`: checks one node, running or not. Beyond the checks of a start it measures the disk, with a temporary
+ * file, and asks the other controllers. It changes nothing. Exit code 0, or 10 if there are problems.
  */
 
 import { orWhy } from '../../client/health/survey.ts';
+import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { nodeConfig } from '../../config/node-config.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
-import { loadedOrProblems } from '../config-commands.ts';
+import {
+  CONFIG_FILE,
+  type ConfigOptions,
+  type ConfiguredNode,
+  configurationOrProblems,
+  type NodeBroker,
+  nodeOf,
+  OVERRIDE,
+  withFile,
+} from '../configured-node.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { NODE, type NodeOptions } from '../options.ts';
+import { NODE } from '../options.ts';
+import { readBrokerStatus } from '../server/broker-status.ts';
 import { shownToControllers } from '../tls-options.ts';
-import { lookAtCertificates } from './doctor-certificates.ts';
+import { clusterIdIn } from './check-directories.ts';
+import { checkNode } from './check-node.ts';
 import { lookAtDirectory } from './doctor-directory.ts';
-import { lookAtDisk } from './doctor-disk.ts';
-import { type Finding, ok, problem, warning } from './doctor-finding.ts';
-import { lookAtNetwork } from './doctor-network.ts';
+import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
+import { lookAtControllers, lookAtPeers } from './doctor-network.ts';
 import { lookAtProcess } from './doctor-process.ts';
 
 /** How long another controller may take to answer. */
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-export const DOCTOR_COMMAND = runs([NODE], doctor);
+export const DOCTOR_COMMAND = runs([CONFIG_FILE, NODE, OVERRIDE], doctor);
 
-async function doctor(context: CliContext, options: NodeOptions): Promise<void> {
-  const findings = await examine(context, options);
+async function doctor(context: CliContext, options: ConfigOptions, named?: string): Promise<void> {
+  const findings = await examine(context.io, withFile(options, named));
   const problems = findings.filter(({ status }) => status === 'problem').length;
   const warnings = findings.filter(({ status }) => status === 'warning').length;
-  context.print({ problems, warnings, findings }, () => [
+  const shown = findings.map(({ check, status, message }) => ({ check, status, message }));
+  context.print({ problems, warnings, findings: shown }, () => [
     ...findings.map(({ check, status, message }) => `${status.padEnd(8)} ${check.padEnd(10)} ${message}`),
     `${count(problems, 'problem')}, ${count(warnings, 'warning')}`,
   ]);
   if (problems > 0) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-async function examine({ io }: CliContext, options: NodeOptions): Promise<readonly Finding[]> {
-  const loaded = loadedOrProblems(options.config);
-  if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...lookAtProcess()];
-  const config = nodeConfig(loaded.config, options.nodeId ?? null);
-  const directory = lookAtDirectory(config);
+async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Finding[]> {
+  const loaded = configurationOrProblems(options);
+  if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...lookAtProcess(false)];
+  const node = nodeOf(loaded, options.nodeId ?? null);
+  const { controller, broker } = node;
+  const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
+  return [
+    ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
+    ...node.warnings.map((line) => warning('config', line)),
+    ...(await checkNode(io, node, 'doctor')),
+    ...(broker === null ? [] : lookAtBroker(broker)),
+    ...(controller === null
+      ? await lookAtControllers(broker.controllers, timeoutMs)
+      : [
+          ...lookAtDirectory(controller, () => io.monotonicMs()),
+          ...(await askPeers(io, options, controller, timeoutMs)),
+        ]),
+    ...lookAtProcess(broker !== null),
+  ];
+}
+
+function rolesOf({ controller, broker }: ConfiguredNode): string {
+  if (controller === null) return 'broker';
+  return broker === null ? 'controller' : 'broker and controller';
+}
+
+/** Returns nothing unless `quorate server` runs the broker now. */
+function lookAtBroker(broker: NodeBroker): readonly Finding[] {
+  return orProblem('broker', () => {
+    const status = readBrokerStatus(broker);
+    if (status === null) return [];
+    return [status.problem === null ? ok('broker', 'the broker is ready') : problem('broker', status.problem)];
+  });
+}
+
+async function askPeers(
+  io: CliIo,
+  options: ConfigOptions,
+  config: NodeConfig,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  const bootstrap = config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints));
   // Client certificates may be missing on this machine. Then do the other checks anyway.
   const admin = await orWhy(async () =>
-    io.openAdmin({
-      bootstrap: config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints)),
-      timeoutMs: (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000,
-      ...(await shownToControllers(options, loaded.config)),
-    }),
+    io.openAdmin({ bootstrap, timeoutMs, ...(await shownToControllers(options, config)) }),
   );
   try {
-    const { findings, isUsable, holder, clusterId } = directory;
-    return [
-      ok('config', `${config.file} is valid, and has controller ${config.nodeId}`),
-      ...loaded.warnings.map((line) => warning('config', line)),
-      ...lookAtCertificates(config, io.wallMs()),
-      ...findings,
-      ...(isUsable ? [lookAtDisk(config.dir, config.timers.flushBoundMs, () => io.monotonicMs())] : []),
-      ...(await lookAtNetwork({ config, admin, holder, clusterId, wallMs: () => io.wallMs() })),
-      ...lookAtProcess(),
-    ];
+    const clusterId = clusterIdIn(config) ?? config.clusterId;
+    return await lookAtPeers({ config, admin, clusterId, wallMs: () => io.wallMs() });
   } finally {
     if (typeof admin !== 'string') await admin.close();
   }

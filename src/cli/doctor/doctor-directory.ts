@@ -1,102 +1,28 @@
-/** Checks a controller's directory: it must exist, belong to this user, match the configuration and have free space. */
-import { accessSync, constants, existsSync, statfsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { messageOf, QuorateError } from '../../base/error.ts';
+/** Examines a controller's directory beyond what a start needs: its owner, its lock, its free space and its speed. */
+import { existsSync, statfsSync, statSync } from 'node:fs';
 import type { NodeConfig } from '../../config/config.ts';
 import { holderOf } from '../../engine/storage/directory-lock.ts';
-import { readFormatted } from '../../engine/storage/format.ts';
-import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
-import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
-import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
-import { caught } from '../errors.ts';
-import { formatCommand, identityProblem, readIdentity } from '../storage/format-node.ts';
+import { directoryProblem } from './check-directories.ts';
+import { lookAtDisk } from './doctor-disk.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
-export interface DirectoryFindings {
-  readonly findings: readonly Finding[];
-  /** Files can be written in the directory. */
-  readonly isUsable: boolean;
-  /** The process that uses the directory; null: none. */
-  readonly holder: number | null;
-  /** The cluster id of the directory, or else of the configuration; null: unknown. */
-  readonly clusterId: string | null;
-}
-
-/** Does not write anything. */
-export function lookAtDirectory(config: NodeConfig): DirectoryFindings {
-  const { dir, clusterId } = config;
-  const found = lackOfDirectory(config) ?? accessProblem(dir);
-  if (found !== null) return { findings: [found], isUsable: false, holder: null, clusterId };
-  const holder = holderOf(dir);
-  const format = lookAtFormat(config);
-  const findings = [
-    ownerFinding(dir, statSync(dir).uid),
-    format.finding,
-    lockFinding(dir, holder),
-    spaceFinding(config),
-  ];
-  return { findings, isUsable: true, holder, clusterId: format.clusterId };
-}
-
-/** Why the directory cannot be used; null: it exists. */
-function lackOfDirectory(config: NodeConfig): Finding | null {
+/** Returns nothing if the directory cannot be used. `checkNode` reports that. */
+export function lookAtDirectory(config: NodeConfig, nowMs: () => number): readonly Finding[] {
   const { dir } = config;
-  try {
-    const found = statIfThere(dir);
-    if (found === null) return problem('directory', `${dir} does not exist: run \`${formatCommand(config)}\``);
-    return found.isDirectory() ? null : problem('directory', `${dir} is not a directory: move it away`);
-  } catch (thrown) {
-    return problem('directory', `${dir} cannot be read (${messageOf(thrown)}): check its path and permissions`);
-  }
+  if (!existsSync(dir) || directoryProblem(dir) !== null) return [];
+  return [
+    ...ownerFindings(dir, statSync(dir).uid),
+    lockFinding(dir, holderOf(dir)),
+    spaceFinding(config),
+    lookAtDisk(dir, config.timers.flushBoundMs, nowMs),
+  ];
 }
 
-function accessProblem(dir: string): Finding | null {
-  const inside = join(dir, LOG_DIRECTORY);
-  for (const path of existsSync(inside) ? [dir, inside] : [dir]) {
-    try {
-      accessSync(path, constants.R_OK | constants.W_OK | constants.X_OK);
-    } catch (thrown) {
-      const what = `this user cannot read and write in ${path} (${messageOf(thrown)})`;
-      return problem('directory', `${what}: change its owner or permissions`);
-    }
-  }
-  return null;
-}
-
-function ownerFinding(dir: string, owner: number): Finding {
+function ownerFindings(dir: string, owner: number): readonly Finding[] {
   const user = process.getuid?.() ?? owner;
-  if (owner === user) return ok('directory', `${dir} exists, has the right owner and is writable`);
+  if (owner === user) return [];
   const what = `${dir} is owned by user ${owner}, and this is user ${user}`;
-  return warning('directory', `${what}: run doctor as the user that the controller runs as`);
-}
-
-function lookAtFormat(config: NodeConfig): { readonly finding: Finding; readonly clusterId: string | null } {
-  const { dir, clusterId } = config;
-  try {
-    const identity = readIdentity(dir);
-    if (identity === null)
-      return { finding: problem('format', `${dir} is not formatted: run \`${formatCommand(config)}\``), clusterId };
-    const mismatch = identityProblem(identity, config);
-    if (mismatch !== null) return { finding: problem('format', mismatch), clusterId };
-    const disk = new NodeDisk(dir);
-    readFormatted(disk);
-    const lost = ballotLoss(disk);
-    if (lost !== null) return { finding: problem('format', `${dir}: ${lost}`), clusterId: identity.clusterId };
-    const finding = ok('format', `formatted for node ${identity.nodeId} of cluster ${identity.clusterId}`);
-    return { finding, clusterId: identity.clusterId };
-  } catch (thrown) {
-    if (!(thrown instanceof QuorateError)) throw thrown;
-    const todo = 'restore the file from a backup of this node, or use another directory';
-    return { finding: problem('format', `${thrown.message}: ${todo}`), clusterId };
-  }
-}
-
-/** Why the quorum state is missing or corrupt, which prevents a start; null: it is fine. It must not be restored from a backup. */
-function ballotLoss(disk: NodeDisk): string | null {
-  const todo = 'restore this node from the others (quorate storage repair), or, if it has never run, format it again';
-  const state = caught(() => loadQuorumState(disk));
-  if (state instanceof QuorateError) return `${state.message}: ${todo}`;
-  return state === null ? `${QUORUM_STATE} is missing: ${todo}` : null;
+  return [warning('directory', `${what}: run doctor as the user that the controller runs as`)];
 }
 
 function lockFinding(dir: string, holder: number | null): Finding {

@@ -1,11 +1,11 @@
-/** Checks the network: whether the listeners can be bound, and whether the other controllers answer. */
+/** Checks whether the other controllers answer. */
 import { lookup } from 'node:dns/promises';
 import { messageOf } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
-import { addressText } from '../../config/address.ts';
-import type { NodeConfig, PortConfig } from '../../config/config.ts';
+import { type Address, addressText } from '../../config/address.ts';
+import type { NodeConfig } from '../../config/config.ts';
 import type { Admin } from '../admin.ts';
-import { tryPort } from '../bind-error.ts';
+import { connectError } from '../server/broker-listeners.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 /** A larger difference between clocks makes logs and histories hard to compare. Nothing else depends on clocks. */
@@ -15,35 +15,27 @@ export interface NetworkView {
   readonly config: NodeConfig;
   /** A string: why the other controllers cannot be asked. */
   readonly admin: Admin | string;
-  /** The process that uses the node's directory; null: none. */
-  readonly holder: number | null;
   /** The cluster that the directory belongs to; null: unknown. */
   readonly clusterId: string | null;
   readonly wallMs: () => number;
 }
 
-export async function lookAtNetwork(view: NetworkView): Promise<readonly Finding[]> {
-  const own = await Promise.all(view.config.ports.map((port) => lookAtPort(view, port)));
+export async function lookAtPeers(view: NetworkView): Promise<readonly Finding[]> {
   const others = view.config.controllers.filter(({ id }) => id !== view.config.nodeId);
   const found = await Promise.all(others.map((controller) => lookAtPeer(view, controller)));
-  return [...own, ...found.flat()];
+  return found.flat();
 }
 
-async function lookAtPort(view: NetworkView, port: PortConfig): Promise<Finding> {
-  const name = `${port.names.join(', ')} ${addressText(port)}`;
-  const bound = await tryPort(port.host, port.port);
-  if (typeof bound === 'number') {
-    if (view.holder === null || !port.names.includes('QUORATE')) return ok('listener', `${name} is free`);
-    return warning('listener', `${name} is free although process ${view.holder} runs here: is it still starting?`);
-  }
-  if (bound.code !== 'EADDRINUSE')
-    return problem(
-      'listener',
-      `${name} cannot be bound (${bound.code ?? bound.message}): check that it is an address of this machine, and that this user may use the port`,
-    );
-  if (view.holder !== null)
-    return ok('listener', `${name} is in use, and this controller runs (process ${view.holder})`);
-  return problem('listener', `${name} is in use by another program: stop it, or use another port`);
+/** For a broker without a controller: whether the controllers in its file accept connections. */
+export function lookAtControllers(addresses: readonly Address[], timeoutMs: number): Promise<readonly Finding[]> {
+  return Promise.all(
+    addresses.map(async (address) => {
+      const who = `the controller at ${addressText(address)}`;
+      const error = await connectError(address, timeoutMs);
+      if (error === null) return ok('peer', `${who} accepts connections`);
+      return warning('peer', `${who} does not answer: start it, or check the address and the firewall (${error})`);
+    }),
+  );
 }
 
 async function lookAtPeer(

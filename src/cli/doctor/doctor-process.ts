@@ -10,10 +10,12 @@ const RECOMMENDED_NODE = 24;
 const WITHOUT_FIXES: ReadonlySet<number> = new Set([20, 21, 23, 25]);
 /** Enough for connections of brokers and tools, and for open segments and snapshots. */
 const GOOD_OPEN_FILES = 4096;
+/** Kafka's recommendation. A broker keeps every segment of every partition open. */
+const GOOD_OPEN_FILES_OF_BROKER = 100_000;
 
-export function lookAtProcess(): readonly Finding[] {
+export function lookAtProcess(hasBroker: boolean): readonly Finding[] {
   const limit = openFilesLimit();
-  return [judgeNode(process.versions.node), ...(limit === null ? [] : [judgeOpenFiles(limit)])];
+  return [judgeNode(process.versions.node), ...(limit === null ? [] : [judgeOpenFiles(limit, hasBroker)])];
 }
 
 export function judgeNode(version: string): Finding {
@@ -29,11 +31,12 @@ export function judgeNode(version: string): Finding {
   return warning('node', `Node ${version} works, but gets no security fixes any more: install ${RECOMMENDED_NODE}`);
 }
 
-export function judgeOpenFiles(limit: number): Finding {
+export function judgeOpenFiles(limit: number, hasBroker = false): Finding {
+  const good = hasBroker ? GOOD_OPEN_FILES_OF_BROKER : GOOD_OPEN_FILES;
   const what = `${limit === Number.POSITIVE_INFINITY ? 'any number of' : limit} open files are allowed`;
-  if (limit >= GOOD_OPEN_FILES) return ok('open-files', what);
+  if (limit >= good) return ok('open-files', what);
   return warning(
     'open-files',
-    `${what}; each connection needs one: raise the limit (ulimit -n) to ${GOOD_OPEN_FILES} or more`,
+    `${what}; each connection and each segment needs one: raise the limit (ulimit -n) to ${good} or more`,
   );
 }

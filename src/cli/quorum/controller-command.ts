@@ -5,44 +5,59 @@ import { QuorateError } from '../../base/error.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { surroundingsOf } from '../../config/surroundings.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo, RunningController } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
-import { stateError, usageError } from '../errors.ts';
-import { NODE, option } from '../options.ts';
+import { CONFIG_FILE, type ConfiguredNode, OVERRIDE, withFile } from '../configured-node.ts';
+import { option } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { FIRST_START, prepareNode } from '../server/prepare-node.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
-import { checkIdentity, formatCommand, formatNode, readIdentity } from '../storage/format-node.ts';
-import { planFormat, warnOfClusterId } from '../storage/format-plan.ts';
+import { isFormatted } from '../storage/format-node.ts';
 
 /** Messages from `quorate dev` to the controllers that it has started. */
 export const CUT_OFF = 'cut-off';
 export const RECONNECT = 'reconnect';
 
-/** A process that runs beside the controller of the same node: its Kafka broker. */
-export interface Companion {
+/** The Kafka broker that runs beside the controller of the same node. */
+export interface LocalBroker {
+  /** Why it is not ready, as a clause; null: it is ready. */
+  problem(): string | null;
+  /** Resolves with the reason if it cannot start. That ends the node. */
+  readonly failed: Promise<QuorateError>;
   stop(): Promise<void>;
 }
 
-/** The options of commands that run a controller. */
+export interface RunOptions {
+  readonly exitWithParent?: boolean;
+  /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
+  startBroker?(node: {
+    readonly logger: Logger;
+    readonly controller: RunningController;
+    /** Must be called when the broker's problem changes. */
+    readonly onChange: (problem: string | null) => void;
+  }): LocalBroker;
+}
+
+/** The options of commands that run a node. */
 export const RUN = [
-  NODE,
-  option('--format-if-empty', 'format the directory if it is empty; needs a cluster id'),
-  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
+  ...FIRST_START,
+  OVERRIDE,
   option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress),
 ] as const;
 
 const CONTROLLER = [
+  CONFIG_FILE,
   ...RUN,
   // For `quorate dev`: its children must not outlive it, however it ends.
   option('--exit-with-parent', 'stop when standard input ends').hideHelp(),
 ] as const;
-export type ControllerOptions = OptionsOf<typeof CONTROLLER>;
 
-export const CONTROLLER_COMMAND = runs(CONTROLLER, runController);
+export const CONTROLLER_COMMAND = runs(CONTROLLER, run);
 
 function httpAddress(text: string): Address {
   const address = parseAddress(text);
@@ -50,28 +65,25 @@ function httpAddress(text: string): Address {
   return address;
 }
 
-/** Formats an empty directory if requested. Throws if the directory cannot be used, before anything is started. */
-function checkFormatted(io: CliIo, config: NodeConfig, options: ControllerOptions): void {
-  const { dir, file, nodeId } = config;
-  const clusterId = options.clusterId?.trim() ?? config.clusterId;
-  const identity = readIdentity(dir);
-  if (identity !== null) {
-    checkIdentity(identity, { dir, clusterId, nodeId });
-    return;
-  }
-  const broker = loadKafkaBroker(options.config);
+/** Applies the option --http. */
+export function withHttp(node: ConfiguredNode, http: Address | undefined): ConfiguredNode {
+  if (http === undefined) return node;
+  if (node.controller === null) return { ...node, broker: { ...node.broker, http } };
+  return { ...node, controller: { ...node.controller, http } };
+}
+
+/** Runs only the controller, also if the file has a broker. */
+async function run(context: CliContext, given: OptionsOf<typeof CONTROLLER>, named?: string): Promise<void> {
+  const { io } = context;
+  const options = withFile(given, named);
+  const written = readNode(io, options);
+  const controller = { ...written, http: options.http ?? written.http };
+  const { file, dir, nodeId, clusterId } = controller;
+  const around = surroundingsOf(options);
+  const broker = isFormatted(dir) ? null : loadKafkaBroker(options.config, around);
   if (broker !== null) refuseKafkaMetadata(broker, dir, file);
-  if (options.formatIfEmpty !== true)
-    throw stateError(`${dir} is not formatted. Run \`${formatCommand({ file, nodeId, clusterId })}\` first`);
-  if (clusterId === null) {
-    const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
-    throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all controllers`);
-  }
-  // The controllers of the configuration are the first voters. If a quorum already works, this one follows it without a vote.
-  const plan = planFormat({ clusterId }, config, io.random);
-  warnOfClusterId(io, plan);
-  formatNode(plan, io.wallMs());
-  io.err(`Formatted ${dir} for controller ${nodeId} of cluster ${plan.clusterId}.\n`);
+  await prepareNode(io, options, { file, around, warnings: [], nodeId, clusterId, controller, broker: null });
+  return runController(context, controller, { exitWithParent: options.exitWithParent === true });
 }
 
 /** null: the controller was told to stop while it waited for disk space. */
@@ -85,36 +97,30 @@ async function startUnlessInterrupted(io: CliIo, options: StartOptions): Promise
   }
 }
 
-async function stopBoth(companion: Companion | null, controller: RunningController, reason: string): Promise<void> {
-  await companion?.stop();
-  await controller.stop(reason);
-}
-
-/** `startCompanion`: called once the controller serves. The companion is stopped first, while the controller still answers it. */
-export async function runController(
-  context: CliContext,
-  options: ControllerOptions,
-  startCompanion: (logger: Logger, controller: RunningController) => Companion | null = () => null,
-): Promise<void> {
+/** Runs a controller that `prepareNode` has checked. */
+export async function runController(context: CliContext, config: NodeConfig, options: RunOptions): Promise<void> {
   const { io } = context;
   const { interrupted } = io;
-  const written = readNode(io, options);
-  const config = options.http === undefined ? written : { ...written, http: options.http };
-  if (options.clusterId !== undefined && options.formatIfEmpty !== true)
-    throw usageError('--cluster-id needs --format-if-empty');
-  checkFormatted(io, config, options);
   const logger = await io.openLogger(config);
-  const controller = await startUnlessInterrupted(io, { config, logger, interrupted });
+  let broker: LocalBroker | null = null;
+  const brokerProblem = (): string | null => (broker === null ? 'the broker is starting' : broker.problem());
+  const probes = options.startBroker === undefined ? {} : { brokerProblem };
+  const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes });
   if (controller === null) return;
-  const companion = startCompanion(logger, controller);
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
-  manager.ready();
+  broker = options.startBroker?.({ logger, controller, onChange: (problem) => manager.update(problem) }) ?? null;
+  if (broker === null) manager.ready();
   const stop = (reason: string): void => {
     manager.stopping();
-    stopBoth(companion, controller, reason).catch((thrown: unknown) => {
+    stopBoth(broker, controller, reason).catch((thrown: unknown) => {
       logger.log('error', 'process-failed', { during: 'stop', error: String(thrown) });
     });
   };
+  const failures: QuorateError[] = [];
+  void broker?.failed.then((failure) => {
+    failures.push(failure);
+    stop('its broker cannot start');
+  });
   const onInterrupt = (): void => stop(String(interrupted.reason));
   if (interrupted.aborted) onInterrupt();
   else interrupted.addEventListener('abort', onInterrupt, { once: true });
@@ -127,7 +133,13 @@ export async function runController(
     });
   }
   const { exitCode, problem } = await controller.stopped;
-  await companion?.stop();
-  if (problem !== null) throw problem;
+  await broker?.stop();
+  const error = problem ?? failures[0];
+  if (error !== undefined) throw error;
   context.exitWith(exitCode);
+}
+
+async function stopBoth(broker: LocalBroker | null, controller: RunningController, reason: string): Promise<void> {
+  await broker?.stop();
+  await controller.stop(reason);
 }

@@ -1,28 +1,64 @@
-/** `quorate ready`: tells container platforms whether the controller on this machine can serve. */
+/** `quorate ready`: tells container platforms and restart scripts whether the node on this machine serves. */
 
+import { QuorateError } from '../../base/error.ts';
 import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { surroundingsOf } from '../../config/surroundings.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
+import { CONFIG_FILE, type ConfigOptions, OVERRIDE, withFile } from '../configured-node.ts';
+import { caught } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { NODE, type NodeOptions } from '../options.ts';
+import { NODE } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { isListening } from '../server/broker-listeners.ts';
+import { readBrokerStatus } from '../server/broker-status.ts';
 
 const DEFAULT_TIMEOUT_SECONDS = 5;
 
-export const READY_COMMAND = runs([NODE], ready);
+export const READY_COMMAND = runs([CONFIG_FILE, NODE, OVERRIDE], ready);
 
-async function ready({ io, print, exitWith }: CliContext, options: NodeOptions): Promise<void> {
+interface Verdict {
+  readonly nodeId: number;
+  /** What was asked. */
+  readonly kind: 'controller' | 'broker' | 'node';
+  /** Why it is not ready; null: it is. */
+  readonly problem: string | null;
+}
+
+async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, named?: string): Promise<void> {
+  const options = withFile(given, named);
+  const broker = loadKafkaBroker(options.config, surroundingsOf(options));
+  const { nodeId, kind, problem } =
+    broker === null || broker.hasController ? await askController(io, options, broker) : await askBroker(broker);
+  const reason = problem === null || kind === 'controller' ? {} : { reason: problem };
+  print({ nodeId, ready: problem === null, ...reason }, () => [
+    `${kind} ${nodeId} is ${problem === null ? 'ready' : `not ready: ${problem}`}`,
+  ]);
+  if (problem !== null) exitWith(EXIT_CODES.unhealthy);
+}
+
+/** Under `quorate server`, the controller responds for its broker too. The broker's status only adds the reason. */
+async function askController(io: CliIo, options: ConfigOptions, broker: KafkaBroker | null): Promise<Verdict> {
   const node = readNode(io, options);
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
   const isReady = await io.isServing({ ...whereItListens(node), timeoutMs });
-  print({ nodeId: node.nodeId, ready: isReady }, () => [
-    isReady
-      ? `controller ${node.nodeId} is ready`
-      : `controller ${node.nodeId} is not ready: it knows no leader or is still catching up. \`quorate cluster health\` says more`,
-  ]);
-  if (!isReady) exitWith(EXIT_CODES.unhealthy);
+  const status = broker === null ? null : caught(() => readBrokerStatus(broker));
+  const verdict = { nodeId: node.nodeId, kind: status === null ? 'controller' : 'node' } as const;
+  if (isReady) return { ...verdict, problem: null };
+  if (status instanceof QuorateError) return { ...verdict, problem: `the reason is not known (${status.message})` };
+  const ofController = 'it knows no leader or is still catching up. `quorate cluster health` says more';
+  return { ...verdict, problem: status?.problem ?? ofController };
+}
+
+async function askBroker(broker: KafkaBroker): Promise<Verdict> {
+  const { problem } = readBrokerStatus(broker) ?? { problem: 'no `quorate server` runs it on this machine' };
+  const verdict = { nodeId: broker.nodeId, kind: 'broker' } as const;
+  if (problem !== null || (await isListening(broker))) return { ...verdict, problem };
+  return { ...verdict, problem: 'the broker accepts no connections' };
 }
 
 /** With TLS, use the host name in the certificate. Otherwise avoid a DNS lookup. */

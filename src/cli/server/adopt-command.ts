@@ -2,19 +2,19 @@
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';
 import { ENVIRONMENT } from '../../config/environment-source.ts';
-import { loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type OptionsOf, runs } from '../command.ts';
+import { OVERRIDE, readConfiguredNode } from '../configured-node.ts';
 import { confirm, YES } from '../confirm.ts';
-import { stateError } from '../errors.ts';
+import { requireStartable } from '../doctor/check-node.ts';
+import { stateError, usageError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
 import { readBesideKafka } from '../migration/kafka-log.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import { argument, option } from '../options.ts';
-import { readNode } from '../read-config.ts';
-import { brokerHolder, readBrokerDirectories } from '../storage/broker-directories.ts';
-import { checkIdentity, checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
+import { brokerHolder } from '../storage/broker-directories.ts';
+import { checkIdentity, checkNotHeld, inDirectory } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import {
   adoptNode,
@@ -27,6 +27,7 @@ import {
 import { exists, LocalFiles } from './file-tree.ts';
 import { handBack } from './hand-back.ts';
 import { guardState, refuseInterruptedMove } from './kafka-guard.ts';
+import { movedMetricsLines } from './moved-metrics.ts';
 import { hasIdentity, KAFKA_FOLDER, kafkaLogOf, type NodeLayout } from './node-layout.ts';
 
 const ADOPT = [
@@ -34,6 +35,7 @@ const ADOPT = [
   argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
   option('--back', "the other way: move the node back to Kafka's own controller"),
   option('--dry-run', 'read and check everything, write nothing; Kafka may run'),
+  OVERRIDE,
 ] as const;
 
 export const ADOPT_COMMAND = runs(ADOPT, adopt);
@@ -41,9 +43,10 @@ export const ADOPT_COMMAND = runs(ADOPT, adopt);
 async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, named?: string): Promise<void> {
   const { io, print } = context;
   const config = named ?? options.config;
-  const node = readNode(io, config === undefined ? options : { ...options, config });
-  const broker = loadKafkaBroker(config);
-  const { file } = node;
+  const configured = readConfiguredNode(io, config === undefined ? options : { ...options, config });
+  const { file, controller: node, broker } = configured;
+  if (node === null)
+    throw usageError(`${file} has only a broker, which needs no move: it works with either controller`);
   const layout = { files: new LocalFiles(), home: broker?.dirs[0] ?? node.dir, dir: node.dir };
   if (options.back === true) return handBack(context, options, { node, broker, layout, file });
   refuseInterruptedMove(layout, file, 'adopting');
@@ -68,14 +71,15 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
     : inspect(layout, source, node);
   const { clusterId, end } = found;
   checkIdentity(found, { ...node, dir: source });
-  if (broker !== null) readBrokerDirectories(broker, clusterId);
-  checkWritable(home, 'write to');
+  await requireStartable(io, { ...configured, clusterId }, 'adopt');
+  const metrics = movedMetricsLines(node, broker !== null);
   const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes];
   const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir, kept, dryRun };
   if (dryRun) {
     print({ ...data, kafkaRuns: runningPid !== null }, () => [
       ...lines,
       `Quorate's controller would go on with it in ${dir}. Kafka's own files would be kept in ${kept}.`,
+      ...metrics,
       ...(runningPid === null
         ? []
         : [`Kafka runs on this node (process ${runningPid}). Stop it before you adopt the node.`]),
@@ -87,6 +91,7 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   print(data, () => [
     ...lines,
     `Quorate's controller goes on with it in ${dir}. Kafka's own files are kept in ${kept}.`,
+    ...metrics,
     start,
   ]);
 }

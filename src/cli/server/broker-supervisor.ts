@@ -1,110 +1,170 @@
 /**
- * Runs an unmodified Kafka broker as a child process, and restarts it if it ends by itself. The pause before a restart grows while
- * the broker keeps failing. Its output goes to the log of this process.
+ * Runs an unmodified Kafka broker as a child process, watches whether it is ready, and restarts it if it ends by itself.
+ * `broker-life.ts` makes the decisions. The broker's output goes to the log of this process.
  */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../base/error.ts';
-import type { LogLevel } from '../../config/config.ts';
+import { messageOf, QuorateError } from '../../base/error.ts';
 import type { KafkaBroker } from '../../config/kafka-broker.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { DevChild } from '../dev/dev-child.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
+import { BrokerLife, MAX_FAILED_STARTS, type Registration } from './broker-life.ts';
+import { isListening } from './broker-listeners.ts';
+import { BrokerOutput } from './broker-output.ts';
+import { type BrokerStatus, writeBrokerStatus } from './broker-status.ts';
 import type { BrokerCommand } from './kafka-program.ts';
 import { BROKER_PROPERTIES } from './node-layout.ts';
 
-const FIRST_PAUSE_MS = 1_000;
-const LONGEST_PAUSE_MS = 60_000;
-/** After a broker has run this long, the next pause is the first one again. */
-const SETTLED_MS = 60_000;
+const CHECK_INTERVAL_MS = 200;
 /** A stopping broker asks the controllers to move its leaders away. Without a majority of them, it would wait for minutes. */
-const STOP_PATIENCE_MS = 60_000;
+const STOP_TIMEOUT_MS = 60_000;
 
-/** Kafka's log lines have their level within this many characters, after a date or the name of a thread. */
-const LEVEL_WITHIN = 100;
-const LEVELS: Readonly<Record<string, LogLevel>> = {
-  TRACE: 'debug',
-  DEBUG: 'debug',
-  INFO: 'info',
-  WARN: 'warn',
-  ERROR: 'error',
-  FATAL: 'error',
-};
+export interface SupervisorOptions {
+  readonly broker: KafkaBroker;
+  readonly command: BrokerCommand;
+  readonly logger: Logger;
+  /** How long the broker waits for the controllers before it ends. */
+  readonly registrationTimeoutMs: number;
+  /** What the controllers say about the broker now. */
+  registration(): Registration;
+  /** Called whenever no process uses the broker's directories: before the start, and after a crash. */
+  onGone(): void;
+  /** Called when `problem` has changed. */
+  onChange(problem: string | null): void;
+}
 
 export class BrokerSupervisor {
-  readonly #broker: KafkaBroker;
-  readonly #command: BrokerCommand;
-  readonly #logger: Logger;
-  readonly #onGone: () => void;
+  #giveUp: (error: QuorateError) => void = () => {};
+  /** Resolves with the reason if the broker cannot start, and is not tried again. */
+  readonly failed = new Promise<QuorateError>((resolve) => {
+    this.#giveUp = resolve;
+  });
+  readonly #options: SupervisorOptions;
+  readonly #life: BrokerLife;
+  readonly #checks: NodeJS.Timeout;
   #child: DevChild | null = null;
-  #startedMs = 0;
-  #pauseMs = FIRST_PAUSE_MS;
-  #timer: NodeJS.Timeout | null = null;
+  #restart: NodeJS.Timeout | null = null;
+  #stopped: Promise<void> | null = null;
   #isStopping = false;
-  /** Lines of a stack trace have the level of the line above. */
-  #level: LogLevel = 'info';
+  #isProbing = false;
+  #published: BrokerStatus | null = null;
+  /** The writes of the status file, one after the other. */
+  #written: Promise<void> = Promise.resolve();
 
-  /** Starts the broker. `onGone` is called whenever no process uses its directories: before the start, and after a crash. */
-  constructor(broker: KafkaBroker, command: BrokerCommand, logger: Logger, onGone: () => void = () => {}) {
-    this.#broker = broker;
-    this.#command = command;
-    this.#logger = logger;
-    this.#onGone = onGone;
+  /** Starts the broker. */
+  constructor(options: SupervisorOptions) {
+    this.#options = options;
+    this.#life = new BrokerLife(options.registrationTimeoutMs);
+    this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
     this.#reportIfGone();
     this.#start();
   }
 
+  /** Why the broker is not ready, as a clause; null: it is ready. */
+  get problem(): string | null {
+    if (this.#isStopping) return 'the broker is stopping';
+    return this.#life.problem(this.#options.registration(), performance.now());
+  }
+
   /** Stops the broker. It first hands over the leadership of its partitions. */
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
+    this.#stopped ??= this.#stop();
+    return this.#stopped;
+  }
+
+  async #stop(): Promise<void> {
     this.#isStopping = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    if (this.#child === null || (await this.#child.stop(STOP_PATIENCE_MS))) return;
-    this.#logger.log('warn', 'kafka-broker-killed', { afterMs: STOP_PATIENCE_MS });
+    clearInterval(this.#checks);
+    if (this.#restart !== null) clearTimeout(this.#restart);
+    this.#publish();
+    if (this.#child !== null && !(await this.#child.stop(STOP_TIMEOUT_MS)))
+      this.#options.logger.log('warn', 'kafka-broker-killed', { afterMs: STOP_TIMEOUT_MS });
+    this.#write(null);
+    await this.#written;
   }
 
   #start(): void {
-    this.#startedMs = performance.now();
+    const { broker, command, logger } = this.#options;
+    const output = new BrokerOutput();
+    this.#life.noteStart(this.#options.registration(), performance.now());
     let file: string;
+    let args: readonly string[];
     try {
-      file = writeBrokerFile(this.#broker);
+      file = writeBrokerFile(broker);
+      args = command(file);
     } catch (thrown) {
-      this.#ended(`could not be started: ${messageOf(thrown)}`);
+      this.#ended(`could not be started: ${messageOf(thrown)}`, '');
       return;
     }
     this.#child = new DevChild({
-      args: [...FOLLOWING_PARENT, ...this.#command(file)],
+      args: [...FOLLOWING_PARENT, ...args],
       foreign: true,
       logFile: null,
-      onLine: (line) => this.#pass(line),
-      onEnd: (how) => this.#ended(how),
+      onLine: (line) => {
+        if (line.trim() !== '') logger.log(output.add(line), 'kafka-log', { line });
+      },
+      onEnd: (how) => this.#ended(how, output.failure),
     });
-    this.#logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file });
+    logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file });
+    this.#publish();
   }
 
-  #ended(how: string): void {
+  /** `failure`: the reason according to its output. It explains a failed start, but may be days old after a crash. */
+  #ended(how: string, failure: string): void {
+    const { logger } = this.#options;
+    this.#child = null;
     if (this.#isStopping) {
-      this.#logger.log('info', 'kafka-broker-ended', { how });
+      logger.log('info', 'kafka-broker-ended', { how });
       return;
     }
     this.#reportIfGone();
-    if (performance.now() - this.#startedMs >= SETTLED_MS) this.#pauseMs = FIRST_PAUSE_MS;
-    this.#logger.log('error', 'kafka-broker-ended', { how, startsAgainInMs: this.#pauseMs });
-    this.#timer = setTimeout(() => this.#start(), this.#pauseMs);
-    this.#pauseMs = Math.min(2 * this.#pauseMs, LONGEST_PAUSE_MS);
+    const reason = this.#life.isStarting && failure !== '' ? `${how} (${failure})` : how;
+    const pauseMs = this.#life.noteEnd(reason, this.#options.registration(), performance.now());
+    logger.log('error', 'kafka-broker-ended', { how, ...(pauseMs !== null && { startsAgainInMs: pauseMs }) });
+    this.#publish();
+    if (pauseMs !== null) this.#restart = setTimeout(() => this.#start(), pauseMs);
+    else {
+      const what = `the Kafka broker failed to start ${MAX_FAILED_STARTS} times. The last time it ${reason}`;
+      this.#giveUp(new QuorateError('UNKNOWN_SERVER_ERROR', what));
+    }
+  }
+
+  async #check(): Promise<void> {
+    this.#publish();
+    if (!this.#life.isStarting || this.#isProbing) return;
+    const child = this.#child;
+    this.#isProbing = true;
+    const listens = await isListening(this.#options.broker);
+    this.#isProbing = false;
+    if (!listens || child !== this.#child) return;
+    this.#life.noteListening(this.#options.registration(), performance.now());
+    this.#publish();
+  }
+
+  #publish(): void {
+    const { problem } = this;
+    const before = this.#published;
+    if (before !== null && before.problem === problem) return;
+    const { logger, onChange } = this.#options;
+    if (problem === null) logger.log('info', 'kafka-broker-ready');
+    else if (before?.problem === null && !this.#isStopping) logger.log('warn', 'kafka-broker-not-ready', { problem });
+    this.#published = { problem };
+    this.#write(this.#published);
+    onChange(problem);
+  }
+
+  #write(status: BrokerStatus | null): void {
+    const { broker, logger } = this.#options;
+    this.#written = this.#written
+      .then(() => writeBrokerStatus(broker, status))
+      .catch((thrown: unknown) => logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }));
   }
 
   /** The child may have ended because a broker that somebody else started has the directories. */
   #reportIfGone(): void {
-    if (brokerHolder(this.#broker) === null) this.#onGone();
-  }
-
-  #pass(line: string): void {
-    if (line.trim() === '') return;
-    const word = /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/.exec(line.slice(0, LEVEL_WITHIN))?.[1] ?? '';
-    const level = LEVELS[word] ?? this.#level;
-    this.#level = level;
-    this.#logger.log(level, 'kafka-log', { line });
+    if (brokerHolder(this.#options.broker) === null) this.#options.onGone();
   }
 }
 

@@ -1,100 +1,117 @@
 /** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
 import { once } from 'node:events';
 import { must } from '../../base/assert.ts';
-import { shellWord } from '../../base/shell-word.ts';
+import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
-import { variableName } from '../../config/environment-names.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
-import { loadConfigOrDefault } from '../../config/load-config.ts';
-import { nodeConfig } from '../../config/node-config.ts';
-import { thisMachine } from '../../config/surroundings.ts';
-import type { MetaProperties } from '../../engine/storage/meta-properties.ts';
-import { bindError } from '../bind-error.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { configFlag } from '../../config/environment-source.ts';
+import { serveBrokerProbes } from '../../server/node/broker-probes.ts';
+import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
-import { runs } from '../command.ts';
-import { stateError, usageError } from '../errors.ts';
-import { type ControllerOptions, RUN, runController } from '../quorum/controller-command.ts';
-import { brokerHolder, formatBroker, formattedDirs } from '../storage/broker-directories.ts';
+import type { CliIo, RunningController } from '../cli-io.ts';
+import { type OptionsOf, runs } from '../command.ts';
+import { CONFIG_FILE, type NodeBroker, readConfiguredNode, withFile } from '../configured-node.ts';
+import { stateError } from '../errors.ts';
+import { RUN, runController, withHttp } from '../quorum/controller-command.ts';
+import { brokerDirectoryIds, brokerHolder } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
+import type { Registration } from './broker-life.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
 import { LocalFiles } from './file-tree.ts';
-import { prepareGuardedBroker, refuseInterruptedMove } from './kafka-guard.ts';
+import { prepareGuardedBroker } from './kafka-guard.ts';
 import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
+import { prepareNode } from './prepare-node.ts';
+import { RegistrationWatch } from './registration-watch.ts';
 
 /** How long to wait for a broker whose supervisor was killed to end. */
 const FORMER_BROKER_MS = 10_000;
 const POLL_MS = 100;
+/** How long the controllers may take to describe a broker. This covers an election. */
+const DESCRIBE_TIMEOUT_MS = 5_000;
 
-export const SERVER_COMMAND = runs(RUN, run);
+const SERVER = [CONFIG_FILE, ...RUN] as const;
+type ServerOptions = OptionsOf<typeof SERVER>;
 
-async function run(context: CliContext, options: ControllerOptions): Promise<void> {
+export const SERVER_COMMAND = runs(SERVER, run);
+
+async function run(context: CliContext, given: ServerOptions, named?: string): Promise<void> {
   const { io } = context;
-  const broker = loadKafkaBroker(options.config);
-  if (broker === null) return runController(context, options);
-  const program = await kafkaProgram(io);
-  if (!broker.hasController) {
-    const given = options.clusterId ?? thisMachine.environment[variableName('clusterId')] ?? '';
-    const clusterId = options.formatIfEmpty === true ? given.trim() || null : null;
-    checkFormatted(broker, clusterId, options);
-    await checkUnused(io, broker);
-    if (clusterId !== null) formatBroker(broker, clusterId, io.random);
-    return runBroker(io, broker, program);
-  }
-  // Warnings about the configuration are printed when the controller starts.
-  const { dir, file } = nodeConfig(loadConfigOrDefault(options.config).config, options.nodeId ?? null);
-  const layout = { files: new LocalFiles(), home: broker.dirs[0], dir };
-  refuseInterruptedMove(layout, file);
-  const identity = readIdentity(dir);
-  // If the controller's directory is not formatted, `runController` formats it or says so.
-  if (identity !== null) checkFormatted(broker, identity.clusterId, options);
-  await checkUnused(io, broker);
-  const prepareBroker = (owner: MetaProperties): KafkaBroker => {
-    if (options.formatIfEmpty === true) formatBroker(broker, owner.clusterId, io.random);
-    return prepareGuardedBroker(layout, broker, owner, io.random);
-  };
+  const options = withFile(given, named);
+  const node = withHttp(readConfiguredNode(io, options), options.http);
+  if (node.broker !== null) await untilUnused(io, node.broker);
+  await prepareNode(io, options, node);
+  const program = (): Promise<BrokerCommand> => kafkaProgram(io, node.around.environment);
+  if (node.controller === null) return runBroker(io, node.broker, await program());
+  if (node.broker === null) return runController(context, node.controller, {});
+  return runBoth(context, node.controller, node.broker, await program());
+}
+
+function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, command: BrokerCommand): Promise<void> {
+  const layout = { files: new LocalFiles(), home: broker.dirs[0], dir: config.dir };
+  const owner = must(readIdentity(config.dir), 'a prepared controller is formatted');
   // Kafka must be locked out before the controller can commit anything.
-  const prepared = identity === null ? null : prepareBroker(identity);
-  return runController(context, options, (logger, controller) => {
-    const guarded = prepared ?? prepareBroker(must(readIdentity(dir), 'a running controller is formatted'));
-    const directories = broker.dirs.flatMap((one) => readIdentity(one)?.directoryId ?? []);
-    return new BrokerSupervisor(guarded, program, logger, () =>
-      controller.noteBrokerEnded({ kind: 'processEnded', brokerId: broker.nodeId, directories }),
-    );
+  const guarded = prepareGuardedBroker(layout, broker, owner, context.io.random);
+  const { nodeId: brokerId, registrationTimeoutMs } = broker;
+  const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
+  return runController(context, config, {
+    startBroker: ({ logger, controller, onChange }) => {
+      const supervisor = new BrokerSupervisor({
+        ...{ broker: guarded, command, logger, registrationTimeoutMs, onChange },
+        registration: () => registrationAt(controller, brokerId),
+        onGone: () =>
+          controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
+      });
+      return {
+        problem: () => supervisor.problem,
+        stop: () => supervisor.stop(),
+        failed: supervisor.failed.then(
+          ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
+        ),
+      };
+    },
   });
 }
 
-async function runBroker(io: CliIo, broker: KafkaBroker, program: BrokerCommand): Promise<void> {
+function registrationAt(controller: RunningController, brokerId: number): Registration {
+  if (!controller.isReady()) return { kind: 'unavailable', why: 'the controller knows no leader or is catching up' };
+  const found = controller.registrationOf(brokerId);
+  if (found === null) return { kind: 'unregistered' };
+  const { brokerEpoch, fenced, inControlledShutdown } = found;
+  return { kind: 'registered', brokerEpoch, fenced, inControlledShutdown };
+}
+
+async function runBroker(io: CliIo, broker: NodeBroker, command: BrokerCommand): Promise<void> {
   const { interrupted } = io;
-  const logger = await io.openLogger({ nodeId: broker.nodeId, log: { level: 'info' } });
-  const supervisor = new BrokerSupervisor(broker, program, logger);
-  if (!interrupted.aborted) await once(interrupted, 'abort');
+  const { nodeId, http, registrationTimeoutMs } = broker;
+  const logger = await io.openLogger({ nodeId, log: { level: 'info' } });
+  const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
+  let supervisor: BrokerSupervisor | null = null;
+  const problem = (): string | null => (supervisor === null ? 'the broker is starting' : supervisor.problem);
+  const closeProbes = http === null ? null : await serveBrokerProbes(http, problem, log);
+  const bootstrap = broker.controllers.map(addressText);
+  const watch = new RegistrationWatch(
+    nodeId,
+    async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
+    logger,
+  );
+  const manager = new ServiceManager(log);
+  supervisor = new BrokerSupervisor({
+    ...{ broker, command, logger, registrationTimeoutMs },
+    registration: () => watch.registration,
+    onGone: () => undefined,
+    onChange: (changed) => manager.update(changed),
+  });
+  const stopRequested = interrupted.aborted ? Promise.resolve() : once(interrupted, 'abort');
+  const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
+  manager.stopping();
   await supervisor.stop();
-}
-
-/** Throws if the broker has to be formatted first. `clusterId` null: any cluster. */
-function checkFormatted(broker: KafkaBroker, clusterId: string | null, options: ControllerOptions): void {
-  const [first] = broker.dirs;
-  if (formattedDirs(broker, clusterId).includes(first)) return;
-  if (options.formatIfEmpty === true && clusterId !== null) return;
-  const how = `quorate storage format -t ${clusterId === null ? '<cluster id>' : shellWord(clusterId)} --ignore-formatted`;
-  const file = options.config === undefined ? '' : ` -c ${shellWord(options.config)}`;
-  throw stateError(`${first} is not formatted for the broker. Run \`${how}${file}\` first`);
-}
-
-/** Throws if a directory or port is in use. Otherwise the broker would fail and be restarted again and again. */
-async function checkUnused(io: CliIo, broker: KafkaBroker): Promise<void> {
-  await untilUnused(io, broker);
-  for (const address of broker.listeners) {
-    const error = await bindError(address.host, address.port);
-    if (error === null) continue;
-    const what = `the broker cannot listen at ${addressText(address)}: ${error}`;
-    throw usageError(`${what}. Stop what runs there, or change listeners in the configuration`);
-  }
+  closeProbes?.();
+  await watch.close();
+  if (failure !== null) throw failure;
 }
 
 /** Two brokers must not use the same directory. A broker whose supervisor was killed ends in a moment, so wait for it. */
-async function untilUnused(io: CliIo, broker: KafkaBroker): Promise<void> {
+async function untilUnused(io: CliIo, broker: NodeBroker): Promise<void> {
   const end = io.monotonicMs() + FORMER_BROKER_MS;
   for (;;) {
     const holder = brokerHolder(broker);

@@ -24,7 +24,7 @@ export const FIRST_VOTERS = [
 ] as const;
 
 /** Under its usual name, commander would take it for the opposite of --initial-controllers. */
-const JOINS_LATER = storedAs(
+export const JOINS_LATER = storedAs(
   'noInitialControllers',
   option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
 );

@@ -36,21 +36,28 @@ export function javaProgram(): string {
 }
 
 /** Why this machine's Java cannot run Kafka brokers, as a sentence; null: it can. */
-export function javaProblem(): string | null {
+export function javaProblem(oldest: number = OLDEST_JAVA): string | null {
   const program = javaProgram();
   const java = spawnSync(program, ['-version'], { encoding: 'utf8' });
   const where = program === 'java' ? 'java on the PATH' : program;
-  const need = `Kafka's brokers need Java ${OLDEST_JAVA} or newer: install it (Debian: openjdk-17-jre-headless)`;
+  const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: openjdk-17-jre-headless)`;
   if (java.status !== 0) return `there is no ${where}. ${need}`;
-  const [, found = '0'] = /version "(\d+)/.exec(java.stderr) ?? [];
-  return Number(found) < OLDEST_JAVA ? `${where} is version ${found}. ${need}` : null;
+  const [, found = '0'] = /version "(?:1\.)?(\d+)/.exec(java.stderr) ?? [];
+  return Number(found) < oldest ? `${where} is version ${found}. ${need}` : null;
 }
 
 /** What is missing on this machine for Kafka to run, as a sentence; null: nothing. */
 export function kafkaProblem(version: string = KAFKA_VERSION): string | null {
-  const problem = javaProblem();
-  if (problem !== null) return problem;
-  if (existsSync(join(cacheFolder(), version)) || spawnSync('mvn', ['--version']).status === 0) return null;
+  return javaProblem() ?? mavenProblem(version);
+}
+
+export function isFetched(version: string = KAFKA_VERSION): boolean {
+  return existsSync(join(cacheFolder(), version));
+}
+
+/** Why a release is not here and cannot be fetched, as a sentence; null: it is, or it can. */
+export function mavenProblem(version: string = KAFKA_VERSION): string | null {
+  if (isFetched(version) || spawnSync('mvn', ['--version']).status === 0) return null;
   return `there is no mvn on the PATH. Kafka is fetched through Maven, once: install it (Debian: maven)`;
 }
 
@@ -67,6 +74,15 @@ export function kafkaClassPath(
 ): Promise<string> {
   const name = artifacts === BROKER_AND_TOOLS ? version : `${version}-${artifacts.join('-')}`;
   return mavenClassPath(name, pom(version, artifacts), fetching);
+}
+
+/** The class path of what connects Kafka to a version of Log4j, and reads the files of Log4j 1. */
+export function log4jClassPath(version: string): Promise<string> {
+  const dependencies = ['log4j-slf4j-impl', 'log4j-1.2-api'].map(
+    (artifact) =>
+      `<dependency><groupId>org.apache.logging.log4j</groupId><artifactId>${artifact}</artifactId><version>${version}</version></dependency>`,
+  );
+  return mavenClassPath(`log4j-${version}`, projectOf(dependencies));
 }
 
 /** The class path of a Maven project's dependencies, which are cached as `name`. Calls `fetching` before it fetches them. */
@@ -113,12 +129,17 @@ function pom(version: string, artifacts: readonly string[]): string {
     `<dependency><groupId>org.apache.kafka</groupId><artifactId>${artifact}</artifactId><version>${version}</version>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId></exclusion></exclusions>
     </dependency>`;
+  const logger =
+    '<dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>';
+  return projectOf([...artifacts.map(kafka), logger]);
+}
+
+function projectOf(dependencies: readonly string[]): string {
   return `<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>quorate</groupId><artifactId>kafka-release</artifactId><version>1</version><packaging>pom</packaging>
   <dependencies>
-    ${artifacts.map(kafka).join('\n    ')}
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
+    ${dependencies.join('\n    ')}
   </dependencies>
   <build><plugins><plugin>
     <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>

@@ -3,13 +3,11 @@
 import { randomUuid } from '../../base/uuid.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
-import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group } from '../command.ts';
 import { stateError, usageError } from '../errors.ts';
 import { NODE } from '../options.ts';
-import { refuseIfLed } from '../quorum/living-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { firstUsers } from '../security/first-users.ts';
 import {
@@ -20,8 +18,9 @@ import {
   refuseKafkaMetadata,
 } from './broker-directories.ts';
 import { checkIdentity, checkWritable, formatNode, readIdentity } from './format-node.ts';
-import { FORMAT, type FormatOptions, type FormatPlan, warnOfClusterId } from './format-plan.ts';
+import { FORMAT, type FormatOptions, warnOfClusterId } from './format-plan.ts';
 import { planNewNode } from './new-node.ts';
+import { refuseSecondQuorum } from './second-quorum.ts';
 import { info } from './storage-info.ts';
 import { REPAIR, repair } from './storage-repair-command.ts';
 
@@ -62,14 +61,7 @@ async function format(context: CliContext, flags: FormatOptions): Promise<void> 
     printFormatted(context, flags, dirs, [plan.dir, ...ofBroker]);
     return;
   }
-  // First voters from the configuration join a quorum that already works. With these options, they would form a second one.
-  if (flags.standalone === true || flags.initialControllers !== undefined) {
-    await refuseIfLed(io, flags, node, {
-      clusterId: plan.clusterId,
-      todo: 'this controller would create a second one with the same cluster id. To let it join, format it with --no-initial-controllers (docs/change-the-quorum.md)',
-      expects: (quorum) => isAwaited(quorum, plan),
-    });
-  }
+  await refuseSecondQuorum(io, flags, node, plan);
   warnOfClusterId(io, plan);
   const dataDirs = broker === null ? [] : formatDataDirs(io, flags, broker, plan.clusterId);
   const dataLines = dataDirs.map((each) => dataDirText(each, flags));
@@ -144,12 +136,5 @@ function printFormatted(
     dirs.length === 0
       ? ['All of the log directories are already formatted.']
       : dirs.map((each) => dataDirText(each, flags)),
-  );
-}
-
-/** Whether the quorum waits for this directory: it belongs to one of the first voters, which has not fetched yet. */
-function isAwaited({ voters }: QuorumDescription, { nodeId, directoryId }: FormatPlan): boolean {
-  return voters.some(
-    (voter) => voter.id === nodeId && voter.directoryId === directoryId && voter.lastFetchTimestampMs === null,
   );
 }

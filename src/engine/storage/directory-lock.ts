@@ -80,7 +80,7 @@ function lockByFlock(directory: string): DirectoryLock | null {
   if (error === undefined && status === 0) {
     try {
       fs.ftruncateSync(fd, 0);
-      fs.writeSync(fd, `${identity(process.pid)}\n`, 0);
+      fs.writeSync(fd, `${identityOfProcess(process.pid)}\n`, 0);
     } catch (thrown) {
       // The disk is full: the lock works without the name of its process.
       if (!isNoSpace(thrown)) {
@@ -127,7 +127,7 @@ function lockByPidFile(directory: string): DirectoryLock {
   const path = join(directory, LOCK_FILE);
   const mine = `${path}.${process.pid}`;
   try {
-    fs.writeFileSync(mine, `${identity(process.pid)}\n`);
+    fs.writeFileSync(mine, `${identityOfProcess(process.pid)}\n`);
   } catch (thrown) {
     fs.rmSync(mine, { force: true });
     throw notLocked(directory, thrown);
@@ -179,11 +179,12 @@ function readHolder(path: string): string | null {
 }
 
 /** `pid start`: the start time distinguishes a process from a later one with the same pid; 0 if it is not known. */
-function identity(pid: number): string {
+export function identityOfProcess(pid: number): string {
   return `${pid} ${startTimeOf(pid) ?? 0}`;
 }
 
-function isAlive(holder: string): boolean {
+/** Whether the process with this identity still runs. */
+export function isAlive(holder: string): boolean {
   const [pid, start] = holder.split(' ').map(Number);
   if (pid === undefined || !Number.isSafeInteger(pid) || pid <= 0) return false;
   const now = startTimeOf(pid);

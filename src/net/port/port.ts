@@ -164,7 +164,7 @@ export function clientOf(socket: Socket): string {
   return `${socket.remoteAddress}:${socket.remotePort}`;
 }
 
-function isNotHere(thrown: unknown): boolean {
+export function isNotHere(thrown: unknown): boolean {
   return thrown instanceof Error && 'code' in thrown && ['EADDRNOTAVAIL', 'EAFNOSUPPORT'].includes(String(thrown.code));
 }
 
@@ -189,7 +189,7 @@ function bindError(host: string, port: number, reason: string): QuorateError {
 }
 
 /** All addresses of a name, so that the port can be reached at each of them; null: every interface. */
-async function addressesToBind(host: string): Promise<readonly (string | null)[]> {
+export async function addressesToBind(host: string): Promise<readonly (string | null)[]> {
   if (host === '') return [null];
   if (isIP(host) !== 0 || host.includes('%')) return [host];
   const found = await lookup(host, { all: true });

@@ -1,11 +1,12 @@
 /**
  * Probes for process managers. `/livez`: the process runs. It does not depend on a quorum, or every controller of a cluster
- * without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check. `/health`: the same, as in etcd.
+ * without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check, and `?exclude=broker`
+ * leaves out the Kafka broker of the node. `/health`: the same, as in etcd.
  */
 import type { HttpAnswer, HttpRequest, Route } from './http-route.ts';
 import { json } from './json-answer.ts';
 
-/** Whether a controller can serve. */
+/** Whether a node can serve. */
 export interface Ready {
   /** Why it cannot serve, as a sentence; null: it can. */
   readonly problem: string | null;
@@ -13,9 +14,10 @@ export interface Ready {
   readonly checks: readonly { readonly name: string; readonly isOk: boolean }[];
 }
 
-export function probeRoutes(ready: Ready): readonly Route[] {
+/** `controller`: the readiness without the node's broker. */
+export function probeRoutes(ready: Ready, controller: Ready = ready): readonly Route[] {
   const readyz = ({ query }: HttpRequest): HttpAnswer => {
-    const { problem, checks } = ready;
+    const { problem, checks } = query.get('exclude') === 'broker' ? controller : ready;
     const lines = query.has('verbose') ? checks.map(({ name, isOk }) => `[${isOk ? '+' : '-'}] ${name}`) : [];
     const verdict = problem === null ? 'ok' : `not ready: ${problem}`;
     return text([...lines, verdict].join('\n'), problem === null ? 200 : 503);

@@ -50,9 +50,15 @@ export const LOG_EVENTS = {
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':
-    'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop.',
+    'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
   'kafka-broker-killed': 'The Kafka broker of this node did not stop in time and was killed.',
+  'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more: why.',
+  'kafka-broker-not-watched':
+    'The controllers cannot be asked about the Kafka broker of this node. Until they respond, it is ready as soon as its listeners are open.',
+  'kafka-broker-ready': 'The Kafka broker of this node is registered and unfenced, and accepts connections.',
   'kafka-broker-started': 'The Kafka broker of this node was started: its process id and its .properties file.',
+  'kafka-broker-status-failed':
+    'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',
   'kafka-log': 'A line that the Kafka broker of this node has logged.',
   'kafka-records-left-out':

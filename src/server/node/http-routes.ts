@@ -7,7 +7,7 @@ import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';
 import type { HttpAnswer, Route } from '../http/http-route.ts';
 import { refusal } from '../http/json-answer.ts';
-import { probeRoutes } from '../http/probe-routes.ts';
+import { probeRoutes, type Ready } from '../http/probe-routes.ts';
 import { EXPOSITION_TYPE } from '../metrics/exposition.ts';
 import type { NodeMetrics } from './node-metrics.ts';
 import type { Readiness } from './readiness.ts';
@@ -15,11 +15,18 @@ import type { Readiness } from './readiness.ts';
 /** The parts of a controller that the routes read. */
 interface ServedNode extends ConsoleNode {
   readonly readiness: Readiness;
+  /** The controller together with the node's broker. */
+  readonly ready: Ready;
   readonly metrics: NodeMetrics;
 }
 
 export function httpRoutes(node: ServedNode): readonly Route[] {
-  return [...probeRoutes(node.readiness), metricsRoute(node.metrics), ...consoleRoutes(node), ...consolePage()];
+  return [
+    ...probeRoutes(node.ready, node.readiness),
+    metricsRoute(node.metrics),
+    ...consoleRoutes(node),
+    ...consolePage(),
+  ];
 }
 
 /** `/metrics`, for Prometheus. */

@@ -1,5 +1,5 @@
 /**
- * Notifies systemd that the controller is ready, and then regularly that it is alive, if the unit requests that (`Type=notify`,
+ * Notifies systemd that the node is ready, and then regularly that it is alive, if the unit requests that (`Type=notify`,
  * `WatchdogSec=`). Node does not support datagram Unix sockets, so `systemd-notify` sends the messages.
  */
 import { execFile } from 'node:child_process';
@@ -9,14 +9,25 @@ export class ServiceManager {
   readonly #log: Logger['log'];
   readonly #env: NodeJS.ProcessEnv;
   #timer: NodeJS.Timeout | null = null;
+  #hasBeenReady = false;
+  /** Messages are sent one after the other, so that an old status cannot replace a newer one. */
+  #sent: Promise<void> = Promise.resolve();
 
   constructor(log: Logger['log'], env: NodeJS.ProcessEnv = process.env) {
     this.#log = log;
     this.#env = env;
   }
 
-  ready(): void {
+  /** Sets the text of `systemctl status`, and reports the node ready the first time that `problem` is null. */
+  update(problem: string | null): void {
     if (this.#env.NOTIFY_SOCKET === undefined) return;
+    this.#send(`STATUS=${problem === null ? 'ready' : `not ready: ${problem}`}`);
+    if (problem === null) this.ready();
+  }
+
+  ready(): void {
+    if (this.#env.NOTIFY_SOCKET === undefined || this.#hasBeenReady) return;
+    this.#hasBeenReady = true;
     this.#send('--ready');
     const watchdogMs = Number(this.#env.WATCHDOG_USEC ?? 0) / 1000;
     // Send twice as often as required, because a message may be late. A process that hangs sends none.
@@ -30,8 +41,12 @@ export class ServiceManager {
   }
 
   #send(message: string): void {
-    execFile('systemd-notify', [message], { env: this.#env }, (error) => {
-      if (error !== null) this.#log('warn', 'notify-failed', { message, error: error.message });
-    });
+    const send = (done: () => void): void => {
+      execFile('systemd-notify', [message], { env: this.#env }, (error) => {
+        if (error !== null) this.#log('warn', 'notify-failed', { message, error: error.message });
+        done();
+      });
+    };
+    this.#sent = this.#sent.then(() => new Promise(send));
   }
 }

@@ -20,6 +20,7 @@ import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type DirectoryLock, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { readRestorePoint } from '../../engine/storage/restore-point.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { GrpcTransport } from '../../net/peer/peer-transport.ts';
@@ -27,10 +28,12 @@ import { tokenSigner } from '../../net/tls/token-signer.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
+import type { Ready } from '../http/probe-routes.ts';
 import { KafkaListener } from '../kafka/listener.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
 import { boundWatch } from './bound-watch.ts';
+import { type BrokerProblem, withBroker } from './broker-probes.ts';
 import { type LoggedService, withCommandLog } from './command-log.ts';
 import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
@@ -69,6 +72,10 @@ export interface RunningController {
   cutOff(isCutOff: boolean): void;
   /** Takes the news that the broker of this node is not running. */
   noteBrokerEnded(evidence: ProcessEvidence): void;
+  /** Whether it knows a leader and has caught up with it. */
+  isReady(): boolean;
+  /** The registration of a broker, as far as this controller has applied the log; null: there is none. */
+  registrationOf(brokerId: number): BrokerRegistration | null;
   /** Transfers leadership, closes the log and stops. */
   stop(reason: string): Promise<void>;
   /** Settles when the controller has stopped, for any reason. */
@@ -88,6 +95,8 @@ export interface StartOptions {
   readonly logger: Logger;
   /** If the start is waiting for space, this ends it: the start rejects with SHUTTING_DOWN. */
   readonly interrupted?: AbortSignal;
+  /** If the node has a broker, the probes report it too. */
+  readonly brokerProblem?: BrokerProblem;
 }
 
 /**
@@ -111,7 +120,7 @@ export async function startController(options: StartOptions): Promise<RunningCon
 }
 
 async function start(
-  { config, logger, interrupted }: StartOptions,
+  { config, logger, interrupted, brokerProblem }: StartOptions,
   log: Log,
   lock: DirectoryLock,
   ports: ControllerPorts,
@@ -180,9 +189,10 @@ async function start(
     gate: ports.gateOf(ports.first, state),
   });
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
+  const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
   const { bounds, describe } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
-  const routes = httpRoutes({ config, driver, service, history, readiness, metrics, log, stopped, describe });
+  const routes = httpRoutes({ config, driver, service, history, readiness, ready, metrics, log, stopped, describe });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
   const address = await ports.open({ grpc, kafka, http }, state);
   const { clusterId, directoryId } = driver.status();
@@ -190,13 +200,15 @@ async function start(
   history.started(Date.now());
   scheduler.start();
   const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
-  ending.watch({ listeners, driver, logged, grpc, kafka, http, readiness, metrics });
+  ending.watch({ listeners, driver, logged, grpc, kafka, http, readiness, ready, metrics });
   return {
     address,
     service: driver,
     bounds,
     cutOff: (isCutOff) => transport.cutOff(isCutOff),
     noteBrokerEnded: (evidence) => driver.noteEvidence(evidence),
+    isReady: () => readiness.problem === null,
+    registrationOf: (brokerId) => state().brokers.get(brokerId) ?? null,
     stop: (reason) => ending.stop(reason),
     stopped,
   };
@@ -218,6 +230,8 @@ interface Serving extends Servers {
   readonly listeners: ListenerWatch | null;
   readonly logged: LoggedService;
   readonly readiness: Readiness;
+  /** The controller together with the node's broker. */
+  readonly ready: Ready;
   readonly metrics: NodeMetrics;
 }
 
@@ -240,12 +254,12 @@ class Ending {
   /** Called when the node begins to serve. */
   watch(serving: Serving): void {
     this.#serving = serving;
-    const { driver, grpc, readiness, metrics } = serving;
+    const { driver, grpc, readiness, ready, metrics } = serving;
     const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
       readiness.look(driver.status(), driver.inspect().msSinceLeader);
-      grpc.setServing('', readiness.problem === null);
+      grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
     };
     look();

@@ -8,13 +8,18 @@ import { ONE_UUID } from '../../../src/base/uuid.ts';
 import type { RunningController } from '../../../src/cli/cli-io.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { anotherProcess } from '../../../src/engine/driver/another-process.ts';
+import type { QuorumDescription } from '../../../src/schema/descriptions.ts';
+import { freePorts } from '../../e2e/cluster.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { FakeAdmin } from '../fake-admin.ts';
 import { run } from '../run-in-process.ts';
 
 const dir = scratchForEachTest();
 const file = join(dir, 'cluster.yaml');
-beforeEach(() => {
-  writeFileSync(file, 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n');
+let address: string;
+beforeEach(async () => {
+  address = `127.0.0.1:${await freePorts(1)}`;
+  writeFileSync(file, `controllers: [{id: 1, dir: c1, listeners: {QUORATE: "${address}"}}]\n`);
 });
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
@@ -36,6 +41,8 @@ class FakeController implements RunningController {
 
   cutOff(): void {}
   noteBrokerEnded(): void {}
+  readonly isReady = (): boolean => true;
+  readonly registrationOf = (): null => null;
 
   async stop(reason: string): Promise<void> {
     this.reasons.push(reason);
@@ -99,7 +106,7 @@ test('controller: not formatted: refused with the command to run', async () => {
   expect(await run(['controller', '-c', file, '--node-id', '1'])).toEqual({
     exitCode: 5,
     out: '',
-    err: `error: ${join(dir, 'c1')} is not formatted. Run \`quorate storage format -t <cluster id> -c ${file} --node-id 1\` first\n`,
+    err: `error: ${join(dir, 'c1')} does not exist, so it is not formatted: run \`quorate storage format -t <cluster id> -c ${file} --node-id 1\`\n`,
   });
 });
 
@@ -107,7 +114,7 @@ test('controller: a directory of another cluster: both ids, the file, what to do
   await format();
   writeFileSync(
     file,
-    `clusterId: tbxQsAZZS_mF1CNrPQw4cA\ncontrollers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n`,
+    `clusterId: tbxQsAZZS_mF1CNrPQw4cA\ncontrollers: [{id: 1, dir: c1, listeners: {QUORATE: "${address}"}}]\n`,
   );
   const { exitCode, err } = await run(['controller', '-c', file, '--node-id', '1']);
   expect(exitCode).toBe(5);
@@ -158,6 +165,44 @@ test('controller --cluster-id alone: refused', async () => {
   expect((await startOnce('-t', CLUSTER)).exitCode).toBe(2);
 });
 
+describe('controller --format-if-empty with bootstrap servers instead of voters', () => {
+  const kafkaFile = join(dir, 'controller.properties');
+  beforeEach(() => {
+    const servers = `controller.quorum.bootstrap.servers=${address},127.0.0.1:3`;
+    const lines = ['process.roles=controller', 'node.id=1', `listeners=C://${address}`, 'controller.listener.names=C'];
+    writeFileSync(kafkaFile, [...lines, servers, `log.dirs=${join(dir, 'c1')}`].join('\n'));
+  });
+
+  /** `clusterId`: of the quorum that the other controller knows. */
+  function start(clusterId: string, ...args: readonly string[]) {
+    const controller = new FakeController();
+    controller.settle({ exitCode: 0, problem: null });
+    const quorum = { clusterId, leaderId: 2, leaderEpoch: 1, voters: [] } as unknown as QuorumDescription;
+    const admin = Object.assign(new FakeAdmin(), { describeQuorum: async () => quorum });
+    return run(['server', kafkaFile, '--format-if-empty', '-t', CLUSTER, ...args], {
+      startController: async () => controller,
+      openAdmin: async () => admin,
+    });
+  }
+
+  test.each(['--standalone', '--no-initial-controllers', '--initial-controllers=1@h:1:tbxQsAZZS_mF1CNrPQw4cA'])(
+    'begins with %s, and ignores it once the directory is formatted',
+    async (flag) => {
+      expect(await start('another')).toMatchObject({ exitCode: 2, err: expect.stringContaining('--standalone') });
+      expect(await start('another', flag)).toMatchObject({ exitCode: 0, err: expect.stringContaining('Formatted') });
+      expect(await start(CLUSTER, flag)).toMatchObject({ exitCode: 0, err: '' });
+    },
+  );
+
+  test('does not begin a second quorum beside a working one', async () => {
+    expect(await start(CLUSTER, '--standalone')).toMatchObject({
+      exitCode: 5,
+      err: expect.stringContaining('a second one'),
+    });
+    expect(existsSync(join(dir, 'c1'))).toBe(false);
+  });
+});
+
 describe('ready', () => {
   const ask = (isReady: boolean, ...args: readonly string[]) => {
     const asked: unknown[] = [];
@@ -171,7 +216,7 @@ describe('ready', () => {
   test('says whether it serves, by its exit code too', async () => {
     const { outcome, asked } = await ask(true);
     expect(outcome).toEqual({ exitCode: 0, out: 'controller 1 is ready\n', err: '' });
-    expect(asked).toEqual([{ address: '127.0.0.1:19091', tls: null, timeoutMs: 5000 }]);
+    expect(asked).toEqual([{ address, tls: null, timeoutMs: 5000 }]);
     const { outcome: not } = await ask(false, '--json');
     expect(not).toEqual({ exitCode: 10, out: '{"nodeId":1,"ready":false}\n', err: '' });
   });

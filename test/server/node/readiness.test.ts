@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { NodeStatus } from '../../../src/schema/descriptions.ts';
 import { probeRoutes } from '../../../src/server/http/probe-routes.ts';
+import { withBroker } from '../../../src/server/node/broker-probes.ts';
 import { Readiness } from '../../../src/server/node/readiness.ts';
 import { controllerDescription } from '../../fixtures/descriptions.ts';
 
@@ -69,4 +70,21 @@ test('/readyz: has a line for each check only with ?verbose', async () => {
   const verdict = 'not ready: leader 2 has not answered for 0.9 s\n';
   expect(await get('')).toMatchObject({ status: 503, body: verdict });
   expect(await get('verbose')).toMatchObject({ body: `[+] knows a leader\n[-] hears from the leader\n${verdict}` });
+});
+
+test('/readyz fails while the broker of the node does not serve, unless it is excluded', async () => {
+  const controller = new Readiness(800);
+  controller.look(status({ role: 'leader', active: true }), 0);
+  const routes = probeRoutes(
+    withBroker(controller, () => 'the broker is fenced'),
+    controller,
+  );
+  const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
+  const ask = (query: string) =>
+    routes.find(({ path }) => path === '/readyz')?.handle({ ...request, query: new URLSearchParams(query) });
+  expect(await ask('verbose')).toMatchObject({
+    status: 503,
+    body: expect.stringContaining('[-] its broker serves\nnot ready: the broker is fenced'),
+  });
+  expect(await ask('exclude=broker')).toMatchObject({ status: 200 });
 });

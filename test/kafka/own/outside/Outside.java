@@ -242,7 +242,7 @@ public final class Outside {
       }
       // If a broker connects to the port before the controller listens, it may get it as its own port for a moment.
       var text = Files.readString(log);
-      if (!text.contains("address is in use")) throw new IOException(text.substring(text.lastIndexOf("\nerror:") + 1));
+      if (!text.contains(" is in use")) throw new IOException(text.substring(text.lastIndexOf("\nerror:") + 1));
       Thread.sleep(200);
     }
     throw new IOException("no leader within a minute: " + log);

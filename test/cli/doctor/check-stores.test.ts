@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { lookAtCertificates } from '../../../src/cli/doctor/doctor-certificates.ts';
+import { checkControllerStores } from '../../../src/cli/doctor/check-stores.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
@@ -32,7 +32,7 @@ test.each([
   [61, 'problem', 'expired on'],
 ])('certificate for 60 days, after %d of them: %s', (days, status, text) => {
   const now = Date.now() + days * DAY_MS + 60_000;
-  expect(lookAtCertificates(config('mtls'), now)).toEqual([
+  expect(checkControllerStores(config('mtls'), now)).toMatchObject([
     { check: 'tls', status, message: expect.stringContaining(text) },
   ]);
 });
@@ -44,9 +44,9 @@ test(
     const made = await madeElsewhere(await newAuthority('Authority'), [{ name: 'commonName', value: 'x' }], usage);
     certificates.put('controller', made);
     const one = config('mtls');
-    expect(lookAtCertificates(one, Date.now())).toMatchObject([{ status: 'warning' }]);
+    expect(checkControllerStores(one, Date.now())).toMatchObject([{ status: 'warning' }]);
     const two = { ...one, controllers: [...one.controllers, ...one.controllers] };
-    expect(lookAtCertificates(two, Date.now())).toMatchObject([
+    expect(checkControllerStores(two, Date.now())).toMatchObject([
       { status: 'problem', message: expect.stringContaining('is for servers only') },
     ]);
   },
@@ -54,9 +54,9 @@ test(
 );
 
 test('plain text: nothing to say; a file that is not there: a problem that names it', () => {
-  expect(lookAtCertificates(config('plaintext'), Date.now())).toEqual([]);
+  expect(checkControllerStores(config('plaintext'), Date.now())).toEqual([]);
   certificates.write('controller.crt', '');
-  expect(lookAtCertificates(config('mtls'), Date.now())).toMatchObject([
+  expect(checkControllerStores(config('mtls'), Date.now())).toMatchObject([
     { status: 'problem', message: expect.stringContaining('controller.crt') },
   ]);
 });

@@ -1,0 +1,39 @@
+/**
+ * Checks whether a node can start on this machine. `doctor`, `config validate`, `adopt` and the start all use these
+ * checks. They write nothing into the node's directories, and work while the node runs, on Kafka or on Quorate.
+ */
+import { QuorateError } from '../../base/error.ts';
+import type { CliIo } from '../cli-io.ts';
+import type { ConfiguredNode } from '../configured-node.ts';
+import { checkDirectories } from './check-directories.ts';
+import { checkKafka } from './check-kafka.ts';
+import { checkListeners } from './check-listeners.ts';
+import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
+import type { Finding } from './doctor-finding.ts';
+import { PURPOSES, type Purpose } from './purposes.ts';
+
+type CheckIo = Pick<CliIo, 'err' | 'wallMs'>;
+
+export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<readonly Finding[]> {
+  const rules = PURPOSES[purpose];
+  const { controller, broker } = node;
+  const findings = [
+    ...(controller === null ? [] : checkControllerStores(controller, io.wallMs())),
+    ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
+    ...checkDirectories(node, rules),
+    ...(await checkListeners(node)),
+    ...(broker === null ? [] : await checkKafka(io, broker, node.around.environment, rules)),
+  ];
+  // Listeners often share their stores.
+  return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
+}
+
+/** Prints the warnings of {@link checkNode}, and throws one error with all its problems. */
+export async function requireStartable(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<void> {
+  const findings = await checkNode(io, node, purpose);
+  for (const { status, message } of findings) if (status === 'warning') io.err(`warning: ${message}\n`);
+  const problems = findings.filter(({ status }) => status === 'problem');
+  const [first] = problems;
+  if (first === undefined) return;
+  throw new QuorateError(first.code ?? 'INVALID_ARGUMENT', problems.map(({ message }) => message).join('\n'));
+}

@@ -1,0 +1,21 @@
+/** The little in which the commands that check a node differ. */
+
+export interface CheckRules {
+  /** The directories must be formatted already. */
+  readonly needsFormat: boolean;
+  /** Whose controller the directories must belong to. */
+  readonly runBy: 'quorate' | 'kafka' | 'either';
+  /** A missing Kafka release is fetched, so that it can check the broker's settings. */
+  readonly fetchesKafka: boolean;
+  /** The node starts right afterwards. Files that it reads anyway, and has started with before, are not read twice. */
+  readonly starts: boolean;
+}
+
+export const PURPOSES = {
+  doctor: { needsFormat: true, runBy: 'quorate', fetchesKafka: false, starts: false },
+  validate: { needsFormat: false, runBy: 'either', fetchesKafka: false, starts: false },
+  adopt: { needsFormat: true, runBy: 'kafka', fetchesKafka: true, starts: false },
+  start: { needsFormat: true, runBy: 'quorate', fetchesKafka: true, starts: true },
+  formatAndStart: { needsFormat: false, runBy: 'quorate', fetchesKafka: true, starts: true },
+} as const satisfies Record<string, CheckRules>;
+export type Purpose = keyof typeof PURPOSES;

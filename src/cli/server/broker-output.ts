@@ -1,0 +1,46 @@
+/** Reads the output of one Kafka process: the level of each line, and the reason why it failed. */
+import type { LogLevel } from '../../config/config.ts';
+
+/** Kafka's log lines have their level within this many characters, after a date or the name of a thread. */
+const LEVEL_WITHIN = 100;
+/** Kafka prints details only if the operator has asked for them, so they must not be filtered again. */
+const LEVELS: Readonly<Record<string, LogLevel>> = {
+  TRACE: 'info',
+  DEBUG: 'info',
+  INFO: 'info',
+  WARN: 'warn',
+  ERROR: 'error',
+  FATAL: 'error',
+};
+const EXCEPTION = /^(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
+const STACK_FRAME = /^\s+(at |\.\.\. )/;
+/** Java explains a wrong option in this many lines. */
+const LAST_LINES = 4;
+const MAX_LINE_LENGTH = 500;
+
+export class BrokerOutput {
+  /** Lines of a stack trace have the level of the line above. */
+  #level: LogLevel = 'info';
+  #firstError: string | null = null;
+  #exception: string | null = null;
+  #lastLines: readonly string[] = [];
+
+  /** The first error and the last exception, or else the last lines; empty if the process has printed nothing. */
+  get failure(): string {
+    const found = [this.#firstError, this.#exception].filter((line) => line !== null);
+    return found.length > 0 ? found.join(': ') : this.#lastLines.join(' ');
+  }
+
+  /** Takes the next line, and returns its level. */
+  add(line: string): LogLevel {
+    const word = /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/.exec(line.slice(0, LEVEL_WITHIN));
+    this.#level = LEVELS[word?.[1] ?? ''] ?? this.#level;
+    if (STACK_FRAME.test(line)) return this.#level;
+    const text = line.slice(0, MAX_LINE_LENGTH).trim();
+    this.#lastLines = [...this.#lastLines, text].slice(-LAST_LINES);
+    if (this.#level === 'error' && word !== null) this.#firstError ??= text.slice(text.indexOf(word[0]));
+    if (this.#level === 'error' || text.startsWith('Exception in thread'))
+      this.#exception = EXCEPTION.exec(text)?.[1] ?? this.#exception;
+    return this.#level;
+  }
+}

@@ -1,0 +1,91 @@
+/** Converts the variables of Kafka's start scripts and container images to options for Java. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Environment } from '../../config/placeholders.ts';
+
+/** The defaults of Kafka's scripts. */
+const HEAP = '-Xmx1G -Xms1G';
+const PERFORMANCE =
+  '-server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -XX:MaxInlineLevel=15 -Djava.awt.headless=true';
+const JMX = '-Dcom.sun.management.jmxremote';
+const DEBUG_PORT = '5005';
+
+const LOG4J2_FILE = '-Dlog4j2.configurationFile=';
+/** Written beside the broker's .properties file. */
+const LEVELS_FILE = 'broker-log4j2.properties';
+
+/** Splits at blanks, as a shell does with a variable. */
+export function words(text: string | undefined): readonly string[] {
+  return (text ?? '').split(/\s+/).filter((word) => word !== '');
+}
+
+/** Memory, garbage collection and the debugger. */
+export function runtimeOptions(env: Environment): readonly string[] {
+  const suspend = env.DEBUG_SUSPEND_FLAG || 'n';
+  const debug = `-agentlib:jdwp=transport=dt_socket,server=y,suspend=${suspend},address=${env.JAVA_DEBUG_PORT || DEBUG_PORT}`;
+  return [
+    env.KAFKA_HEAP_OPTS || HEAP,
+    env.KAFKA_JVM_PERFORMANCE_OPTS || PERFORMANCE,
+    env.KAFKA_GC_LOG_OPTS,
+    env.KAFKA_DEBUG ? env.JAVA_DEBUG_OPTS || debug : '',
+  ].flatMap(words);
+}
+
+/** The port at which the broker serves JMX; null: none. */
+export function jmxPort({ KAFKA_JMX_PORT, JMX_PORT }: Environment): number | null {
+  // Kubernetes sets such variables to tcp://… for a service with that name.
+  const port = [KAFKA_JMX_PORT, JMX_PORT].find((text) => /^\d{1,5}$/.test(text ?? ''));
+  return port === undefined ? null : Number(port);
+}
+
+export function jmxOptions(env: Environment): readonly string[] {
+  const given = words(env.KAFKA_JMX_OPTS || `${JMX}=true ${JMX}.authenticate=false ${JMX}.ssl=false`);
+  const port = jmxPort(env);
+  if (port === null) return given;
+  const host = env.KAFKA_JMX_HOSTNAME ? [`-Djava.rmi.server.hostname=${env.KAFKA_JMX_HOSTNAME}`] : [];
+  return [
+    ...given,
+    ...(env.KAFKA_JMX_PORT === String(port) ? [...host, `${JMX}.local.only=false`] : []),
+    `${JMX}.port=${port}`,
+    // Otherwise clients are sent to a second, random port, which firewalls block.
+    ...(given.some((word) => word.startsWith(`${JMX}.rmi.port=`)) ? [] : [`${JMX}.rmi.port=${port}`]),
+  ];
+}
+
+export function hasLogLevels({ KAFKA_LOG4J_ROOT_LOGLEVEL, KAFKA_LOG4J_LOGGERS }: Environment): boolean {
+  return Boolean(KAFKA_LOG4J_ROOT_LOGLEVEL || KAFKA_LOG4J_LOGGERS);
+}
+
+/** The entries of KAFKA_LOG4J_LOGGERS: `name=LEVEL,…`. */
+function loggerLevels({ KAFKA_LOG4J_LOGGERS = '' }: Environment): readonly (readonly [string, string])[] {
+  return KAFKA_LOG4J_LOGGERS.split(',').flatMap((entry) => {
+    const [name, level] = entry.split('=').map((part) => part.trim());
+    return name && level ? [[name, level] as const] : [];
+  });
+}
+
+/** The log levels for the small logger of the fetched release. */
+export function simpleLoggerOptions(env: Environment): readonly string[] {
+  const known = (level: string): string =>
+    ({ fatal: 'error', all: 'trace' })[level.toLowerCase()] ?? level.toLowerCase();
+  return [
+    `-Dorg.slf4j.simpleLogger.defaultLogLevel=${known(env.KAFKA_LOG4J_ROOT_LOGLEVEL || 'info')}`,
+    ...loggerLevels(env).map(([name, level]) => `-Dorg.slf4j.simpleLogger.log.${name}=${known(level)}`),
+  ];
+}
+
+/**
+ * Writes the log levels into `dir`, and adds that file to the configuration in `options`: Log4j merges the two. Returns
+ * `options` itself if the environment has no levels.
+ */
+export function log4jLevelOptions(env: Environment, options: readonly string[], dir: string): readonly string[] {
+  if (!hasLogLevels(env)) return options;
+  const root = env.KAFKA_LOG4J_ROOT_LOGLEVEL ? [`rootLogger.level=${env.KAFKA_LOG4J_ROOT_LOGLEVEL}`] : [];
+  const loggers = loggerLevels(env).flatMap(([name, level], index) => [
+    `logger.${index}.name=${name}`,
+    `logger.${index}.level=${level}`,
+  ]);
+  const file = join(dir, LEVELS_FILE);
+  writeFileSync(file, `${[...root, ...loggers].join('\n')}\n`);
+  return options.map((option) => (option.startsWith(LOG4J2_FILE) ? `${option},${file}` : option));
+}

@@ -1,0 +1,73 @@
+/** The steps before a node starts: all checks, and then the format of its empty directories if that is requested. */
+import type { NodeConfig } from '../../config/config.ts';
+import type { CliIo } from '../cli-io.ts';
+import type { OptionsOf } from '../command.ts';
+import type { ConfiguredNode } from '../configured-node.ts';
+import { clusterIdIn } from '../doctor/check-directories.ts';
+import { requireStartable } from '../doctor/check-node.ts';
+import { stateError, usageError } from '../errors.ts';
+import { NODE, option } from '../options.ts';
+import { formatBroker, readBrokerDirectories } from '../storage/broker-directories.ts';
+import { formatNode, isFormatted } from '../storage/format-node.ts';
+import { FIRST_VOTERS, JOINS_LATER, warnOfClusterId } from '../storage/format-plan.ts';
+import { planNewNode } from '../storage/new-node.ts';
+import { refuseSecondQuorum } from '../storage/second-quorum.ts';
+
+export const FIRST_START = [
+  NODE,
+  option('--format-if-empty', 'format the directories if they are empty; needs a cluster id'),
+  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
+  ...FIRST_VOTERS,
+  JOINS_LATER,
+] as const;
+type FirstStartOptions = OptionsOf<typeof FIRST_START>;
+
+/** Throws if the node cannot start. Nothing has been written then. */
+export async function prepareNode(io: CliIo, options: FirstStartOptions, configured: ConfiguredNode): Promise<void> {
+  checkOptions(options, configured);
+  const node = { ...configured, clusterId: options.clusterId?.trim() ?? configured.clusterId };
+  await requireStartable(io, node, options.formatIfEmpty === true ? 'formatAndStart' : 'start');
+  if (options.formatIfEmpty !== true) return;
+  const { controller, broker } = node;
+  if (controller !== null && !isFormatted(controller.dir)) await formatController(io, options, node, controller);
+  if (broker === null) return;
+  const directories = readBrokerDirectories(broker, null);
+  const [own] = directories.flatMap((each) => (each.kind === 'formatted' ? [each.identity.clusterId] : []));
+  const clusterId = clusterIdIn(controller) ?? own ?? clusterIdOf(node, broker.dirs[0]);
+  for (const dir of formatBroker(broker, clusterId, io.random))
+    io.err(`Formatted ${dir} for broker ${node.nodeId} of cluster ${clusterId}.\n`);
+}
+
+function checkOptions(options: FirstStartOptions, { controller }: ConfiguredNode): void {
+  const given = Object.entries({
+    '--cluster-id': options.clusterId,
+    '--standalone': options.standalone,
+    '--initial-controllers': options.initialControllers,
+    '--no-initial-controllers': options.noInitialControllers,
+  }).find(([, value]) => value !== undefined);
+  if (given !== undefined && options.formatIfEmpty !== true) throw usageError(`${given[0]} needs --format-if-empty`);
+  if (controller === null && (options.standalone === true || options.initialControllers !== undefined))
+    throw usageError('this node has no controller: leave out --standalone and --initial-controllers');
+}
+
+/** The cluster for which the empty directory `dir` is formatted. */
+function clusterIdOf({ clusterId }: ConfiguredNode, dir: string): string {
+  if (clusterId !== null && clusterId !== '') return clusterId;
+  const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
+  throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all nodes`);
+}
+
+/** Without options, the controllers of the configuration are the first voters. If a quorum already works, this one follows it. */
+async function formatController(
+  io: CliIo,
+  options: FirstStartOptions,
+  node: ConfiguredNode,
+  controller: NodeConfig,
+): Promise<void> {
+  const flags = { ...options, clusterId: clusterIdOf(node, controller.dir) };
+  const { plan, users } = planNewNode(flags, controller, node.broker, io.random);
+  await refuseSecondQuorum(io, flags, controller, plan);
+  warnOfClusterId(io, plan);
+  formatNode(plan, io.wallMs(), { users });
+  io.err(`Formatted ${plan.dir} for controller ${plan.nodeId} of cluster ${plan.clusterId}.\n`);
+}

@@ -1,0 +1,105 @@
+/** `quorate server` around a made-up broker: a shell script, whose listener the test opens. */
+import { once } from 'node:events';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import type { Registration } from '../../../src/cli/server/broker-life.ts';
+import { BrokerSupervisor } from '../../../src/cli/server/broker-supervisor.ts';
+import { loadKafkaBroker } from '../../../src/config/kafka-broker.ts';
+import { freePorts } from '../../e2e/cluster.ts';
+import { until } from '../../e2e/until.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { run } from '../run-in-process.ts';
+import { useFakeRelease } from './fake-release.ts';
+
+const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
+const dir = scratchForEachTest();
+const [file, data] = [join(dir, 'server.properties'), join(dir, 'data')];
+let port = 0;
+
+beforeEach(async () => {
+  const [own = 0, controller] = await freePorts(2);
+  port = own;
+  const lines = [
+    'process.roles=broker',
+    'node.id=7',
+    `controller.quorum.voters=1@127.0.0.1:${controller}`,
+    `listeners=PLAINTEXT://127.0.0.1:${port}`,
+    'controller.listener.names=CONTROLLER',
+    `log.dirs=${data}`,
+    'ssl.key.password=secret',
+  ];
+  writeFileSync(file, lines.join('\n'));
+  await run(['storage', 'format', '-t', CLUSTER, '-c', file]);
+});
+
+function supervise(script: string, registration: () => Registration) {
+  const broker = loadKafkaBroker(file);
+  if (broker === null) throw new Error('the file has a broker');
+  const events: Readonly<Record<string, unknown>>[] = [];
+  const logger = {
+    log: (level: string, event: string, detail = {}) => void events.push({ level, event, ...detail }),
+    setEpochSource: () => undefined,
+  };
+  const supervisor = new BrokerSupervisor({
+    ...{ broker, logger, registration, registrationTimeoutMs: 600_000 },
+    command: () => ['sh', '-c', script],
+    onGone: () => void events.push({ event: 'gone' }),
+    onChange: () => undefined,
+  });
+  onTestFinished(() => supervisor.stop());
+  return { supervisor, events };
+}
+
+test('restarts a broker that dies, stops it on request, and writes its file for its owner alone', async () => {
+  const seen = join(dir, 'seen');
+  const script = `[ -e ${seen} ] && { echo "[main] WARN again"; exec sleep 600; }; touch ${seen}; exit 3`;
+  const { supervisor, events } = supervise(script, () => ({ kind: 'unregistered' }));
+  await until(() => events.some(({ line }) => line === '[main] WARN again'), 'the second process');
+  expect(events).toContainEqual(expect.objectContaining({ how: 'ended with exit code 3', startsAgainInMs: 1000 }));
+  expect(events.filter(({ event }) => event === 'gone')).toHaveLength(2);
+  expect(events.find(({ event }) => event === 'kafka-log')?.level).toBe('warn');
+  const written = join(data, 'broker.properties');
+  expect([statSync(written).mode & 0o777, readFileSync(written, 'utf8').includes('secret')]).toEqual([0o600, true]);
+  await supervisor.stop();
+  expect(events.at(-1)).toMatchObject({ event: 'kafka-broker-ended', how: 'was ended by SIGTERM' });
+});
+
+test('ready follows a broker through its start, its fencing and its stop', async () => {
+  const untilReadySays = (text: string, exitCode: number): Promise<void> =>
+    until(async () => {
+      expect(await run(['ready', file])).toEqual({ exitCode, out: `broker 7 is ${text}\n`, err: '' });
+      return true;
+    }, text);
+  let [brokerEpoch, fenced] = [1, false];
+  const registration = (): Registration => ({ kind: 'registered', brokerEpoch, fenced, inControlledShutdown: false });
+  const { supervisor } = supervise('exec sleep 600', registration);
+  brokerEpoch = 2;
+  await untilReadySays('not ready: the broker is starting', 10);
+  const listener = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
+  onTestFinished(() => void listener.close());
+  await once(listener, 'listening');
+  await untilReadySays('ready', 0);
+  fenced = true;
+  await untilReadySays('not ready: the broker is fenced', 10);
+  await supervisor.stop();
+  await untilReadySays('not ready: no `quorate server` runs it on this machine', 10);
+  expect(existsSync(join(data, 'broker.status'))).toBe(false);
+});
+
+test('ready ignores the status that a killed server has left', async () => {
+  writeFileSync(join(data, 'broker.status'), '999999999 1\nready\n');
+  expect(await run(['ready', file, '--json'])).toMatchObject({
+    exitCode: 10,
+    out: expect.stringContaining('no `quorate'),
+  });
+});
+
+test('a broker that never starts ends the server with its reason', async () => {
+  useFakeRelease(join(dir, 'release'), 'echo "[main] ERROR no way"; exit 1');
+  expect(await run(['server', file])).toMatchObject({
+    exitCode: 1,
+    err: 'error: the Kafka broker failed to start 3 times. The last time it ended with exit code 1 (ERROR no way)\n',
+  });
+});
