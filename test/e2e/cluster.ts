@@ -19,6 +19,9 @@ export async function quorate(...args: readonly string[]): Promise<string> {
   return (await run(QUORATE, args, { encoding: 'utf8' })).stdout;
 }
 
+/** A line under `timers:` for tests that rely on who leads. With it, a stall of a busy machine causes no election. */
+export const STEADY_LEADER = '  fetchTimeoutMs: 3000\n';
+
 export interface ClusterOptions {
   readonly controllers: number;
   /** Only the first controller is a voter. The test adds the others. */

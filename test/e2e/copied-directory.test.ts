@@ -3,7 +3,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { AdminClient } from '../../src/client/admin-client.ts';
-import { Cluster, freePorts } from './cluster.ts';
+import { Cluster, freePorts, STEADY_LEADER } from './cluster.ts';
 import { type Outcome, run } from './program.ts';
 import { until } from './until.ts';
 
@@ -11,10 +11,10 @@ let cluster: Cluster;
 let admin: AdminClient;
 
 beforeAll(async () => {
-  cluster = await Cluster.create({ controllers: 3 });
+  cluster = await Cluster.create({ controllers: 3, yaml: `timers:\n${STEADY_LEADER}` });
   cluster.startAll();
   admin = cluster.admin();
-  await until(async () => (await caughtUp()).length === 3, 'three voters that have caught up');
+  await untilAllCaughtUp();
 });
 afterAll(() => cluster.destroy());
 
@@ -34,10 +34,10 @@ test('started beside the original: stops with exit code 5 and says why; the orig
   expect(outcome.code).toBe(5);
 
   expect(cluster.isRunning(id)).toBe(true);
-  expect(await caughtUp()).toEqual([1, 2, 3]);
+  await untilAllCaughtUp();
   await cluster.kill(id);
   cluster.start(id);
-  await until(async () => (await caughtUp()).length === 3, 'the original to be back');
+  await untilAllCaughtUp();
 });
 
 test("of the leader's directory: stops as well, and the leader goes on", async () => {
@@ -47,9 +47,11 @@ test("of the leader's directory: stops as well, and the leader goes on", async (
   expect(outcome.stderr).toContain('it leads, and the others have refused this one');
   expect(outcome.code).toBe(5);
   expect(await leader()).toBe(leaderId);
-  expect(await caughtUp()).toEqual([1, 2, 3]);
+  await untilAllCaughtUp();
 });
 
+const untilAllCaughtUp = (): Promise<void> =>
+  until(async () => (await caughtUp()).length === 3, 'three voters that have caught up');
 const leader = (): Promise<number> => cluster.activeController(admin);
 
 /** Starts a copy of this controller's directory at another address, and waits until it ends. */

@@ -45,27 +45,26 @@ const act = async (id: number, action: string): Promise<void> => {
   const response = await order({ name: `controller-${id}`, action });
   expect([response.status, await response.text()]).toEqual([200, expect.stringContaining(`controller-${id}`)]);
 };
-/** Waits until another controller leads. */
-const leaderAfter = async (former: number): Promise<number> => {
-  let leader = former;
-  await until(async () => {
-    leader = (await admin.describeQuorum()).leaderId;
-    return leader !== former;
-  }, `another leader than ${former}`);
-  return leader;
-};
+/** Ask again each time: on a busy machine, the leader may change at any moment. */
+const leader = async (): Promise<number> => (await admin.describeQuorum()).leaderId;
+const untilReplaced = (former: number): Promise<void> =>
+  until(async () => (await leader()) !== former, `another leader than ${former}`);
+const untilInQuorum = (id: number): Promise<void> =>
+  until(async () => {
+    const { leader: known } = await admin.describeCluster({ address: ready.controllers[id - 1] ?? '' });
+    return known?.id === (await leader());
+  }, `controller ${id} to know the leader`);
 
 test('a leader that is cut off: another one leads, and it follows once it is joined again', async () => {
   const { leaderId } = await admin.describeQuorum();
   await act(leaderId, 'cut-off');
   expect(await controller(leaderId)).toMatchObject({ state: 'running', isCutOff: true });
-  const next = await leaderAfter(leaderId);
+  await untilReplaced(leaderId);
   const overview = async (): Promise<Overview> =>
     (await (await fetch(`${ready.console}api/overview`)).json()) as Overview;
-  await until(async () => (await overview()).leader?.id === next, 'the console to be told by one that is not cut off');
+  await until(async () => (await overview()).leader?.id === (await leader()), 'the console to show the new leader');
   await act(leaderId, 'reconnect');
-  const address = ready.controllers[leaderId - 1] ?? '';
-  await until(async () => (await admin.describeCluster({ address })).leader?.id === next, 'it to follow');
+  await untilInQuorum(leaderId);
 });
 
 test('a leader that is killed: another one leads; it can be started again', async () => {
@@ -73,16 +72,15 @@ test('a leader that is killed: another one leads; it can be started again', asyn
   await act(leaderId, 'kill');
   await until(async () => (await controller(leaderId))?.state === 'ended', 'its end');
   expect((await order({ name: `controller-${leaderId}`, action: 'pause' })).status).toBe(400);
-  const next = await leaderAfter(leaderId);
+  await untilReplaced(leaderId);
   await act(leaderId, 'start');
-  const address = ready.controllers[leaderId - 1] ?? '';
-  await until(async () => (await admin.describeCluster({ address })).leader?.id === next, 'it to follow');
+  await untilInQuorum(leaderId);
 });
 
 test('a leader that is paused: another one leads', async () => {
   const { leaderId } = await admin.describeQuorum();
   await act(leaderId, 'pause');
-  await leaderAfter(leaderId);
+  await untilReplaced(leaderId);
   await act(leaderId, 'continue');
 });
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { AdminClient } from '../../src/client/admin-client.ts';
 import type { BrokerList, ChangeAnswer, Elections, Overview, Quorum, Tick } from '../../src/server/console/api.ts';
 import { eventsOf, getJson, postJson } from '../server/console/page-requests.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, STEADY_LEADER } from './cluster.ts';
 import { createTopic, PAPER_YAML, registerPaperBrokers } from './paper-broker.ts';
 import { QUORATE, run, runJson } from './program.ts';
 import { until } from './until.ts';
@@ -34,7 +34,8 @@ let [first, watched] = [0, 0];
 
 beforeAll(async () => {
   // For `doctor`: a limit that no disk of a test machine reaches.
-  cluster = await Cluster.create({ controllers: 3, http: true, yaml: `${PAPER_YAML}  flushBoundMs: 60000\n` });
+  const yaml = `${PAPER_YAML}${STEADY_LEADER}  flushBoundMs: 60000\n`;
+  cluster = await Cluster.create({ controllers: 3, http: true, yaml });
   admin = cluster.admin();
 });
 afterAll(async () => {

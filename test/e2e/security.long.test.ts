@@ -6,20 +6,18 @@ import { AdminClient } from '../../src/client/admin-client.ts';
 import { BrokerClient } from '../../src/client/broker-client.ts';
 import type { ClientTls } from '../../src/client/client-tls.ts';
 import type { Overview, Verdict } from '../../src/server/console/api.ts';
-import { Cluster, quorate } from './cluster.ts';
+import { Cluster, quorate, STEADY_LEADER } from './cluster.ts';
 import { run, runJson } from './program.ts';
 import { askConsole, certificateFile, securityYaml } from './secure-cluster.ts';
 import { PATIENCE_MS, until } from './until.ts';
 
 const SECURITY = securityYaml(3);
-/** These tests rely on who leads, so a stall of a busy machine must not cause an election. */
-const TIMERS = 'timers:\n  fetchTimeoutMs: 3000\n';
 
 let cluster: Cluster;
 const clients: { close(): Promise<void> }[] = [];
 
 beforeAll(async () => {
-  cluster = await Cluster.create({ controllers: 3, http: true, yaml: SECURITY + TIMERS });
+  cluster = await Cluster.create({ controllers: 3, http: true, yaml: `${SECURITY}timers:\n${STEADY_LEADER}` });
   expect(await quorate('certs', 'init', '-c', cluster.config)).toContain(SECURITY);
   cluster.startAll();
   await until(async () => (await status()).leaderId > 0, 'a leader', 120_000);
