@@ -46,7 +46,9 @@ CMD ["controller", "--format-if-empty"]
 FROM ${KAFKA_IMAGE} AS kafka
 
 FROM controller AS server
-USER root
+USER 0
+# Debian keeps only the newest build of a package, so a pinned version would break the build.
+# hadolint ignore=DL3008
 RUN apt-get update \
   && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
   && rm -rf /var/lib/apt/lists/*
