@@ -3,9 +3,10 @@
  * `KAFKA_LOG_DIRS` for `log.dirs`. Bitnami's names, such as `KAFKA_CFG_LOG_DIRS`, work too.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { messageOf } from '../base/error.ts';
 import { type ConfigProblem, variableProblem } from './config-problem.ts';
+import { ENVIRONMENT, hasControllers } from './environment-source.ts';
 import { fileText, readAsLatin1 } from './file-text.ts';
 import { imageVariableOf, isLikeKey } from './kafka-keys.ts';
 import { type SaidProperty, saidByVariable } from './kafka-variables.ts';
@@ -15,6 +16,8 @@ import type { Surroundings } from './surroundings.ts';
 
 /** The images format their volume with this id. Kafka's files do not have this key. */
 export const CLUSTER_ID_KEY = 'cluster.id';
+/** The id with which Apache's image formats if no variable has one. */
+export const DEFAULT_CLUSTER_ID = '5L6g3nShT-eMCtK--X86sw';
 const CLUSTER_IDS = ['KAFKA_KRAFT_CLUSTER_ID', 'CLUSTER_ID'];
 
 const PREFIX = /^KAFKA_(?:CFG_)?/;
@@ -51,6 +54,11 @@ export function imagePath({ imageRoot = '/' }: Surroundings, path: string): stri
 /** The file that Apache's image reads, if there is one. The variables override its keys. */
 export function mountedFile(around: Surroundings): string {
   return imagePath(around, 'mnt/shared/config/server.properties');
+}
+
+/** Whether the variables of Kafka's images are the configuration `name`, or a part of it. */
+export function isImageConfiguration(name: string, around: Surroundings): boolean {
+  return name === ENVIRONMENT ? !hasControllers(around.environment) : resolve(name) === mountedFile(around);
 }
 
 /** Whether the variables are meant for a Kafka server, and not for a client. */

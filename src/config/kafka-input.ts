@@ -1,7 +1,6 @@
 /** Collects the properties of a Kafka node: from its file, from environment variables, and from the command line. */
-import { resolve } from 'node:path';
 import { isUtf8Text, readAsLatin1 } from './file-text.ts';
-import { mountedFile, readImageVariables, unusedVariablesWarning } from './image-variables.ts';
+import { isImageConfiguration, readImageVariables, unusedVariablesWarning } from './image-variables.ts';
 import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { DIRECTORY_KEYS, isLikeKey } from './kafka-keys.ts';
@@ -23,7 +22,7 @@ export interface KafkaInput {
 export function openKafkaFile(input: KafkaInput, around: Surroundings): KafkaFile {
   const { name, text } = input;
   const written = writtenProperties(input);
-  const isImage = text === null || resolve(name) === mountedFile(around);
+  const isImage = isImageConfiguration(name, around);
   const image = isImage ? readImageVariables(written, around) : null;
   const own = ownId(around);
   const properties = [
@@ -36,7 +35,7 @@ export function openKafkaFile(input: KafkaInput, around: Surroundings): KafkaFil
   const file = new KafkaFile(name, properties, around.environment);
   file.problems.push(...(image?.problems ?? []));
   file.warnings.push(...(image?.warnings ?? []));
-  const unused = isImage ? null : unusedVariablesWarning(name, text, properties, around);
+  const unused = isImage ? null : unusedVariablesWarning(name, text ?? '', properties, around);
   if (unused !== null) file.warnings.push(unused);
   findStores(file, workingDirectoryOf(around));
   checkCharacters(file);

@@ -2,7 +2,7 @@
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { releaseProblem } from '../../src/cli/server/kafka-program.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
 import { run } from './run-in-process.ts';
@@ -74,6 +74,28 @@ describe('server --format-if-empty for a broker alone', () => {
     vi.stubEnv('QUORATE_CLUSTER_ID', CLUSTER);
     await startOnce();
     expect(idIn('a')).toBe(CLUSTER);
+  });
+
+  test.each([
+    [CLUSTER, CLUSTER],
+    ['', '5L6g3nShT-eMCtK--X86sw'],
+  ])("formats from the variables of Apache's image with CLUSTER_ID='%s'", async (given, used) => {
+    const variables = {
+      CLUSTER_ID: given,
+      KAFKA_PROCESS_ROLES: 'broker',
+      KAFKA_NODE_ID: '7',
+      KAFKA_CONTROLLER_QUORUM_VOTERS: '1@127.0.0.1:9093',
+      KAFKA_CONTROLLER_LISTENER_NAMES: 'CONTROLLER',
+      KAFKA_LISTENERS: 'PLAINTEXT://127.0.0.1:0',
+      KAFKA_LOG_DIRS: join(dir, 'a'),
+    };
+    for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+    // The cluster.yaml of this repository would come before the variables.
+    const before = process.cwd();
+    process.chdir(dir);
+    onTestFinished(() => process.chdir(before));
+    const { exitCode, err } = await run(['server', '--format-if-empty'], { interrupted: AbortSignal.abort() });
+    expect([exitCode, idIn('a'), err.includes('CLUSTER_ID is not set')]).toEqual([0, used, given === '']);
   });
 
   test('without a cluster id: starts no broker, and says how to give one', async () => {

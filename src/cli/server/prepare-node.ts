@@ -1,5 +1,6 @@
 /** The steps before a node starts: all checks, and then the format of its empty directories if that is requested. */
 import type { NodeConfig } from '../../config/config.ts';
+import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/image-variables.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
@@ -33,7 +34,7 @@ export async function prepareNode(io: CliIo, options: FirstStartOptions, configu
   if (broker === null) return;
   const directories = readBrokerDirectories(broker, null);
   const [own] = directories.flatMap((each) => (each.kind === 'formatted' ? [each.identity.clusterId] : []));
-  const clusterId = clusterIdIn(controller) ?? own ?? clusterIdOf(node, broker.dirs[0]);
+  const clusterId = clusterIdIn(controller) ?? own ?? clusterIdOf(io, node, broker.dirs[0]);
   for (const dir of formatBroker(broker, clusterId, io.random))
     io.err(`Formatted ${dir} for broker ${node.nodeId} of cluster ${clusterId}.\n`);
 }
@@ -51,8 +52,14 @@ function checkOptions(options: FirstStartOptions, { controller }: ConfiguredNode
 }
 
 /** The cluster for which the empty directory `dir` is formatted. */
-function clusterIdOf({ clusterId }: ConfiguredNode, dir: string): string {
+function clusterIdOf(io: CliIo, { clusterId, file, around, broker }: ConfiguredNode, dir: string): string {
   if (clusterId !== null && clusterId !== '') return clusterId;
+  const isNew = broker === null || readBrokerDirectories(broker, null).every(({ kind }) => kind === 'empty');
+  if (isNew && isImageConfiguration(file, around)) {
+    const what = `CLUSTER_ID is not set, so the cluster id is ${DEFAULT_CLUSTER_ID}, as in Apache's image`;
+    io.err(`warning: ${what}. \`quorate storage random-uuid\` creates one that no other cluster has\n`);
+    return DEFAULT_CLUSTER_ID;
+  }
   const what = `${dir} is empty, and formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID`;
   throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all nodes`);
 }
@@ -64,7 +71,7 @@ async function formatController(
   node: ConfiguredNode,
   controller: NodeConfig,
 ): Promise<void> {
-  const flags = { ...options, clusterId: clusterIdOf(node, controller.dir) };
+  const flags = { ...options, clusterId: clusterIdOf(io, node, controller.dir) };
   const { plan, users } = planNewNode(flags, controller, node.broker, io.random);
   await refuseSecondQuorum(io, flags, controller, plan);
   warnOfClusterId(io, plan);
