@@ -1,7 +1,7 @@
 /** Commands on the real decisions, with three Kafka brokers that are mocks. Each has two log directories. */
 import type { QuorateError } from '../../src/base/error.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
-import type { ConfigDescription, ConfigSource } from '../../src/schema/commands/commands.ts';
+import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import type { BrokerLogin } from '../../src/server/brokers/broker-questions.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/server/brokers/config-reader.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
@@ -17,14 +17,19 @@ export class KafkaWorld {
   failure: QuorateError | null = null;
   readonly logins: BrokerLogin[] = [];
 
-  constructor(options: Parameters<typeof activeWorld>[0] = {}) {
+  constructor(options: Parameters<typeof activeWorld>[0] = {}, listeners?: RegisterBrokerCommand['listeners']) {
     this.world = activeWorld(options);
     const features = [
       { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
       { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
     ];
     for (const id of [1, 2, 3])
-      startBroker(this.world, id, { brokerKind: 'kafka', features, logDirs: [named(`${id}a`), named(`${id}b`)] });
+      startBroker(this.world, id, {
+        brokerKind: 'kafka',
+        features,
+        ...(listeners && { listeners }),
+        logDirs: [named(`${id}a`), named(`${id}b`)],
+      });
   }
 
   /** The leader, which is the first of `isr`, reports this ISR. */
@@ -50,7 +55,14 @@ export class KafkaWorld {
   #configs(brokerId: number): readonly ConfigDescription[] {
     return Object.entries(this.settingsOf(brokerId)).map(([name, given]) => {
       const [value, source] = typeof given === 'string' ? ([given, 'STATIC_BROKER_CONFIG'] as const) : given;
-      return { name, value, source, type: 'STRING', isSensitive: false, synonyms: [{ name, value, source }] };
+      return {
+        name,
+        value,
+        source,
+        type: 'STRING',
+        isSensitive: false,
+        synonyms: source === 'DEFAULT_CONFIG' ? [] : [{ name, value, source }],
+      };
     });
   }
 }

@@ -33,6 +33,8 @@ const SPACING_MS = 1_000;
 const OLDER_MS = 5_000;
 const MAY_BE_OLDER = /^\/api\/(elections|kafka|partitions)\b/;
 const PATIENCE_MS = 15_000;
+/** These follow the metadata, but brokers add settings or log ends a little later. */
+const PARTLY_FROM_BROKERS = /^\/api\/(settings|explain\/partitions)\b/;
 /** Heartbeats and fetches change these answers all the time, without a change of the metadata. */
 const ALWAYS_MOVING = /^\/api\/(overview|quorum|brokers|explain\/brokers|lab)\b/;
 /** No-op records are written all the time. */
@@ -137,6 +139,7 @@ function moving(path: string, tick: Tick): string {
   const { wallMs, stableOffset, metadataChanges, changes, epoch, leaderId, nodeId } = tick;
   const quorum = [nodeId, leaderId, epoch, changes];
   if (ALWAYS_MOVING.test(path)) return String(wallMs);
+  if (PARTLY_FROM_BROKERS.test(path)) return [...quorum, metadataChanges, Math.floor(wallMs / OLDER_MS)].join();
   if (MAY_BE_OLDER.test(path)) return [...quorum, Math.floor(wallMs / OLDER_MS)].join();
   return [...quorum, SHOWS_NO_OPS.test(path) ? stableOffset : metadataChanges].join();
 }

@@ -130,7 +130,13 @@ function Detail({ detail }: { readonly detail: BrokerDetail }): JSX.Element {
   return (
     <>
       {problem !== null && <p class="failure">{sentence(problem)}</p>}
-      <Table items={[broker]} columns={columnsOf(asOf)} keyOf={({ id }) => id} lookOf={({ state }) => state} />
+      {/* The explanation above has the reason. */}
+      <Table
+        items={[{ ...broker, reason: null }]}
+        columns={columnsOf(asOf)}
+        keyOf={({ id }) => id}
+        lookOf={({ state }) => state}
+      />
       <dl class="facts">
         <dt>Incarnation</dt>
         <dd>{incarnationId}</dd>

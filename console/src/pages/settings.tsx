@@ -23,7 +23,7 @@ const COLUMNS: readonly Column<Setting>[] = [
     ),
   },
   { head: 'Value', look: 'topic', cell: (setting) => <Value setting={setting} /> },
-  { head: 'Set by', isLabelled: true, cell: ({ source, isAssumed }) => (isAssumed ? 'not known' : source) },
+  { head: 'Set by', isLabelled: true, cell: ({ source, isAssumed }) => (isAssumed ? null : source) },
 ];
 
 function Value({ setting }: { readonly setting: Setting }): JSX.Element {

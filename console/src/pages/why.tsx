@@ -23,18 +23,19 @@ const STANDINGS: Readonly<Record<ExplainedPartition['replicas'][number]['standin
 const REPLICAS: readonly Column<ExplainedPartition['replicas'][number]>[] = [
   {
     head: 'Replica',
-    cell: ({ brokerId, isAvailable }) => (
+    cell: ({ brokerId }) => (
       <a href={`/brokers/${brokerId}`}>
-        <Broker id={brokerId} isFenced={!isAvailable} />
+        <Broker id={brokerId} />
       </a>
     ),
   },
-  { head: 'Standing', cell: ({ standing }) => STANDINGS[standing] },
+  { head: 'Standing', cell: ({ standing, isAvailable }) => `${STANDINGS[standing]}${isAvailable ? '' : ', offline'}` },
   { head: 'In words', cell: ({ words }) => words },
 ];
 
 const LOG_END: Column<ExplainedPartition['replicas'][number]> = {
-  head: 'Log ends at',
+  head: 'Log end',
+  isLabelled: true,
   cell: ({ logEnd }) => (logEnd === undefined ? 'not known' : logEndText(logEnd)),
 };
 
@@ -94,7 +95,7 @@ export function OnePartition(props: {
           <Why explained={explained} />
           <Table
             items={explained.replicas}
-            columns={explained.state === 'offline' ? REPLICAS.toSpliced(2, 0, LOG_END) : REPLICAS}
+            columns={hasKafka && explained.state === 'offline' ? REPLICAS.toSpliced(2, 0, LOG_END) : REPLICAS}
             keyOf={({ brokerId }) => brokerId}
           />
           <div class="filters">

@@ -1,6 +1,5 @@
 /** Asks Kafka's brokers for the settings that they use, which include those of their own files. */
 import { describeConfigsV4 } from '@platformatic/kafka';
-import { isSecretSetting } from '../../base/secret-settings.ts';
 import { CONFIG_RESOURCE_TYPES } from '../../metadata/records.ts';
 import type { ConfigDescription, ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES, type ConfigType } from '../../schema/commands/configs.ts';
@@ -48,7 +47,7 @@ export class ConfigReader {
 }
 
 function described(config: describeConfigsV4.DescribeConfigsResponseConfig): ConfigDescription {
-  const isSensitive = config.isSensitive || isSecretSetting(config.name);
+  const { isSensitive } = config;
   const shown = (value: string | null | undefined): string | null => (isSensitive ? null : (value ?? null));
   const sourceOf = (number: number): ConfigSource => nameOf(CONFIG_SOURCES, number) ?? 'DEFAULT_CONFIG';
   return {

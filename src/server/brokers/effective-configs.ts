@@ -44,8 +44,23 @@ export function effectiveConfigs(
     }
     const differ = reported.some(({ found }) => found.value !== first.found.value);
     const each = reported.map(({ brokerId, found }) => `broker ${brokerId} has ${found.value}`);
-    return { config: { ...config, ...first.found }, isKnown: true, difference: differ ? each.join(', ') : null };
+    return {
+      config: { ...config, ...withTrueSource(first.found, config) },
+      isKnown: true,
+      difference: differ ? each.join(', ') : null,
+    };
   });
+}
+
+/** Kafka calls a value a default, and lists no synonyms, if the broker's file has it in another unit, as in log.retention.hours. */
+function withTrueSource(reported: ConfigDescription, stored: ConfigDescription): ConfigDescription {
+  const isFromFile =
+    reported.source === 'DEFAULT_CONFIG' &&
+    stored.source === 'DEFAULT_CONFIG' &&
+    reported.synonyms.length === 0 &&
+    reported.value !== null &&
+    reported.value !== stored.value;
+  return isFromFile ? { ...reported, source: 'STATIC_BROKER_CONFIG' } : reported;
 }
 
 /** Whether the broker has not applied the latest change of this setting yet. */

@@ -127,7 +127,8 @@ export async function settings(
       documentation: documentation ?? null,
     };
   });
-  const problem = typeof reports === 'string' ? `the brokers' own files may have other values: ${reports}` : null;
+  const problem =
+    typeof reports === 'string' ? `the settings in the brokers' own files are not known (${reports})` : null;
   return { items, problem, ...told(asker.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
 }
 

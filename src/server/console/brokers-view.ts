@@ -5,8 +5,9 @@
 import { QuorateError } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
-import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/explain-broker.ts';
+import { counted, REMEDIES, WAS_SHUT_DOWN } from '../../controller/explain-broker.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
+import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { brokerStateOf } from '../metrics/row-counts.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
@@ -86,7 +87,7 @@ export class BrokersView {
     return {
       id,
       state: brokerStateOf(broker),
-      reason: reasonOf(broker, session, leads, sessionTimeoutMs),
+      reason: reasonOf(broker, session, leads, this.#asker.node.metrics.survey.failedDirectories()),
       msSinceLastContact: session?.msSinceLastContact ?? null,
       sessionTimeoutMs,
       rack,
@@ -106,24 +107,22 @@ function isFound({ brokerId, rack, listeners }: BrokerRegistration, text: string
   return texts.some((one) => one.toLowerCase().includes(text));
 }
 
-/** Why the broker does not serve, and how to fix that; null: it serves. */
+/** Why the broker does not serve, or only in part; null: it serves. The broker's explanation has the remedies. */
 function reasonOf(
   broker: BrokerRegistration,
   session: BrokerDescription | null,
   leads: number,
-  sessionTimeoutMs: number,
+  failed: readonly FailedDirectory[],
 ): string | null {
-  const { fenced, inControlledShutdown } = broker;
-  if (!fenced)
-    return inControlledShutdown
-      ? `it is shutting down, and still leads ${leads} partitions: others take them over`
-      : null;
+  const { brokerId, fenced, inControlledShutdown } = broker;
+  if (!fenced) {
+    if (inControlledShutdown) return `it is shutting down, and still leads ${leads} partitions: others take them over`;
+    const replicas = failed.find((one) => one.brokerId === brokerId)?.replicas;
+    return replicas === undefined ? null : `a log directory has failed, with ${counted(replicas, 'replica')} in it`;
+  }
   if (session === null) return 'the active controller knows why';
-  const { fencedReason, msSinceLastContact } = session;
-  const why = fencedReason ?? 'it was fenced a moment ago';
-  if (inControlledShutdown || why === WAS_SHUT_DOWN) return `${why}; ${part(REMEDIES.start)}`;
-  if (msSinceLastContact !== null && msSinceLastContact < sessionTimeoutMs) return why;
-  return `${why}; ${part(REMEDIES.heartbeat)}`;
+  const why = session.fencedReason ?? 'it was fenced a moment ago';
+  return inControlledShutdown || why === WAS_SHUT_DOWN ? `${why}; ${part(REMEDIES.start)}` : why;
 }
 
 /** Turns a whole sentence into a part of another one. */

@@ -70,9 +70,8 @@ export class PartitionSurvey {
     return { ...counts, total: liveRows, offline: leaderless, countedMs: this.#last?.wallMs ?? null };
   }
 
-  /** The brokers with replicas in failed log directories, at the last walk. */
+  /** The brokers with replicas in failed log directories, at the last walk. Does not begin a walk. */
   failedDirectories(): readonly FailedDirectory[] {
-    this.#ask();
     return this.#last?.failed.list() ?? [];
   }
 

@@ -1,13 +1,17 @@
 /** Commands that depend on settings in the brokers' own files. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { changeSettings, heartbeat } from '../../controller/requests.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { KafkaWorld } from '../kafka-world.ts';
 import { createTopic } from '../world-admin.ts';
 
 const ORDERS = { resourceType: 'TOPIC', resourceName: 'orders' } as const;
 const TIMEOUT = new QuorateError('REQUEST_TIMED_OUT', 'the brokers did not answer');
 
+const dir = scratchForEachTest();
 let cluster: KafkaWorld;
 function start(options: ConstructorParameters<typeof KafkaWorld>[0] = {}): void {
   cluster = new KafkaWorld(options);
@@ -72,6 +76,25 @@ describe('configs describe --all', () => {
     const { out, err } = await cluster.run('configs describe --topic orders --all');
     expect(out).toContain('  retention.ms=259200000 sensitive=false synonyms={STATIC_BROKER_CONFIG:');
     expect(err).toBe('');
+  });
+
+  test('does not call a value from log.retention.hours a default, as Kafka does', async () => {
+    cluster.settingsOf = () => ({ 'retention.ms': ['259200000', 'DEFAULT_CONFIG'] });
+    const { out } = await cluster.run('configs describe --topic orders --all --json');
+    expect(out).toContain('"name":"retention.ms","value":"259200000","source":"STATIC_BROKER_CONFIG"');
+  });
+
+  test('logs in with the client file, and names its option if there is none', async () => {
+    cluster = new KafkaWorld({}, [{ name: 'CLIENTS', host: 'broker', port: 9092, securityProtocol: 'SASL_PLAINTEXT' }]);
+    const line = 'configs describe --broker 1 --all';
+    expect((await cluster.run(line)).err).toContain(
+      'the brokers need a login: give a client file with --broker-command-config',
+    );
+    const file = join(dir, 'client.properties');
+    const jaas = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a";';
+    writeFileSync(file, `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${jaas}\n`);
+    await cluster.run(`${line} --broker-command-config ${file}`);
+    expect(cluster.logins).toMatchObject([{ users: [{ name: 'alice' }] }]);
   });
 
   test('names the brokers if their files differ', async () => {
