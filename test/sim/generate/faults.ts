@@ -17,8 +17,8 @@ import { CRASH_MODES, type CrashMode } from '../world/sim-file.ts';
 type ClogFault = Extract<Fault, { kind: 'clog' }>;
 
 /**
- * The kinds that are generated here. 'message' is only a result of shrinking. Lost and copied directories, hanging names
- * and permanently narrow links are generated elsewhere.
+ * The kinds that are generated here. 'message' is only a result of shrinking. Lost and copied directories, hanging
+ * names and permanently narrow links are generated elsewhere.
  */
 type DrawnKind = Exclude<
   FaultKind,

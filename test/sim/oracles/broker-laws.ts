@@ -59,7 +59,7 @@ export class BrokerLife extends RecordLaw<{
   readonly #contacts = new Map<number, Contact>();
   /** The latest heartbeats whose answer was "not fenced". */
   readonly #lifeSigns = new Map<number, Contact>();
-  /** The numbers of heartbeats that arrived during a transaction. That may be the fencing, which was decided earlier. */
+  /** Heartbeats that arrived during a transaction, by number. That may be a fencing which was decided earlier. */
   readonly #duringTransaction = new Set<number>();
   readonly #newest = new Map<number, Successor>();
   /** By the number of the question. */
