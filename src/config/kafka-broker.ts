@@ -18,10 +18,6 @@ import { propertyLine } from './properties-text.ts';
 import { type Surroundings, thisMachine, workingDirectoryOf } from './surroundings.ts';
 
 export interface KafkaBroker {
-  /** The name of the node's file, or ENVIRONMENT. */
-  readonly file: string;
-  /** The keys of the node's file, with their places. */
-  readonly source: KafkaFile;
   readonly nodeId: number;
   /** The cluster id in the variables of a container image; null: there is none. */
   readonly clusterId: string | null;
@@ -81,8 +77,6 @@ export function readKafkaBroker(
   if (hasController) readKafkaConfig(file, around);
   const { home, logDirs } = directories;
   return {
-    file: name,
-    source: file,
     nodeId: nodeId ?? 0,
     clusterId: readClusterId(file),
     hasController,

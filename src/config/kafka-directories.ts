@@ -19,8 +19,8 @@ const KAFKA_LOG_DIR = '/tmp/kafka-logs';
 const IMAGE_LOG_DIRS = [KAFKA_LOG_DIR, '/var/lib/kafka/data', '/bitnami/kafka/data'];
 
 /**
- * The folder of a controller that shares its log.dirs with a broker. The broker has its own copy of the metadata beside it, in
- * `__cluster_metadata-0`, and ignores other folders of that topic. With a folder of any other name, it would not start.
+ * The folder of a controller that shares its log.dirs with a broker. The broker ignores all folders of the metadata
+ * topic. With a folder of any other name, it would not start.
  */
 export const FOLDER_BESIDE_BROKER = '__cluster_metadata-1';
 /** Files that only Quorate leaves in a directory. */

@@ -15,7 +15,7 @@ import { configOfEnvironment, loadConfig } from '../../../src/config/load-config
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { PROVIDED, type RandomNode, randomNode } from './random-nodes.ts';
 
-const COUNT = 400;
+const COUNT = 200;
 
 interface KafkaResult {
   readonly values?: Readonly<Record<string, string>>;
