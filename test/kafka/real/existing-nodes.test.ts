@@ -16,6 +16,7 @@ const run = promisify(execFile);
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const TIMEOUT_MS = 240_000;
 const JVM = ['-Xmx224m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+const BROKER_READY = 'kafka-broker-ready';
 const dir = scratchForAllTests();
 
 async function kafkaTool(version: string, name: string, ...args: readonly string[]): Promise<string> {
@@ -29,7 +30,7 @@ function writeLines(name: string, lines: readonly string[]): string {
 
 /** Runs a command of Quorate until the test ends. */
 function start(command: 'server' | 'controller', file: string): ChildProcess {
-  const log = openSync(`${file}.log`, 'a');
+  const log = openSync(`${file}.log`, 'w');
   const env = { ...process.env, KAFKA_HEAP_OPTS: JVM[0], KAFKA_JVM_PERFORMANCE_OPTS: JVM.slice(1).join(' ') };
   const child = spawn(join(process.cwd(), 'bin', 'quorate'), [command, '-c', file], {
     stdio: ['ignore', log, log],
@@ -45,9 +46,15 @@ async function stop(child: ChildProcess, signal: NodeJS.Signals): Promise<void> 
   if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'exit');
 }
 
-/** Waits until the command succeeds. */
-async function eventually(...args: readonly string[]): Promise<void> {
-  await until(async () => typeof (await quorate(...args)) === 'string', `quorate ${args.join(' ')}`, TIMEOUT_MS);
+/** Starts a node, and waits until its broker serves. */
+async function startNode(file: string): Promise<ChildProcess> {
+  const node = start('server', file);
+  await until(() => readFileSync(`${file}.log`, 'utf8').includes(BROKER_READY), `the broker of ${file}`, TIMEOUT_MS);
+  return node;
+}
+
+function createTopic(file: string, topic: string, brokerId: number): Promise<string> {
+  return quorate('topics', 'create', '--topic', topic, '--replica-assignment', `${brokerId}`, '-c', file);
 }
 
 async function expectMessages(brokers: string[], topic: string, values: readonly string[]): Promise<void> {
@@ -130,9 +137,10 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
     await writeMessages(nodes.brokers, 'orders', ['after the dry run']);
 
     await Promise.all(nodes.ids.map((id) => nodes.stop(id, 'SIGKILL')));
-    for (const id of nodes.ids) await nodes.adopt(id);
+    await Promise.all(nodes.ids.map((id) => nodes.adopt(id)));
     for (const id of nodes.ids) nodes.startByQuorate(id);
-    for (const id of nodes.ids) await eventually('ready', '-c', nodes.file(id));
+    await until(() => nodes.ids.every((id) => nodes.log(id).includes(BROKER_READY)), 'the brokers', TIMEOUT_MS);
+    expect(await quorate('ready', '--timeout', '60', '-c', nodes.file(1))).toContain('is ready');
     await writeMessages(nodes.brokers, 'orders', ['on Quorate']);
     await expectMessages(nodes.brokers, 'orders', ['before the dry run', 'after the dry run', 'on Quorate']);
     expect(await quorate('topics', 'list', '-c', nodes.file(2))).toContain('orders');
@@ -150,9 +158,9 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
       `log.dirs=${first},${second}`,
     ]);
     await quorate('storage', 'format', '-t', CLUSTER, '-c', file);
-    const node = start('server', file);
+    const node = await startNode(file);
     for (const topic of ['one', 'two']) {
-      await eventually('topics', 'create', topic, '--replica-assignment', '1', '-c', file);
+      await createTopic(file, topic, 1);
       await writeMessages(brokers, topic, [`in ${topic}`]);
     }
     const consume = ['--bootstrap-server', ...brokers, '--topic', 'one', '--from-beginning', '--max-messages', '1'];
@@ -166,7 +174,7 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
     // Reading a directory fails with an I/O error, even for root.
     rmSync(join(second, 'meta.properties'));
     mkdirSync(join(second, 'meta.properties'));
-    start('server', file);
+    await startNode(file);
     await writeMessages(brokers, kept, ['with one disk']);
 
     mkdirSync(fromZooKeeper);
@@ -178,8 +186,8 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
       `listeners=PLAINTEXT://127.0.0.1:${otherPort}`,
       `log.dirs=${fromZooKeeper}`,
     ]);
-    start('server', old);
-    await eventually('topics', 'create', 'old', '--replica-assignment', '0', '-c', file);
+    await startNode(old);
+    await createTopic(file, 'old', 0);
     await writeMessages(brokers, 'old', ['from ZooKeeper']);
     expect(await quorate('storage', 'info', '-c', old)).toContain('version=0');
   }, 900_000);
@@ -202,7 +210,7 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
       await kafkaTool('3.9.2', 'kafka.tools.StorageTool', 'format', '-t', CLUSTER, '-c', file, '--add-scram', user);
       await quorate(...command, file);
       start('controller', file);
-      await eventually('ready', '-c', file);
+      await until(() => readFileSync(`${file}.log`, 'utf8').includes('active-controller'), 'the election', TIMEOUT_MS);
       expect(await quorate('users', 'list', '-c', file)).toContain('alice');
     },
     300_000,
