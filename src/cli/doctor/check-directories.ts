@@ -125,6 +125,8 @@ function checkBrokerDirectory(broker: NodeBroker, found: BrokerDirectory, todo: 
   if (denied !== null && found.kind === 'formatted' && dir !== broker.dirs[0]) return [offline(denied)];
   if (denied !== null) return [problem('log-dirs', `${denied}: change its owner or permissions`, 'STORAGE_STATE')];
   const foreign = broker.logDirs.includes(dir) ? foreignFolders(dir) : [];
+  if (typeof foreign === 'string')
+    return [dir === broker.dirs[0] ? problem('log-dirs', foreign, 'KAFKA_STORAGE_ERROR') : offline(foreign)];
   if (foreign.length > 0) {
     const what = `Kafka does not start with other folders than its own in ${dir}: ${foreign.join(', ')}`;
     return [problem('log-dirs', `${what}. Move them away, or use a subfolder in log.dirs`, 'STORAGE_STATE')];
@@ -138,7 +140,12 @@ function checkBrokerDirectory(broker: NodeBroker, found: BrokerDirectory, todo: 
   });
 }
 
-function foreignFolders(dir: string): readonly string[] {
+/** A string: why the directory cannot be listed, as on a failing disk. */
+function foreignFolders(dir: string): readonly string[] | string {
   if (!isDirectory(dir)) return [];
-  return readdirSync(dir).filter((name) => !BROKER_FOLDER.test(name) && isDirectory(join(dir, name)));
+  try {
+    return readdirSync(dir).filter((name) => !BROKER_FOLDER.test(name) && isDirectory(join(dir, name)));
+  } catch (thrown) {
+    return `${dir} cannot be read: ${messageOf(thrown)}`;
+  }
 }

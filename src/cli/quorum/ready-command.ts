@@ -5,6 +5,7 @@ import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { surroundingsOf } from '../../config/surroundings.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -31,7 +32,7 @@ interface Verdict {
 
 async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, named?: string): Promise<void> {
   const options = withFile(given, named);
-  const broker = loadKafkaBroker(options.config, surroundingsOf(options));
+  const broker = findBroker(options);
   const { nodeId, kind, problem } =
     broker === null || broker.hasController ? await askController(io, options, broker) : await askBroker(broker);
   const reason = problem === null || kind === 'controller' ? {} : { reason: problem };
@@ -39,6 +40,15 @@ async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, 
     `${kind} ${nodeId} is ${problem === null ? 'ready' : `not ready: ${problem}`}`,
   ]);
   if (problem !== null) exitWith(EXIT_CODES.unhealthy);
+}
+
+/** `quorate controller` also runs on a file whose broker is wrong, so such a file counts as that of a controller. */
+function findBroker(options: ConfigOptions): KafkaBroker | null {
+  const around = surroundingsOf(options);
+  const broker = caught(() => loadKafkaBroker(options.config, around));
+  if (!(broker instanceof QuorateError)) return broker;
+  if (caught(() => loadConfigOrDefault(options.config, around)) instanceof QuorateError) throw broker;
+  return null;
 }
 
 /** Under `quorate server`, the controller responds for its broker too. The broker's status only adds the reason. */

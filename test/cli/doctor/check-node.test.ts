@@ -4,9 +4,11 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
+import { LEVEL, writeKafkaFiles } from '../migration/kafka-log-files.ts';
 import { run } from '../run-in-process.ts';
 import { useFakeRelease } from '../server/fake-release.ts';
 
@@ -102,6 +104,36 @@ describe.each([
     };
     expect(findings.filter(({ check, status }) => status === 'problem' && check !== 'disk')).toEqual([]);
   });
+});
+
+describe('a node that Kafka has run', () => {
+  beforeEach(() => {
+    writeKafkaFiles(new NodeDisk(first), 1, [{ epoch: 1, record: LEVEL }]);
+    writeFileSync(join(second, 'meta.properties'), 'version=1\ncluster.id=the-cluster\nnode.id=1\n');
+  });
+
+  test.each([...OF_BROKER, ...OF_CONTROLLER])('adopt reports %s, and moves nothing', async (_name, cause, message) => {
+    const lines = await cause();
+    write('broker,controller', ...(Array.isArray(lines) ? lines : []));
+    const before = files();
+    for (const flags of [['--dry-run'], ['--yes']])
+      expect(await run(['adopt', file, ...flags])).toMatchObject({ out: '', err: expect.stringContaining(message) });
+    expect(files()).toEqual(before);
+  });
+
+  test('is valid, and adopt says where the metrics of its controller go', async () => {
+    write('broker,controller');
+    expect(await run(['config', 'validate', file])).toMatchObject({ exitCode: 0 });
+    expect(await doctor()).toMatchObject({ exitCode: 10, out: expect.stringContaining('quorate adopt') });
+    const { exitCode, out } = await run(['adopt', file, '--yes']);
+    expect([exitCode, out]).toEqual([0, expect.stringMatching(/ActiveControllerCount.*\n.*quorate.http.listener/)]);
+  });
+});
+
+test("ready asks the controller although the broker's half of the file is wrong", async () => {
+  write('broker,controller', 'inter.broker.listener.name=NONE');
+  expect(await run(['config', 'validate', file])).toMatchObject({ exitCode: 2 });
+  expect(await run(['ready', file], { isServing: async () => true })).toMatchObject({ out: 'controller 1 is ready\n' });
 });
 
 test('a second directory that is not formatted stops the start, as it would stop Kafka', async () => {
