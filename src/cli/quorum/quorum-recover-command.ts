@@ -123,8 +123,9 @@ function doneText({ base, voter, auditFile, asideDirectory }: RecoveryPlan): str
   return [
     `Done: the log begins at offset ${base.offset}, epoch ${base.epoch}, and controller ${voter.id} is the only voter.`,
     `  ${auditFile} has a report; the old files are in ${asideDirectory}.`,
-    'Next: start this controller. Never start the others with their old directories: empty these, format them with',
-    '--no-initial-controllers, start the controllers, and make them voters with quorum add-controller.',
+    "Next: start this controller. Never start the others with their old metadata: move each controller's directory away",
+    '(beside a broker only __cluster_metadata-1, since the rest of log.dirs has the messages). Then format them with',
+    '--no-initial-controllers --ignore-formatted, start them, and make them voters with quorum add-controller.',
     'Brokers whose registration was lost must be restarted.',
   ];
 }
