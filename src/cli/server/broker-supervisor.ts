@@ -103,7 +103,9 @@ export class BrokerSupervisor {
       foreign: true,
       logFile: null,
       onLine: (line) => {
-        if (line.trim() !== '') logger.log(output.add(line), 'kafka-log', { line });
+        if (line.trim() === '') return;
+        const level = output.add(line);
+        logger.log(level, 'kafka-log', { line });
       },
       onEnd: (how) => this.#ended(how, output.failure),
     });
