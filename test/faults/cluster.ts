@@ -1,7 +1,8 @@
 /** The cluster under test: controllers and brokers as processes of one build. All of their files are under one directory. */
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { AdminClient } from '../../src/client/admin-client.ts';
 import type { NodeStatus } from '../../src/schema/descriptions.ts';
 import { freePortBlock } from '../e2e/cluster.ts';
@@ -68,8 +69,9 @@ export class FaultCluster {
       advertisedPort: base + i,
       port: options.isTampered ? base + 100 + i : base + i,
     }));
+    const clusterId = await format(run, options, nodes);
     const network = options.isTampered ? await ProxyNetwork.open(nodes, run.seed) : null;
-    const cluster = new FaultCluster(run, options, nodes, network);
+    const cluster = new FaultCluster(run, options, nodes, network, clusterId);
     // No process may outlive this one, however it ends.
     const killAll = (): void => {
       for (const process of cluster.processes) process.kill();
@@ -86,26 +88,19 @@ export class FaultCluster {
     }
   }
 
-  /** Formats the controllers, but starts nothing. */
+  /** Starts nothing. */
   private constructor(
     run: RunOptions,
-    { brokers, replicaLagMs, timers, log = {}, isTampered }: ClusterOptions,
+    { brokers, replicaLagMs, isTampered }: ClusterOptions,
     nodes: readonly ProxiedNode[],
     network: ProxyNetwork | null,
+    clusterId: string,
   ) {
+    this.clusterId = clusterId;
     this.#run = run;
     this.#network = network;
     const { dir, build, say } = run;
     this.bootstrap = nodes.map(({ advertisedPort }) => `127.0.0.1:${advertisedPort}`);
-    mkdirSync(join(dir, 'logs'), { recursive: true });
-    const controllers = nodes.map(({ id, port }, i) => ({
-      id,
-      dir: join(dir, `controller-${id}`),
-      listeners: { QUORATE: `127.0.0.1:${port}` },
-      advertised: { QUORATE: this.bootstrap[i] },
-    }));
-    writeFileSync(this.#config, JSON.stringify({ controllers, timers, log }));
-    this.clusterId = this.#quorate('storage', 'random-uuid').trim();
     const shim = isTampered ? buildShim(dir) : null;
     if (shim !== null && 'reason' in shim) say(`no power loss and no errors of disks in this run: ${shim.reason}`);
     this.controllers = nodes.map((node) => this.#controller(node, shim));
@@ -156,27 +151,14 @@ export class FaultCluster {
     return newest < 0 ? null : (this.controllers[epochs.indexOf(newest)] ?? null);
   }
 
-  get #config(): string {
-    return join(this.#run.dir, 'cluster.yaml');
-  }
-
-  get #program(): string {
-    return join(this.#run.build, 'bin', 'quorate');
-  }
-
-  #quorate(...args: readonly string[]): string {
-    return execFileSync(process.execPath, [this.#program, ...args], { encoding: 'utf8' });
-  }
-
   #controller({ id, port }: ProxiedNode, shim: BuiltShim | null): Controller {
     const { dir } = this.#run;
-    this.#quorate('storage', 'format', '-t', this.clusterId, '-c', this.#config, '--node-id', `${id}`);
     const side =
       shim !== null && 'library' in shim
         ? new ShimSide(shim.library, join(dir, `controller-${id}`), join(dir, `side-${id}`))
         : null;
     const name = `controller-${id}`;
-    const program = [this.#program, 'controller', '-c', this.#config, '--node-id', `${id}`];
+    const program = [programOf(this.#run), 'controller', '-c', configOf(this.#run), '--node-id', `${id}`];
     const supervised = this.#supervise({
       name,
       args: this.#network === null ? program : ['--import', SOURCE_ADDRESS, ...program],
@@ -201,4 +183,28 @@ export class FaultCluster {
       },
     });
   }
+}
+
+const programOf = ({ build }: RunOptions): string => join(build, 'bin', 'quorate');
+const configOf = ({ dir }: RunOptions): string => join(dir, 'cluster.yaml');
+
+/** Formats the controllers, and returns the cluster id. It must not block: other runs in this process have deadlines. */
+async function format(
+  run: RunOptions,
+  { timers, log = {} }: ClusterOptions,
+  nodes: readonly ProxiedNode[],
+): Promise<string> {
+  const storage = async (...args: readonly string[]): Promise<string> =>
+    (await promisify(execFile)(process.execPath, [programOf(run), 'storage', ...args])).stdout;
+  mkdirSync(join(run.dir, 'logs'), { recursive: true });
+  const controllers = nodes.map(({ id, port, advertisedPort }) => ({
+    id,
+    dir: join(run.dir, `controller-${id}`),
+    listeners: { QUORATE: `127.0.0.1:${port}` },
+    advertised: { QUORATE: `127.0.0.1:${advertisedPort}` },
+  }));
+  writeFileSync(configOf(run), JSON.stringify({ controllers, timers, log }));
+  const clusterId = (await storage('random-uuid')).trim();
+  for (const { id } of nodes) await storage('format', '-t', clusterId, '-c', configOf(run), '--node-id', `${id}`);
+  return clusterId;
 }
