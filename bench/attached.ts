@@ -1,15 +1,15 @@
 /**
  * The processor time that three controllers need for a commit while three example brokers follow them: `quorate dev`, and one client that
- * creates topics of one partition.
+ * creates topics of one partition. `QUORATE_BENCH_CLONES` names built clones of other releases to compare with, separated by commas.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { AdminClient } from '../src/client/admin-client.ts';
-import { comparedClones, createTopic, processorMs } from './fixture.ts';
+import { createTopic, processorMs } from './fixture.ts';
 import { ms, quantile } from './table.ts';
 
 const ROUNDS = 3;
@@ -17,7 +17,7 @@ const TOPICS = 500;
 const BASE_PORT = 23_091;
 
 export async function attached(note: (what: string, value: string) => void): Promise<void> {
-  const clones = comparedClones();
+  const clones = ['.', ...(process.env.QUORATE_BENCH_CLONES?.split(',') ?? [])].map((clone) => resolve(clone));
   const took = clones.map((): number[] => []);
   for (let round = 0; round < ROUNDS; round++) {
     for (const [index, clone] of clones.entries()) took[index]?.push(await processorMsForCommit(clone));

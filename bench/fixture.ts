@@ -1,6 +1,5 @@
 /** Shared by all benchmarks: a cluster, brokers without processes, and figures of the controllers. */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { QuorateError } from '../src/base/error.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { randomUuid, type Uuid } from '../src/base/uuid.ts';
@@ -19,11 +18,6 @@ export interface PaperBroker {
 
 /** Sessions are long, because paper brokers send no heartbeats. */
 export const BENCH_YAML = 'timers:\n  brokerSessionTimeoutMs: 3600000\n  commandTimeoutMs: 120000\n';
-
-/** This checkout, and the built clones of other releases that `QUORATE_BENCH_CLONES` lists, separated by commas. */
-export function comparedClones(): readonly string[] {
-  return ['.', ...(process.env.QUORATE_BENCH_CLONES?.split(',') ?? [])].map((clone) => resolve(clone));
-}
 
 export async function startCluster(yaml: string = BENCH_YAML, nodeFlags: readonly string[] = []): Promise<Cluster> {
   const cluster = await Cluster.create({ controllers: 3, http: true, yaml, nodeFlags });
