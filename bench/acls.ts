@@ -2,8 +2,8 @@
 
 import { SeededRandom } from '../src/base/random.ts';
 import { randomUuid } from '../src/base/uuid.ts';
-import { AclTable } from '../src/metadata/acls.ts';
-import { type Attempt, isAllowed } from '../src/metadata/authorize.ts';
+import { AclTable } from '../src/metadata/security/acls.ts';
+import { type Attempt, isAllowed } from '../src/metadata/security/authorize.ts';
 import { perSecond } from './table.ts';
 
 const ACLS = 10_000;

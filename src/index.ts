@@ -43,8 +43,8 @@ export type {
   QuotaEntity,
   QuotaEntityType,
   ScramMechanism,
-} from './metadata/security-records.ts';
-export type { Endpoint } from './raft/voters.ts';
+} from './metadata/security/security-records.ts';
+export type { Endpoint } from './raft/membership/voters.ts';
 export type {
   AclFilter,
   AlteredPartition,

@@ -6,10 +6,10 @@ import { pathToFileURL } from 'node:url';
 import { ERROR_NUMBERS } from '../dist/base/error.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
 import { SETTINGS } from '../dist/config/settings.js';
-import { OWN_BROKER_SETTINGS } from '../dist/controller/broker-settings.js';
-import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS } from '../dist/controller/other-configs.js';
-import { wantedOf } from '../dist/controller/setting-types.js';
-import { TOPIC_SETTINGS } from '../dist/controller/topic-configs.js';
+import { OWN_BROKER_SETTINGS } from '../dist/controller/configs/broker-settings.js';
+import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS } from '../dist/controller/configs/other-configs.js';
+import { wantedOf } from '../dist/controller/configs/setting-types.js';
+import { TOPIC_SETTINGS } from '../dist/controller/configs/topic-configs.js';
 import { METHOD_ROLES } from '../dist/net/channel/service-definitions.js';
 import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
@@ -117,7 +117,7 @@ function settingsTable(section) {
   );
 }
 
-/** @param {import('../dist/controller/setting-types.js').Settings} settings */
+/** @param {import('../dist/controller/configs/setting-types.js').Settings} settings */
 function otherSettingsTable(settings) {
   return table(
     ['setting', 'what it does', 'default', 'allowed'],

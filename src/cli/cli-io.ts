@@ -5,7 +5,7 @@ import type { LogLevel } from '../config/config.ts';
 import type { BrokerThread } from '../server/brokers/broker-thread.ts';
 import type { Logger } from '../server/node/logger.ts';
 import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';
-import type { Admin, OpenAdminOptions } from './admin.ts';
+import type { Admin, OpenAdminOptions } from './connection/admin.ts';
 import type { LineOptions } from './typed-lines.ts';
 
 export interface CliIo {

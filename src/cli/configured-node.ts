@@ -1,10 +1,10 @@
 /** Reads what a configuration says about one node: a controller, a Kafka broker, or both. */
 import { QuorateError } from '../base/error.ts';
 import type { Config, NodeConfig } from '../config/config.ts';
-import { variableName } from '../config/environment-names.ts';
-import { ENVIRONMENT } from '../config/environment-source.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../config/kafka-broker.ts';
-import { type BrokerDetails, loadBrokerDetails } from '../config/kafka-broker-details.ts';
+import { variableName } from '../config/environment/environment-names.ts';
+import { ENVIRONMENT } from '../config/environment/environment-source.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
+import { type BrokerDetails, loadBrokerDetails } from '../config/kafka/kafka-broker-details.ts';
 import { defaultFile, loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig } from '../config/node-config.ts';
 import { type Surroundings, surroundingsOf } from '../config/surroundings.ts';

@@ -7,9 +7,9 @@ import { systemRandom } from '../client/system-random.ts';
 import { ownVersion } from '../server/node/own-version.ts';
 import { standardStream } from '../server/node/standard-stream.ts';
 import { writeWhole } from '../server/node/write-whole.ts';
-import type { Admin, OpenAdminOptions } from './admin.ts';
 import type { CliIo } from './cli-io.ts';
 import { terminalQuestion } from './confirm.ts';
+import type { Admin, OpenAdminOptions } from './connection/admin.ts';
 import { typedLines } from './typed-lines.ts';
 
 export function processIo(): CliIo {

@@ -1,6 +1,6 @@
 /** What the commands that restore or recover a quorum say about its partitions, and the option that changes it. */
 import type { MetadataState } from '../metadata/metadata-state.ts';
-import { firstRestoredPartition, listsAllBrokers } from '../metadata/restored-partitions.ts';
+import { firstRestoredPartition, listsAllBrokers } from '../metadata/partitions/restored-partitions.ts';
 import { stateError } from './errors.ts';
 import { option } from './options.ts';
 

@@ -7,7 +7,7 @@ import { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { addParts } from './command.ts';
 import { addCommands } from './commands.ts';
-import { addCompletionCommands } from './completion-command.ts';
+import { addCompletionCommands } from './completion/completion-command.ts';
 import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
 import { meant } from './meant-words.ts';
 import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';

@@ -17,9 +17,9 @@ import {
   throwFailure,
 } from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
-import type { ScramMechanism } from '../metadata/security-records.ts';
-import { newCredential } from '../net/tls/scram-keys.ts';
-import type { VoterChange } from '../raft/voter-changes.ts';
+import type { ScramMechanism } from '../metadata/security/security-records.ts';
+import { newCredential } from '../net/sasl/scram-keys.ts';
+import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import {
   type AlterPartitionReassignmentsCommand,
   type AlterPartitionReassignmentsReply,

@@ -5,7 +5,7 @@
 import { QuorateError } from '../base/error.ts';
 import { type Epoch, epoch, type Offset, type OffsetAndEpoch, offset } from '../base/ids.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
-import { missingSecrets, secretText } from '../metadata/record-secrets.ts';
+import { missingSecrets, secretText } from '../metadata/security/record-secrets.ts';
 import { snapshotContent } from '../metadata/snapshot-content.ts';
 import { StateFold } from '../metadata/state-fold.ts';
 import { encodeSnapshot } from '../schema/bytes/snapshot.ts';

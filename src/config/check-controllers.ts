@@ -3,8 +3,8 @@ import { resolve } from 'node:path';
 import { type Address, addressText, isWildcardHost, parseAddress } from './address.ts';
 import { QUORATE } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
+import { foreignPathProblem } from './environment/placeholders.ts';
 import { type Listener, listenersOf } from './listeners.ts';
-import { foreignPathProblem } from './placeholders.ts';
 import type { ClusterFile, ControllerEntry, FileKind } from './schema.ts';
 
 /** `base` is the directory for relative paths. */

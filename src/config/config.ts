@@ -2,7 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Role } from '../base/roles.ts';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../base/sasl.ts';
-import type { Endpoint } from '../raft/voters.ts';
+import type { Endpoint } from '../raft/membership/voters.ts';
 import type { Address } from './address.ts';
 import type { Values } from './settings.ts';
 

@@ -1,7 +1,7 @@
 /** Works out which addresses a controller binds, where others reach it, and which files protect its listeners. */
 import { resolve } from 'node:path';
 import { withPath } from '../base/file-reference.ts';
-import type { Endpoint } from '../raft/voters.ts';
+import type { Endpoint } from '../raft/membership/voters.ts';
 import { type Address, addressText, isWildcardHost, parseAddress } from './address.ts';
 import { type CertificateFiles, type ListenerSecurity, QUORATE, type SecurityConfig } from './config.ts';
 

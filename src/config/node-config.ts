@@ -2,7 +2,7 @@
 import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { SaslUser } from '../base/sasl.ts';
-import type { Endpoint } from '../raft/voters.ts';
+import type { Endpoint } from '../raft/membership/voters.ts';
 import { type Address, addressText, isLoopbackHost } from './address.ts';
 import {
   type Config,
@@ -12,7 +12,7 @@ import {
   QUORATE,
   type SecurityConfig,
 } from './config.ts';
-import { NODE_ID } from './environment-names.ts';
+import { NODE_ID } from './environment/environment-names.ts';
 import { kafkaListenerName, mapFiles, mapListeners } from './listeners.ts';
 import { deepFreeze } from './plain-data.ts';
 

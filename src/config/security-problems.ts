@@ -12,8 +12,8 @@ import {
   type SecurityConfig,
 } from './config.ts';
 import { type ConfigPath, type ConfigProblem, problem } from './config-problem.ts';
+import { foreignPathProblem } from './environment/placeholders.ts';
 import { listenersOf } from './listeners.ts';
-import { foreignPathProblem } from './placeholders.ts';
 import type { ClusterFile, ControllerEntry } from './schema.ts';
 
 const FILE_KEYS = ['certificateFile', 'keyFile', 'keyPassword', 'caFile'] as const;

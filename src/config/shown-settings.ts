@@ -4,7 +4,7 @@ import { fileName } from '../base/file-reference.ts';
 import type { NodeId } from '../base/ids.ts';
 import { SECRET_KEYS } from './config.ts';
 import type { ConfigPath, ConfigSource } from './config-problem.ts';
-import { variableName } from './environment-names.ts';
+import { variableName } from './environment/environment-names.ts';
 import { isMap } from './plain-data.ts';
 
 export interface ShownSetting {

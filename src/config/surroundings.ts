@@ -1,6 +1,6 @@
 /** The parts of the machine and of the command line that affect a configuration. */
 import { hostname } from 'node:os';
-import type { Environment } from './placeholders.ts';
+import type { Environment } from './environment/placeholders.ts';
 
 export interface Surroundings {
   readonly hostname: string;

@@ -15,7 +15,7 @@ import {
 import { messageOf, QuorateError } from '../base/error.ts';
 import { SECRET_KEYS } from './config.ts';
 import { type ConfigPath, type ConfigSource, type Place, pathText } from './config-problem.ts';
-import { type Environment, fillIn, fromEnvironment } from './placeholders.ts';
+import { type Environment, fillIn, fromEnvironment } from './environment/placeholders.ts';
 import { valueAt } from './plain-data.ts';
 
 export interface YamlSource extends ConfigSource {

@@ -3,12 +3,12 @@
  * work. It also counts partitions with problems. In a large table it counts in steps within a transaction, so that all counts
  * are from the same moment.
  */
-import { maskSize } from '../metadata/isr-mask.ts';
+import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
+import { FailedDirectories } from './brokers/failed-directories.ts';
+import { minInsyncReplicas, neededInSync } from './configs/topic-settings.ts';
 import type { Decision } from './context.ts';
-import { FailedDirectories } from './failed-directories.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
-import { minInsyncReplicas, neededInSync } from './topic-settings.ts';
 
 /** The cost of reading a row, compared to the table's own scans. */
 const ROW_COST = 16;

@@ -2,14 +2,14 @@
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
-import type { BrokerReturns } from './broker-returns.ts';
-import type { BrokerSessions } from './broker-sessions.ts';
-import type { CrashDetector } from './crash-detector.ts';
-import type { LogEndReports } from './log-end-reports.ts';
-import type { MutationQuotas } from './mutation-quotas.ts';
+import type { BrokerReturns } from './brokers/broker-returns.ts';
+import type { BrokerSessions } from './brokers/broker-sessions.ts';
+import type { CrashDetector } from './brokers/crash-detector.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
-import type { TokenHmacs } from './token-hmacs.ts';
+import type { LogEndReports } from './partitions/log-end-reports.ts';
+import type { TokenHmacs } from './security/token-hmacs.ts';
+import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
 /** The parts of a controller that outlive a command. */
 export interface ControllerContext {

@@ -14,48 +14,48 @@ import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import { type Command, isRead, type ReadCommand, type WriteCommand } from '../schema/commands/commands.ts';
-import { createAcls, deleteAcls, describeAcls } from './acls.ts';
-import { allocateProducerIds } from './allocate-producer-ids.ts';
-import { alterClientQuotas } from './alter-client-quotas.ts';
-import { alterConfigs, mayAllowUncleanElections } from './alter-configs.ts';
-import { alterPartition } from './alter-partition.ts';
-import { alterPartitionReassignments } from './alter-partition-reassignments.ts';
-import { alterScramCredentials } from './alter-scram-credentials.ts';
 import { type Answer, type AnswerSteps, inOnePart, wholeAnswer } from './answer-steps.ts';
-import { assignReplicasToDirs } from './assign-replicas-to-dirs.ts';
-import { brokerHeartbeat } from './broker-heartbeat.ts';
-import { BrokerReturns } from './broker-returns.ts';
-import { BrokerSessions, type FencingDecision } from './broker-sessions.ts';
+import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
+import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
+import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
+import { BrokerReturns } from './brokers/broker-returns.ts';
+import { BrokerSessions, type FencingDecision } from './brokers/broker-sessions.ts';
+import { CrashDetector } from './brokers/crash-detector.ts';
+import { describeBrokers } from './brokers/describe-brokers.ts';
+import { registerBroker } from './brokers/register-broker.ts';
+import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
+import { alterConfigs, mayAllowUncleanElections } from './configs/alter-configs.ts';
+import { describeConfigs, listConfigResources } from './configs/describe-configs.ts';
+import { canRequestLogEnds } from './configs/topic-settings.ts';
 import type { ControllerContext, Decision, Inquiry } from './context.ts';
-import { CrashDetector } from './crash-detector.ts';
-import { createPartitions } from './create-partitions.ts';
-import { createTopics } from './create-topics.ts';
+import { explain } from './explain.ts';
+import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
+import type { ControllerOptions } from './options.ts';
+import { answer, failed, type Now, type Outcome, type TickOutcome } from './outcome.ts';
+import { alterPartition } from './partitions/alter-partition.ts';
+import { alterPartitionReassignments } from './partitions/alter-partition-reassignments.ts';
+import { electLeaders } from './partitions/elect-leaders.ts';
+import { listPartitionReassignments } from './partitions/list-partition-reassignments.ts';
+import { LogEndElections } from './partitions/log-end-elections.ts';
+import { LogEndReports, type LogEndRequest, type LogEndResult } from './partitions/log-end-reports.ts';
+import { PeriodicWork } from './periodic-work.ts';
+import { createAcls, deleteAcls, describeAcls } from './security/acls.ts';
+import { alterClientQuotas } from './security/alter-client-quotas.ts';
+import { alterScramCredentials } from './security/alter-scram-credentials.ts';
 import {
   createDelegationToken,
   describeDelegationTokens,
   expireDelegationToken,
   renewDelegationToken,
-} from './delegation-tokens.ts';
-import { deleteTopics } from './delete-topics.ts';
-import { describeBrokers } from './describe-brokers.ts';
-import { describeConfigs, listConfigResources } from './describe-configs.ts';
-import { describeTopics, listTopics } from './describe-topics.ts';
-import { describeClientQuotas, describeScramCredentials } from './describe-users.ts';
-import { electLeaders } from './elect-leaders.ts';
-import { explain } from './explain.ts';
-import { listPartitionReassignments } from './list-partition-reassignments.ts';
-import { LogEndElections } from './log-end-elections.ts';
-import { LogEndReports, type LogEndRequest, type LogEndResult } from './log-end-reports.ts';
-import { MutationQuotas } from './mutation-quotas.ts';
-import type { ControllerOptions } from './options.ts';
-import { answer, failed, type Now, type Outcome, type TickOutcome } from './outcome.ts';
-import { PeriodicWork } from './periodic-work.ts';
-import { registerBroker } from './register-broker.ts';
-import { TokenHmacs } from './token-hmacs.ts';
-import { canRequestLogEnds } from './topic-settings.ts';
-import { unregisterBroker } from './unregister-broker.ts';
-import { commonMinimum, describeFeatures, updateFeatures } from './update-features.ts';
+} from './security/delegation-tokens.ts';
+import { describeClientQuotas, describeScramCredentials } from './security/describe-users.ts';
+import { TokenHmacs } from './security/token-hmacs.ts';
+import { createPartitions } from './topics/create-partitions.ts';
+import { createTopics } from './topics/create-topics.ts';
+import { deleteTopics } from './topics/delete-topics.ts';
+import { describeTopics, listTopics } from './topics/describe-topics.ts';
+import { MutationQuotas } from './topics/mutation-quotas.ts';
 
 type Decide<C> = (decision: Decision, command: C) => Outcome;
 
@@ -86,7 +86,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
 };
 
 /** Decides what the active controller writes and replies. */
-export class Controller {
+export class ControllerCore {
   readonly #context: ControllerContext;
   /** null while another node is the active controller. */
   #periodic: PeriodicWork | null = null;

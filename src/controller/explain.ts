@@ -3,10 +3,10 @@ import { type Failure, failure } from '../base/error.ts';
 import { rowOf } from '../metadata/topics.ts';
 import type { ExplainCommand, ExplainReply } from '../schema/commands/explanations.ts';
 import { AnswerRoom } from './answer-room.ts';
+import { explainBroker } from './brokers/explain-broker.ts';
+import { FailedDirectories } from './brokers/failed-directories.ts';
 import type { Inquiry } from './context.ts';
-import { explainBroker } from './explain-broker.ts';
-import { explainPartition } from './explain-partition.ts';
-import { FailedDirectories } from './failed-directories.ts';
+import { explainPartition } from './partitions/explain-partition.ts';
 
 /** This many take a few milliseconds. */
 const MAX_EXPLAINED = 500;

@@ -1,8 +1,8 @@
 /** The controller's options for operators, with their defaults. Names in brackets are Kafka's. */
 import { assert } from '../base/assert.ts';
 import { type MetadataRecord, offsetSpan } from '../metadata/records.ts';
-import { NO_POLICIES } from './policies.ts';
-import type { SignToken } from './token-hmacs.ts';
+import type { SignToken } from './security/token-hmacs.ts';
+import { NO_POLICIES } from './topics/policies.ts';
 
 /** Kafka's limit for records in an atomic batch. */
 const MAX_BATCH_OFFSETS = 10_000;

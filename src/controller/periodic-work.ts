@@ -5,14 +5,14 @@
  */
 import { sometimes } from '../base/coverage.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { fenceCrashed, fenceSilent } from './broker-fencing.ts';
+import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
+import { electsUncleanly } from './configs/topic-settings.ts';
 import type { ControllerContext, Decision } from './context.ts';
-import { sweepDelegationTokens } from './delegation-tokens.ts';
 import type { TickOutcome } from './outcome.ts';
-import type { Election } from './partition-change.ts';
-import { RowElections } from './row-elections.ts';
-import { LED_BY_OTHERS_COST } from './row-scan.ts';
-import { electsUncleanly } from './topic-settings.ts';
+import type { Election } from './partitions/partition-change.ts';
+import { RowElections } from './partitions/row-elections.ts';
+import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
+import { sweepDelegationTokens } from './security/delegation-tokens.ts';
 
 /** The pause between two units of a sweep over the partitions. */
 const SWEEP_PAUSE_MS = 10;

@@ -1,10 +1,10 @@
 /** The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and tools. */
 import { compareText, sortedByKey } from '../base/text-order.ts';
-import type { StoredAcl } from './acls.ts';
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
-import type { DelegationToken, ScramCredential } from './security-records.ts';
+import type { StoredAcl } from './security/acls.ts';
+import type { DelegationToken, ScramCredential } from './security/security-records.ts';
 import type { StateView } from './state-view.ts';
 
 /** The result of {@link describeState}. It covers the same data as the image hash. */

@@ -3,7 +3,7 @@
  * An entity is an immutable value, which a write replaces. So frozen views and the undo log may keep the old one.
  */
 import { CowMap } from './cow-map.ts';
-import type { DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from './security-records.ts';
+import type { DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from './security/security-records.ts';
 
 /** Entities by a key. `Id`: the properties of an entity that the key is made from. */
 export abstract class EntityTable<Entity extends Id, Id> extends CowMap<Entity> {

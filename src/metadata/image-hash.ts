@@ -7,10 +7,15 @@
  */
 
 import type { BrokerRegistration } from './brokers.ts';
-import type { DirectoryTable } from './directory-table.ts';
-import type { PartitionRows } from './partition-rows.ts';
+import type { DirectoryTable } from './partitions/directory-table.ts';
+import type { PartitionRows } from './partitions/partition-rows.ts';
 import { CONFIG_RESOURCE_TYPES } from './records.ts';
-import { ACL_OPERATIONS, ACL_PATTERN_TYPES, ACL_PERMISSION_TYPES, ACL_RESOURCE_TYPES } from './security-records.ts';
+import {
+  ACL_OPERATIONS,
+  ACL_PATTERN_TYPES,
+  ACL_PERMISSION_TYPES,
+  ACL_RESOURCE_TYPES,
+} from './security/security-records.ts';
 import type { StateView } from './state-view.ts';
 import type { Topic } from './topics.ts';
 

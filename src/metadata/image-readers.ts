@@ -1,7 +1,7 @@
 /** Queries over the whole state, for the controller and for clients. */
 import { must } from '../base/assert.ts';
 import { DEFAULT_BROKER_RESOURCE } from './configs.ts';
-import type { PartitionRows } from './partition-rows.ts';
+import type { PartitionRows } from './partitions/partition-rows.ts';
 import type { PartitionRecord } from './records.ts';
 import type { StateParts } from './state-parts.ts';
 import type { StateView } from './state-view.ts';

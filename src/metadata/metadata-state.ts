@@ -6,12 +6,12 @@
  * restores the state after the records below n.
  */
 import { assert } from '../base/assert.ts';
-import { applyRecord } from './apply-record.ts';
+import { applyRecord } from './apply/apply-record.ts';
+import { ReplayError } from './apply/replay-error.ts';
+import { undoFrom } from './apply/undo.ts';
 import { type MetadataRecord, offsetSpan } from './records.ts';
-import { ReplayError } from './replay-error.ts';
 import { StateParts } from './state-parts.ts';
 import type { FrozenState, StateView } from './state-view.ts';
-import { undoFrom } from './undo.ts';
 
 export class MetadataState extends StateParts implements StateView {
   #appliedEndOffset = 0;

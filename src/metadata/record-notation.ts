@@ -20,7 +20,7 @@ import type {
   AclResourceType,
   QuotaEntityType,
   ScramMechanism,
-} from './security-records.ts';
+} from './security/security-records.ts';
 
 /** The kinds of single values. */
 export interface Values {

@@ -1,12 +1,12 @@
 import { compareText, sortedByKey } from '../base/text-order.ts';
-import { ColumnSpace } from './column-space.ts';
 import type { ResourceConfigs } from './configs.ts';
 import type { MapView } from './cow-map.ts';
 import { METADATA_VERSION } from './features.ts';
 import { partitionView } from './image-readers.ts';
+import { ColumnSpace } from './partitions/column-space.ts';
+import { partitionRun } from './partitions/snapshot-partitions.ts';
 import { CONFIG_RESOURCE_TYPES, lengthOf, type MetadataRecord, offsetSpan } from './records.ts';
 import { RunMerge } from './run-merge.ts';
-import { partitionRun } from './snapshot-partitions.ts';
 import type { StateView } from './state-view.ts';
 import { rowOf, type Topic } from './topics.ts';
 

@@ -1,12 +1,13 @@
 /** The parts of the metadata state, for the functions that apply and undo records. */
-import { AclTable } from './acls.ts';
+
+import { UndoLog } from './apply/undo-log.ts';
 import { BrokerTable } from './brokers.ts';
 import { ConfigTable } from './configs.ts';
 import { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './entity-tables.ts';
 import { FeatureTable } from './features.ts';
-import { PartitionTable } from './partition-table.ts';
+import { PartitionTable } from './partitions/partition-table.ts';
+import { AclTable } from './security/acls.ts';
 import { type Topic, TopicTable } from './topics.ts';
-import { UndoLog } from './undo-log.ts';
 
 /** A removed topic whose rows and number are freed when the removal is stable. */
 export interface PendingRemoval {

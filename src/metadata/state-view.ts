@@ -1,12 +1,13 @@
 /** Read access to the whole state, live or frozen. Hash, dump, snapshot and invariants need only this. */
-import type { StoredAcl } from './acls.ts';
+
 import type { BrokersView } from './brokers.ts';
 import type { ConfigsView } from './configs.ts';
 import type { MapView } from './cow-map.ts';
 import type { EntityQuotas } from './entity-tables.ts';
 import type { FeaturesView } from './features.ts';
-import type { PartitionRows } from './partition-rows.ts';
-import type { DelegationToken, ScramCredential } from './security-records.ts';
+import type { PartitionRows } from './partitions/partition-rows.ts';
+import type { StoredAcl } from './security/acls.ts';
+import type { DelegationToken, ScramCredential } from './security/security-records.ts';
 import type { TopicsView } from './topics.ts';
 
 export interface StateView {

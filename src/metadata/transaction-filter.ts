@@ -8,8 +8,8 @@
  */
 import { assertNever } from '../base/assert.ts';
 import { type Offset, offset } from '../base/ids.ts';
+import { ReplayError } from './apply/replay-error.ts';
 import type { MetadataRecord } from './records.ts';
-import { ReplayError } from './replay-error.ts';
 
 /** The role of a committed batch in a transaction. Markers are alone in their batch. */
 export type TransactionMark = 'begin' | 'end' | 'abort' | 'none';

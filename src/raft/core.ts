@@ -13,21 +13,21 @@ import type { ErrorCode } from '../base/error.ts';
 import { type Epoch, type NodeId, type Offset, ZERO_OFFSET } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
-import { ElectionPatience } from './election-patience.ts';
+import { ElectionPatience } from './elections/election-patience.ts';
+import { IsolatedReplicas } from './elections/isolated-replicas.ts';
 import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
-import { FetchSize } from './fetch-size.ts';
-import { IsolatedReplicas } from './isolated-replicas.ts';
-import { Locations } from './locations.ts';
+import { OtherLogs } from './identity/other-logs.ts';
 import { LogView, type RestoredLog } from './log-view.ts';
+import { Locations } from './membership/locations.ts';
+import { type Endpoint, isVoterIn, type Voter, type VoterSet, voterWithId } from './membership/voters.ts';
 import { NOTHING, type RaftRequest, type RaftResponse, type RequestHead, type ResponseHead } from './messages.ts';
 import type { RaftOptions } from './options.ts';
-import { OtherLogs } from './other-logs.ts';
 import { Outbox } from './outbox.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
+import { FetchSize } from './replication/fetch-size.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
 import { LEGAL_TRANSITIONS, type Role, VOTERS_ONLY } from './roles.ts';
 import { Streak } from './streak.ts';
-import { type Endpoint, isVoterIn, type Voter, type VoterSet, voterWithId } from './voters.ts';
 
 /** Errors that only another node returns: another replica, this node itself, or a node of another cluster. */
 const IS_ANOTHER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([

@@ -5,10 +5,10 @@
  */
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
+import type { Endpoint, ReplicaKey } from './membership/voters.ts';
 import type { RaftRequest, RaftResponse, RequestHead, StoredBatch } from './messages.ts';
 import type { ControlRecord } from './records.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
-import type { Endpoint, ReplicaKey } from './voters.ts';
 
 /** Identifies the request to answer. The driver chooses it, and the core does not interpret it. */
 export type ReplyTo = number & { readonly __brand: 'ReplyTo' };

@@ -4,11 +4,11 @@ import type { ErrorCode } from '../base/error.ts';
 import { ZERO_EPOCH } from '../base/ids.ts';
 import { type Core, refusalOf } from './core.ts';
 import type { ReplyTo } from './events.ts';
-import { comesFromAnotherLog, isUnheardOf, refuseAnotherLog, WHAT_TO_DO } from './formed-apart.ts';
+import { comesFromAnotherLog, isUnheardOf, refuseAnotherLog, WHAT_TO_DO } from './identity/formed-apart.ts';
+import { isVoterIn, matches, type ReplicaKey } from './membership/voters.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import { blankBallot, enterUnattached, learnLeader } from './transitions.ts';
-import { isVoterIn, matches, type ReplicaKey } from './voters.ts';
 
 /** Rejects nodes of another cluster, and a node that uses our id. Returns true if the request was rejected and answered. */
 export function refusesUnknownReplica(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {

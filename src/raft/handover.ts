@@ -9,11 +9,11 @@ import { sometimes } from '../base/coverage.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import { acceptsHead } from './gates.ts';
+import { keyOf, type ReplicaKey } from './membership/voters.ts';
 import type { EndQuorumEpochResponse } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Leader, Resigned } from './roles.ts';
 import { enter, enterProspective, enterUnattached } from './transitions.ts';
-import { keyOf, type ReplicaKey } from './voters.ts';
 
 /** Makes the leader give up its epoch. The best of the other voters is asked to stand first. */
 export function resign(core: Core, leader: Leader, reason: RoleChangeReason, stopping: boolean): void {

@@ -15,17 +15,7 @@ import { type Epoch, type NodeId, type Offset, ZERO_OFFSET } from '../base/ids.t
 import type { Core } from './core.ts';
 import type { BatchDraft, BatchToAppend } from './events.ts';
 import { resign } from './handover.ts';
-import { nextHighWatermark } from './high-watermark.ts';
 import { majorityOf } from './majority.ts';
-import type { FetchRequest } from './messages.ts';
-import { ParkedRequests } from './parked-requests.ts';
-import { ReadRounds } from './read-rounds.ts';
-import type { ControlRecord } from './records.ts';
-import { type ReplicaProgress, ReplicaTable } from './replica-progress.ts';
-import { because } from './role-change-reason.ts';
-import type { Candidate, Leader } from './roles.ts';
-import { enterLeader } from './transitions.ts';
-import { UncommittedTail } from './uncommitted-tail.ts';
 import {
   isReachable,
   keyOf,
@@ -34,7 +24,17 @@ import {
   type Voter,
   type VoterSet,
   voterWithId,
-} from './voters.ts';
+} from './membership/voters.ts';
+import type { FetchRequest } from './messages.ts';
+import { ReadRounds } from './reads/read-rounds.ts';
+import type { ControlRecord } from './records.ts';
+import { nextHighWatermark } from './replication/high-watermark.ts';
+import { ParkedRequests } from './replication/parked-requests.ts';
+import { type ReplicaProgress, ReplicaTable } from './replication/replica-progress.ts';
+import { UncommittedTail } from './replication/uncommitted-tail.ts';
+import { because } from './role-change-reason.ts';
+import type { Candidate, Leader } from './roles.ts';
+import { enterLeader } from './transitions.ts';
 
 /** The result of appending a draft. */
 export type AppendResult =

@@ -11,8 +11,8 @@ import { sometimes } from '../base/coverage.ts';
 import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../base/ids.ts';
 import { EpochHistory, type EpochStart } from './epoch-history.ts';
 import type { BatchToAppend, QuorumState } from './events.ts';
+import { type PlacedControlRecord, VoterHistory } from './membership/voter-history.ts';
 import { type ControlRecord, MOST_FIRST_RECORDS } from './records.ts';
-import { type PlacedControlRecord, VoterHistory } from './voter-history.ts';
 
 /** What recovery found on disk. All of it is durable. */
 export interface RestoredLog {

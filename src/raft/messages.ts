@@ -6,8 +6,8 @@
 import type { ErrorCode } from '../base/error.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
+import type { Endpoint, ReplicaKey } from './membership/voters.ts';
 import type { ControlRecord } from './records.ts';
-import type { Endpoint, ReplicaKey } from './voters.ts';
 
 export type RaftRequest =
   | VoteRequest

@@ -2,7 +2,7 @@
 import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
-import type { Endpoint } from './voters.ts';
+import type { Endpoint } from './membership/voters.ts';
 
 /** This replica: its node id and the id of its metadata directory. */
 export interface SelfKey {

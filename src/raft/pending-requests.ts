@@ -4,8 +4,8 @@
  */
 import type { Epoch, NodeId } from '../base/ids.ts';
 import type { CorrelationId } from './events.ts';
+import type { Endpoint } from './membership/voters.ts';
 import type { RaftRequest } from './messages.ts';
-import type { Endpoint } from './voters.ts';
 
 /** A request and its deadline. */
 export interface PendingRequest {

@@ -1,15 +1,21 @@
 /** Does what is due in the present role: expired timers and messages to send. Runs after every event until nothing changes. */
 import { assertNever, broken } from '../base/assert.ts';
 import type { Core } from './core.ts';
-import { deadlineOfRound, deadlineOfUnattached, pollCandidate, pollProspective, pollUnattached } from './election.ts';
-import { answerParked } from './fetch-serving.ts';
-import { deadlineOfFollower, pollFollower } from './follower.ts';
+import {
+  deadlineOfRound,
+  deadlineOfUnattached,
+  pollCandidate,
+  pollProspective,
+  pollUnattached,
+} from './elections/election.ts';
+import { letsIsolatedReturn } from './elections/isolated-replicas.ts';
 import { deadlineOfResigned, pollResigned, pollStop } from './handover.ts';
-import { letsIsolatedReturn } from './isolated-replicas.ts';
 import { deadlineOfLeader, pollLeader } from './leadership.ts';
-import { answerReadOffsets } from './read-offsets.ts';
+import { answerReadOffsets } from './reads/read-offsets.ts';
+import { answerParked } from './replication/fetch-serving.ts';
+import { deadlineOfFollower, pollFollower } from './replication/follower.ts';
+import { pollReceiving } from './replication/snapshot-transfer.ts';
 import type { Role } from './roles.ts';
-import { pollReceiving } from './snapshot-transfer.ts';
 
 /** More role changes than one event can cause. */
 const MAX_CHANGES = 16;

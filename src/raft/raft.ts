@@ -9,33 +9,42 @@ import { assertNever } from '../base/assert.ts';
 import type { BoundUse } from '../base/bound.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
-import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './announcements.ts';
-import { heedLateAnswer, isCredibleAnswer, refusesClaim } from './claims.ts';
 import { Core } from './core.ts';
-import { onDiscoveryFailed, onDiscoveryResponse } from './discovery.ts';
-import { onVoteFailed, onVoteResponse } from './election.ts';
+import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './elections/announcements.ts';
+import { onDiscoveryFailed, onDiscoveryResponse } from './elections/discovery.ts';
+import { onVoteFailed, onVoteResponse } from './elections/election.ts';
+import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
-import { answerParked, handleFetch } from './fetch-serving.ts';
-import { noteLogOf } from './first-leader.ts';
-import { onConnectionLost, onFetchFailed, onFetchResponse } from './follower.ts';
 import { acceptsHead, noteLocations, refusesUnknownReplica } from './gates.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
+import { heedLateAnswer, isCredibleAnswer, refusesClaim } from './identity/claims.ts';
+import { noteLogOf } from './identity/first-leader.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
+import {
+  changeVoters,
+  type TransferResult,
+  transferLeadership,
+  type VoterChange,
+  type VoterChangeResult,
+} from './membership/voter-changes.ts';
+import type { PlacedControlRecord } from './membership/voter-history.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { PendingRequest } from './pending-requests.ts';
 import { nextDeadlineMs, poll } from './polling.ts';
-import { askReadOffset, handleReadOffset, onReadOffsetFailed, onReadOffsetResponse } from './read-offsets.ts';
-import { restoreRole } from './restoring.ts';
-import { onFetchTimeout, onResponseArriving, onResponseInTransit } from './slow-links.ts';
+import { askReadOffset, handleReadOffset, onReadOffsetFailed, onReadOffsetResponse } from './reads/read-offsets.ts';
+import { answerParked, handleFetch } from './replication/fetch-serving.ts';
+import { onConnectionLost, onFetchFailed, onFetchResponse } from './replication/follower.ts';
+import { onFetchTimeout, onResponseArriving, onResponseInTransit } from './replication/slow-links.ts';
 import {
   abandonReceiving,
   handleFetchSnapshot,
   onFetchSnapshotResponse,
   receiveFrom,
   takeSnapshot,
-} from './snapshot-transfer.ts';
+} from './replication/snapshot-transfer.ts';
+import { restoreRole } from './restoring.ts';
 import {
   describeQuorum,
   loadOf,
@@ -45,19 +54,10 @@ import {
   statusOf,
   useOfBounds,
 } from './status.ts';
-import {
-  changeVoters,
-  type TransferResult,
-  transferLeadership,
-  type VoterChange,
-  type VoterChangeResult,
-} from './voter-changes.ts';
-import type { PlacedControlRecord } from './voter-history.ts';
-import { handleVote } from './voting.ts';
 
 export type { AppendResult } from './leadership.ts';
 export type { RestoredLog } from './log-view.ts';
-export type { PlacedControlRecord } from './voter-history.ts';
+export type { PlacedControlRecord } from './membership/voter-history.ts';
 
 /** Consensus at one replica. */
 export class Raft {

@@ -1,6 +1,6 @@
 /** Control records, which consensus itself writes to the log. Their types and meaning are KRaft's. */
 import type { NodeId } from '../base/ids.ts';
-import type { ReplicaKey, VoterSet } from './voters.ts';
+import type { ReplicaKey, VoterSet } from './membership/voters.ts';
 
 export type ControlRecord = LeaderChangeRecord | KRaftVersionRecord | VotersRecord;
 

@@ -8,9 +8,9 @@
  */
 import { sometimes } from '../base/coverage.ts';
 import type { Core } from './core.ts';
+import { voterWithId } from './membership/voters.ts';
 import { because } from './role-change-reason.ts';
 import { blankBallot, enterFollower } from './transitions.ts';
-import { voterWithId } from './voters.ts';
 
 /** A new core is unattached. This makes it a follower if the leader is known. */
 export function restoreRole(core: Core): void {

@@ -6,14 +6,14 @@
  * 1. Roles change only as LEGAL_TRANSITIONS says. An observer is always unattached or a follower.
  */
 import type { NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { VoteTally } from './elections/vote-tally.ts';
 import type { RoleName } from './events.ts';
-import type { ParkedFetch, ParkedRequests, ReadOffsetQuestion } from './parked-requests.ts';
-import type { ReadRounds } from './read-rounds.ts';
-import type { ReplicaTable } from './replica-progress.ts';
+import type { Endpoint, ReplicaKey } from './membership/voters.ts';
+import type { ReadRounds } from './reads/read-rounds.ts';
+import type { ParkedFetch, ParkedRequests, ReadOffsetQuestion } from './replication/parked-requests.ts';
+import type { ReplicaTable } from './replication/replica-progress.ts';
+import type { UncommittedTail } from './replication/uncommitted-tail.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
-import type { UncommittedTail } from './uncommitted-tail.ts';
-import type { VoteTally } from './vote-tally.ts';
-import type { Endpoint, ReplicaKey } from './voters.ts';
 
 export type Role = Unattached | Prospective | Candidate | Follower | Leader | Resigned;
 

@@ -5,10 +5,10 @@ import type { Epoch, NodeId, Offset } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { Core } from './core.ts';
 import type { RoleName } from './events.ts';
+import type { Endpoint, ReplicaKey, Voter, VoterSet } from './membership/voters.ts';
 import type { LeaderHint } from './messages.ts';
-import type { ReplicaProgress } from './replica-progress.ts';
+import type { ReplicaProgress } from './replication/replica-progress.ts';
 import type { Leader } from './roles.ts';
-import type { Endpoint, ReplicaKey, Voter, VoterSet } from './voters.ts';
 
 /** The state of this node. Cheap to get. */
 export interface RaftStatus {

@@ -4,11 +4,11 @@ import { assert } from '../base/assert.ts';
 import { sometimes } from '../base/coverage.ts';
 import type { Epoch, NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
+import { VoteTally } from './elections/vote-tally.ts';
 import type { QuorumState } from './events.ts';
+import type { Endpoint } from './membership/voters.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Follower, Leader, Role } from './roles.ts';
-import { VoteTally } from './vote-tally.ts';
-import type { Endpoint } from './voters.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 

@@ -1,7 +1,7 @@
 /** Requests about the quorum itself, as single calls. */
 import type { Uuid } from '../base/uuid.ts';
-import type { VoterChange } from '../raft/voter-changes.ts';
-import type { Voter } from '../raft/voters.ts';
+import type { VoterChange } from '../raft/membership/voter-changes.ts';
+import type { Voter } from '../raft/membership/voters.ts';
 import { consistency, type Question } from './commands/question.ts';
 import { flag, int32, kinds, nodeId, optional, uuid, within } from './fields.ts';
 import { message } from './message.ts';

@@ -1,7 +1,7 @@
 /** Messages that are part of several others: endpoints, positions, leaders, errors. */
 import type { Failure } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
-import type { Endpoint } from '../raft/voters.ts';
+import type { Endpoint } from '../raft/membership/voters.ts';
 import type { LeaderAddress } from './descriptions.ts';
 import {
   epoch,

@@ -5,7 +5,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
-import { COMPLETION_SCRIPTS, type Shell } from '../../src/cli/completion-scripts.ts';
+import { COMPLETION_SCRIPTS, type Shell } from '../../src/cli/completion/completion-scripts.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { FakeAdmin, TOPIC_ID } from './fake-admin.ts';
 import { run } from './run-in-process.ts';

@@ -1,6 +1,6 @@
 /** A cluster that has a little of everything, for the transcripts of commands. */
 import { QuorateError } from '../../src/base/error.ts';
-import type { Acl } from '../../src/metadata/security-records.ts';
+import type { Acl } from '../../src/metadata/security/security-records.ts';
 import type { ConfigDescription, ConfigSource, Replies } from '../../src/schema/commands/commands.ts';
 import { brokerDescription } from '../fixtures/descriptions.ts';
 import { FakeAdmin, TOPIC, TOPIC_ID } from './fake-admin.ts';

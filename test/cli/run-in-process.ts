@@ -1,8 +1,8 @@
 /** Runs a CLI command in this process, and a cluster that is made up. */
 import type { DestinationStream } from 'pino';
 import { SeededRandom } from '../../src/base/random.ts';
-import type { Admin, OpenAdminOptions } from '../../src/cli/admin.ts';
 import type { CliIo, RunningController } from '../../src/cli/cli-io.ts';
+import type { Admin, OpenAdminOptions } from '../../src/cli/connection/admin.ts';
 import { runCli } from '../../src/cli/run-cli.ts';
 import type { ServingQuestion } from '../../src/client/is-serving.ts';
 import type { NodeConfig } from '../../src/config/config.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientTls, shownToControllers } from '../../src/cli/tls-options.ts';
+import { clientTls, shownToControllers } from '../../src/cli/connection/tls-options.ts';
 
 test('tls options: a key in place of its file: refused without showing it', () => {
   const tlsKey = '-----BEGIN PRIVATE KEY-----\nhunter2';

@@ -1,5 +1,5 @@
-import type { KafkaBroker } from '../../src/config/kafka-broker.ts';
-import { readProperties } from '../../src/config/properties-text.ts';
+import type { KafkaBroker } from '../../src/config/kafka/kafka-broker.ts';
+import { readProperties } from '../../src/config/kafka/properties-text.ts';
 
 /** The values in the file of a broker, as Java reads it. */
 export function brokerValues(broker: KafkaBroker | null): Readonly<Record<string, string>> {

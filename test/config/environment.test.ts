@@ -1,8 +1,8 @@
 /** Settings by variables of the environment: over a file's, and without any file. */
 import { expect, test } from 'vitest';
 import { messageOf } from '../../src/base/error.ts';
-import { KNOWN_VARIABLES, meaningOf, NODE_ID, variableName } from '../../src/config/environment-names.ts';
-import { kafkaVariables } from '../../src/config/kafka-variables.ts';
+import { KNOWN_VARIABLES, meaningOf, NODE_ID, variableName } from '../../src/config/environment/environment-names.ts';
+import { kafkaVariables } from '../../src/config/kafka/kafka-variables.ts';
 import { configOfEnvironment, type LoadedConfig, parseConfig } from '../../src/config/load-config.ts';
 import { nodeConfig, ownIdOf } from '../../src/config/node-config.ts';
 import { settingKinds } from '../../src/config/schema.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closestName } from '../../src/base/closest-name.ts';
 import { addressText, isWildcardHost, parseAddress, parseAddressList } from '../../src/config/address.ts';
-import { readProperties } from '../../src/config/properties-text.ts';
+import { readProperties } from '../../src/config/kafka/properties-text.ts';
 import { readSize } from '../../src/config/settings.ts';
 
 describe('addresses', () => {

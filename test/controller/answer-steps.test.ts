@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { type Answer, joinedAnswer } from '../../src/controller/answer-steps.ts';
-import { Controller } from '../../src/controller/controller.ts';
+import { ControllerCore } from '../../src/controller/controller.ts';
 import { resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Command, ReadCommand } from '../../src/schema/commands/commands.ts';
 import { createTopics, startBroker, topic, worldOf } from './requests.ts';
@@ -87,7 +87,7 @@ test('answers in steps: while the state changes: the same as in one piece before
     fc.property(question, fc.integer({ min: 1, max: 5_000 }), (command, maxScanRowsPerStep) => {
       const world = cluster();
       const options = resolveControllerOptions({ ...world.options, maxScanRowsPerStep });
-      const controller = new Controller(world.state, options, new SeededRandom(1));
+      const controller = new ControllerCore(world.state, options, new SeededRandom(1));
       const whole = world.controller.read(command, world.now);
       const frozen = world.state.freeze();
       const parts: Answer[] = [];

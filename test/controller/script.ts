@@ -28,7 +28,7 @@
  */
 
 import type { Uuid } from '../../src/base/uuid.ts';
-import { DIRECTORY_UNASSIGNED } from '../../src/metadata/directory-table.ts';
+import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import type {
   Acl,
@@ -36,7 +36,7 @@ import type {
   AclResourceType,
   QuotaEntity,
   QuotaEntityType,
-} from '../../src/metadata/security-records.ts';
+} from '../../src/metadata/security/security-records.ts';
 import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import type {
   AclFilter,

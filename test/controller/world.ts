@@ -1,8 +1,8 @@
 /** A controller with its state, a clock and a log that is only counted: what a driver does, without one. */
 import { SeededRandom } from '../../src/base/random.ts';
+import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
 import type { OtherController } from '../../src/controller/context.ts';
-import { Controller } from '../../src/controller/controller.ts';
-import { CrashDetector } from '../../src/controller/crash-detector.ts';
+import { ControllerCore } from '../../src/controller/controller.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Now, Outcome, TickOutcome } from '../../src/controller/outcome.ts';
 import { HistoryWatch } from '../../src/metadata/history-watch.ts';
@@ -24,7 +24,7 @@ export interface Done {
 export class World {
   readonly state = new MetadataState({ undo: true, chunkBits: 4 });
   readonly options: ControllerOptions;
-  readonly controller: Controller;
+  readonly controller: ControllerCore;
   readonly crashes: CrashDetector;
   readonly watch = new HistoryWatch();
   nowMs = 0;
@@ -38,7 +38,7 @@ export class World {
     this.options = resolveControllerOptions({ clusterId: CLUSTER_ID, noOpIntervalMs: 0, ...options });
     this.#random = new SeededRandom(seed, 'controller');
     this.crashes = new CrashDetector(this.options);
-    this.controller = new Controller(
+    this.controller = new ControllerCore(
       this.state,
       this.options,
       this.#random,

@@ -8,7 +8,7 @@ import { LOG_DIRECTORY } from '../../src/engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../src/engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../src/engine/storage/quorum-state-file.ts';
 import { describeState, type StateDescription } from '../../src/metadata/describe-state.ts';
-import type { Voter } from '../../src/raft/voters.ts';
+import type { Voter } from '../../src/raft/membership/voters.ts';
 import { OPTIONS } from '../engine/driver/single-node.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
 

@@ -1,11 +1,12 @@
 /** The metadata state a second time, as plain objects with the rules written down as simply as they can be. */
-import type { StoredAcl } from '../../src/metadata/acls.ts';
+
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
 import type { StateDescription } from '../../src/metadata/describe-state.ts';
-import { DIRECTORY_UNASSIGNED } from '../../src/metadata/directory-table.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
+import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
-import type { DelegationToken, ScramCredential } from '../../src/metadata/security-records.ts';
+import type { StoredAcl } from '../../src/metadata/security/acls.ts';
+import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
 import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 
 export interface NaiveTopic {

@@ -1,8 +1,8 @@
 /** Random records that fit the state they meet: what a controller could have written, without its reasons. */
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
-import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../src/metadata/directory-table.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
+import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import {
   type MetadataRecord,
   offsetSpan,

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../src/base/ids.ts';
 import { EpochHistory } from '../../src/raft/epoch-history.ts';
-import { majorityEnd, nextHighWatermark } from '../../src/raft/high-watermark.ts';
 import { majorityOf } from '../../src/raft/majority.ts';
-import { UncommittedTail } from '../../src/raft/uncommitted-tail.ts';
+import { majorityEnd, nextHighWatermark } from '../../src/raft/replication/high-watermark.ts';
+import { UncommittedTail } from '../../src/raft/replication/uncommitted-tail.ts';
 
 const ENDS = fc.array(fc.nat(20).map(offset), { minLength: 1, maxLength: 9 });
 

@@ -7,12 +7,12 @@ import { type Epoch, type NodeId, type Offset, offset } from '../../src/base/ids
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
 import type { BatchToAppend, CorrelationId, QuorumState, RaftEffect, ReplyTo } from '../../src/raft/events.ts';
+import type { VoterChange, VoterChangeResult } from '../../src/raft/membership/voter-changes.ts';
+import { type Endpoint, sameEndpoints, type VoterSet } from '../../src/raft/membership/voters.ts';
 import type { FetchContent, RaftRequest, RaftResponse, StoredBatch } from '../../src/raft/messages.ts';
 import { type BootstrapPeer, type RaftOptionsInput, resolveRaftOptions } from '../../src/raft/options.ts';
 import { type PlacedControlRecord, Raft } from '../../src/raft/raft.ts';
 import type { ControlRecord } from '../../src/raft/records.ts';
-import type { VoterChange, VoterChangeResult } from '../../src/raft/voter-changes.ts';
-import { type Endpoint, sameEndpoints, type VoterSet } from '../../src/raft/voters.ts';
 
 export interface LogBatch {
   readonly baseOffset: Offset;

@@ -1,8 +1,8 @@
 import { randomUuid, ZERO_UUID } from '../../src/base/uuid.ts';
 import type { RaftEffect } from '../../src/raft/events.ts';
+import { sameEndpoints, type Voter, type VoterSet } from '../../src/raft/membership/voters.ts';
 import type { RaftRequest, RaftResponse } from '../../src/raft/messages.ts';
 import { because } from '../../src/raft/role-change-reason.ts';
-import { sameEndpoints, type Voter, type VoterSet } from '../../src/raft/voters.ts';
 import { Cluster, endpointsOf, type Message, type TestNode } from './cluster.ts';
 
 export class Script {

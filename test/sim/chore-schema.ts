@@ -3,7 +3,7 @@
  * Each is tried once, and oracles check its effect.
  */
 import { z } from 'zod';
-import { ACL_OPERATIONS, QUOTA_ENTITY_TYPES, SCRAM_MECHANISMS } from '../../src/metadata/security-records.ts';
+import { ACL_OPERATIONS, QUOTA_ENTITY_TYPES, SCRAM_MECHANISMS } from '../../src/metadata/security/security-records.ts';
 import { node, place, timed, whole } from './schema-parts.ts';
 
 function namesOf<T extends object>(values: T): (keyof T & string)[] {

@@ -10,7 +10,7 @@ import { baseSnapshotId } from '../../src/engine/storage/base-snapshot.ts';
 import { foldDirectory } from '../../src/engine/storage/folded-directory.ts';
 import { formatDirectory } from '../../src/engine/storage/format.ts';
 import { META_PROPERTIES } from '../../src/engine/storage/layout.ts';
-import type { Voter } from '../../src/raft/voters.ts';
+import type { Voter } from '../../src/raft/membership/voters.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
 import { SimDiskPort } from './world/disk.ts';
 import { SimProcess } from './world/process.ts';

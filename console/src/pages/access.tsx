@@ -1,6 +1,6 @@
 /** Users with passwords, and ACLs. */
 import type { JSX } from 'preact';
-import type { Acl } from '../../../src/metadata/security-records.ts';
+import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { UserRow } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
 import { Choices } from '../look/filters.tsx';

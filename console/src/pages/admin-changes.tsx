@@ -1,6 +1,6 @@
 /** Dialogs for changes of partitions' brokers, settings, feature levels, users and ACLs. */
 import type { JSX } from 'preact';
-import type { Acl } from '../../../src/metadata/security-records.ts';
+import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { FeatureList, Setting } from '../../../src/server/console/api.ts';
 import { Change, Field, type Fields, Options, type Wish } from './changes.tsx';
 

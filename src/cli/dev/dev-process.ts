@@ -2,15 +2,15 @@
 
 import { connect } from 'node:net';
 import type { LabProcess } from '../../server/console/api.ts';
+import { SupervisedProcess, type SupervisedProcessOptions } from '../child-process.ts';
 import { usageError } from '../errors.ts';
 import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
-import { DevChild, type DevChildOptions } from './dev-child.ts';
 
 export const STOP_PATIENCE_MS = 15_000;
 /** How often the port of a process that has ended is checked. */
 const PROBE_INTERVAL_MS = 500;
 
-interface DevProcessOptions extends Omit<DevChildOptions, 'onEnd'> {
+interface DevProcessOptions extends Omit<SupervisedProcessOptions, 'onEnd'> {
   /** Such as `controller-1` or `broker-101`. */
   readonly name: string;
   readonly kind: 'controller' | 'broker';
@@ -24,7 +24,7 @@ interface DevProcessOptions extends Omit<DevChildOptions, 'onEnd'> {
 export class DevProcess {
   readonly name: string;
   readonly #options: DevProcessOptions;
-  #child: DevChild;
+  #child: SupervisedProcess;
   /** How the process ended, as text; null: it is running. */
   #ended: string | null = null;
   #isPaused = false;
@@ -98,14 +98,14 @@ export class DevProcess {
     socket.once('connect', () => note(true)).on('error', () => note(false));
   }
 
-  #running(): DevChild {
+  #running(): SupervisedProcess {
     if (this.#isExternal) throw usageError(`${this.name} was started outside the lab: stop it there`);
     if (this.#ended !== null) throw usageError(`${this.name} does not run: start it first`);
     return this.#child;
   }
 
-  #spawn(): DevChild {
-    return new DevChild({
+  #spawn(): SupervisedProcess {
+    return new SupervisedProcess({
       ...this.#options,
       onEnd: (how) => {
         this.#ended = how;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
+import { configFlag } from '../../config/environment/environment-source.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';

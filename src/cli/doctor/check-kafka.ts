@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
-import type { Environment } from '../../config/placeholders.ts';
+import type { Environment } from '../../config/environment/placeholders.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { caught } from '../errors.ts';

@@ -19,10 +19,10 @@ import {
   OVERRIDE,
   withFile,
 } from '../configured-node.ts';
+import { shownToControllers } from '../connection/tls-options.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { NODE } from '../options.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
-import { shownToControllers } from '../tls-options.ts';
 import { clusterIdIn } from './check-directories.ts';
 import { checkNode } from './check-node.ts';
 import { lookAtDirectory } from './doctor-directory.ts';

@@ -4,7 +4,7 @@ import { messageOf } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import type { Admin } from '../admin.ts';
+import type { Admin } from '../connection/admin.ts';
 import { connectError } from '../server/broker-listeners.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 

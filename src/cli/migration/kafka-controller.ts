@@ -21,7 +21,7 @@ import { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
 import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
 import { stateError } from '../errors.ts';

@@ -5,7 +5,7 @@ import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { type DecodedKafkaBatch, readBatches } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { caught } from '../errors.ts';
 
 /** Folder in the log directory of a node with a controller, in which the broker keeps its copy of the metadata. */

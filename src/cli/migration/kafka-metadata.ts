@@ -14,7 +14,7 @@ import type { SingleRecord } from '../../metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { stateError } from '../errors.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { BROKER_COPY_FOLDER, batchesOf, logBatches, votersOf } from './kafka-log.ts';

@@ -7,8 +7,8 @@ import { type HealthFindings, type HealthReport, judgeHealth } from '../../clien
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { command, group } from '../command.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { GlobalOptions } from '../options.ts';
 

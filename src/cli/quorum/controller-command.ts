@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { surroundingsOf } from '../../config/surroundings.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';

@@ -1,6 +1,6 @@
 /** The replicas that are still assigned to a broker, for the command that unregisters it. */
 import { orWhy } from '../../client/health/survey.ts';
-import type { Admin } from '../admin.ts';
+import type { Admin } from '../connection/admin.ts';
 import { nameOf } from '../topics/described-partitions.ts';
 
 /** Maximum number of partitions that a sentence names. */

@@ -5,10 +5,10 @@ import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliIo } from '../cli-io.ts';
-import { withConnection } from '../cluster-access.ts';
+import { withConnection } from '../connection/cluster-access.ts';
+import { shownToControllers } from '../connection/tls-options.ts';
 import { stateError } from '../errors.ts';
 import type { GlobalOptions } from '../options.ts';
-import { shownToControllers } from '../tls-options.ts';
 
 /** Errors which mean that no controller answers, or that none knows a leader. */
 const SAYS_NOBODY_LEADS: readonly ErrorCode[] = ['UNREACHABLE', 'REQUEST_TIMED_OUT', 'NOT_CONTROLLER'];

@@ -3,14 +3,14 @@
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
 import { lagOf, msSince, SILENT_MS } from '../../client/health/voter-states.ts';
-import type { VoterChange } from '../../raft/voter-changes.ts';
-import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/voters.ts';
+import type { VoterChange } from '../../raft/membership/voter-changes.ts';
+import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
-import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import type { Admin } from '../connection/admin.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 

@@ -5,8 +5,8 @@ import { timeText } from '../../base/time-text.ts';
 import { orWhy, type SurveyedController, surveyControllers } from '../../client/health/survey.ts';
 import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';
 

@@ -2,7 +2,7 @@
 
 import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';

@@ -4,7 +4,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { ServingQuestion } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { surroundingsOf } from '../../config/surroundings.ts';
 import type { CliContext } from '../cli-context.ts';

@@ -1,8 +1,8 @@
 /** `quorate watch`: prints metadata records when they are committed, until Ctrl-C. */
 import { fieldsText, recordData } from '../../schema/bytes/record-text.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { type OptionsOf, runs } from '../command.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { option } from '../options.ts';
 
 const WATCH = [option('--from-beginning', 'print the records of the current state first')] as const;

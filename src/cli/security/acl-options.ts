@@ -8,7 +8,7 @@ import {
   type AclPatternType,
   type AclResourceType,
   CLUSTER_RESOURCE,
-} from '../../metadata/security-records.ts';
+} from '../../metadata/security/security-records.ts';
 import type { AclFilter } from '../../schema/commands/commands.ts';
 import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
+import { configFlag } from '../../config/environment/environment-source.ts';
 import { kafkaListenerName } from '../../config/listeners.ts';
 import type { CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';

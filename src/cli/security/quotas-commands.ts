@@ -1,12 +1,12 @@
 /** `quorate quotas …`: shows and changes client quotas, with the flags and text of Kafka's configs tool. */
 
 import { throwFailure } from '../../base/error.ts';
-import type { QuotaEntity, QuotaEntityType } from '../../metadata/security-records.ts';
+import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
 import type { QuotaFilter } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { execute } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import { ask, CONSISTENCY } from '../consistency.ts';
+import { execute } from '../connection/cluster-access.ts';
+import { ask, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { readSettings } from '../topics/setting-list.ts';

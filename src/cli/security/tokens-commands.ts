@@ -1,13 +1,13 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
 import { errorOf, type Failure, succeeded } from '../../base/error.ts';
-import type { DelegationToken } from '../../metadata/security-records.ts';
+import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
-import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { ask, CONSISTENCY } from '../consistency.ts';
+import { execute, withAdmin } from '../connection/cluster-access.ts';
+import { ask, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { argument, DRY_RUN, gather, option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';

@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { QuorateError, throwFailure } from '../../base/error.ts';
-import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security-records.ts';
-import { newCredential } from '../../net/tls/scram-keys.ts';
-import type { Admin } from '../admin.ts';
+import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
+import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { CliContext } from '../cli-context.ts';
-import { execute, withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { ask, CONSISTENCY, type ReadOptions } from '../consistency.ts';
+import type { Admin } from '../connection/admin.ts';
+import { execute, withAdmin } from '../connection/cluster-access.ts';
+import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { argument, option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';

@@ -1,7 +1,7 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';
-import { ENVIRONMENT } from '../../config/environment-source.ts';
+import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type OptionsOf, runs } from '../command.ts';

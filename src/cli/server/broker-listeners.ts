@@ -4,7 +4,7 @@
  */
 import { connect } from 'node:net';
 import { type Address, isWildcardHost } from '../../config/address.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { identityOfProcess, isAlive } from '../../engine/storage/directory-lock.ts';
 import { hasCode } from '../../engine/storage/node-disk.ts';
 import { stateError } from '../errors.ts';

@@ -5,9 +5,9 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { Logger } from '../../server/node/logger.ts';
-import { DevChild } from '../dev/dev-child.ts';
+import { SupervisedProcess } from '../child-process.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
 import { BrokerLife, MAX_FAILED_STARTS, type Registration } from './broker-life.ts';
@@ -44,7 +44,7 @@ export class BrokerSupervisor {
   readonly #options: SupervisorOptions;
   readonly #life: BrokerLife;
   readonly #checks: NodeJS.Timeout;
-  #child: DevChild | null = null;
+  #child: SupervisedProcess | null = null;
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
   #isStopping = false;
@@ -98,7 +98,7 @@ export class BrokerSupervisor {
       this.#ended(`could not be started: ${messageOf(thrown)}`, '');
       return;
     }
-    this.#child = new DevChild({
+    this.#child = new SupervisedProcess({
       args: [...FOLLOWING_PARENT, ...args],
       foreign: true,
       logFile: null,

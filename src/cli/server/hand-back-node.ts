@@ -14,7 +14,7 @@ import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { stateError } from '../errors.ts';
 import { firstKafkaEpochOf, writeKafkaBallot, writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { ENVIRONMENT } from '../../config/environment-source.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';

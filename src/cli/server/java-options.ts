@@ -1,7 +1,7 @@
 /** Converts the variables of Kafka's start scripts and container images to options for Java. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Environment } from '../../config/placeholders.ts';
+import type { Environment } from '../../config/environment/placeholders.ts';
 
 /** The defaults of Kafka's scripts. */
 const HEAP = '-Xmx1G -Xms1G';

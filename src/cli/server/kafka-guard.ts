@@ -11,9 +11,9 @@
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { ENVIRONMENT } from '../../config/environment-source.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
-import { propertyLine } from '../../config/properties-text.ts';
+import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { propertyLine } from '../../config/kafka/properties-text.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { kafkaMetaProperties, loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';

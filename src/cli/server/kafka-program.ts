@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
-import type { Environment } from '../../config/placeholders.ts';
+import type { Environment } from '../../config/environment/placeholders.ts';
 import type { CliIo } from '../cli-io.ts';
 import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from '../storage/kafka-release.ts';
 import { jmxOptions, log4jLevelOptions, runtimeOptions, simpleLoggerOptions, words } from './java-options.ts';

@@ -1,7 +1,7 @@
 /** Tells the operator of an adopted node where the metrics of its controller are now. */
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { HTTP_KEY } from '../../config/kafka-keys.ts';
+import { HTTP_KEY } from '../../config/kafka/kafka-keys.ts';
 
 export function movedMetricsLines({ http }: Pick<NodeConfig, 'http'>, hasBroker: boolean): readonly string[] {
   const moved = 'The metrics of kafka.controller, such as ActiveControllerCount and OfflinePartitionsCount, leave JMX';

@@ -1,6 +1,6 @@
 /** The steps before a node starts: all checks, and then the format of its empty directories if that is requested. */
 import type { NodeConfig } from '../../config/config.ts';
-import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/image-variables.ts';
+import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/kafka/image-variables.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { ConfiguredNode } from '../configured-node.ts';

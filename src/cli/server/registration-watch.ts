@@ -1,7 +1,7 @@
 /** Asks the controllers again and again about a broker that has no controller on its node. */
 import { messageOf } from '../../base/error.ts';
 import type { Logger } from '../../server/node/logger.ts';
-import type { Admin } from '../admin.ts';
+import type { Admin } from '../connection/admin.ts';
 import type { Registration } from './broker-life.ts';
 
 const INTERVAL_MS = 1_000;

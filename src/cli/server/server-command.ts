@@ -4,7 +4,7 @@ import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
+import { configFlag } from '../../config/environment/environment-source.ts';
 import { serveBrokerProbes } from '../../server/node/broker-probes.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { CliContext } from '../cli-context.ts';

@@ -8,11 +8,11 @@ import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import { withoutSecrets } from '../../metadata/record-secrets.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
-import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security-records.ts';
+import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
+import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { Topic } from '../../metadata/topics.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
 import {
   directoryOf,

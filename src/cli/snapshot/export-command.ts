@@ -7,7 +7,7 @@ import { baseSnapshotId, stateAfterRestore } from '../../engine/storage/base-sna
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
-import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
+import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';

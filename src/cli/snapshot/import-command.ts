@@ -3,7 +3,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
 import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
-import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
+import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { parseUuid, type Uuid } from '../../base/uuid.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { CliIo } from '../cli-io.ts';
 import { caught, stateError } from '../errors.ts';

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import type { Voter } from '../../raft/voters.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import { stateError } from '../errors.ts';
 import { copiesTable, formerVoters, readBrokerCopies } from './broker-copies.ts';
 import { positionText, type RestoredMetadata } from './local-broker.ts';

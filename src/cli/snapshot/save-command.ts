@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { timeText } from '../../base/time-text.ts';
-import { missingSecrets, secretText } from '../../metadata/record-secrets.ts';
+import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { checkNewFile, writeNewLargeFile } from '../new-file.ts';
 import { argument, type GlobalOptions } from '../options.ts';
 import { contentText } from '../storage/state-text.ts';

@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { isReservedDirectoryId, type Uuid } from '../../base/uuid.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { META_PROPERTIES } from '../../engine/storage/layout.ts';

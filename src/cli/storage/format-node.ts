@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { configFlag } from '../../config/environment-source.ts';
+import { configFlag } from '../../config/environment/environment-source.ts';
 import { type FormatRequest, formatDirectory } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';

@@ -11,7 +11,7 @@ import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
 import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
-import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
+import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';

@@ -4,7 +4,7 @@
  * next start.
  */
 import { type Uuid, uuidProblem } from '../../base/uuid.ts';
-import { readProperties } from '../../config/properties-text.ts';
+import { readProperties } from '../../config/kafka/properties-text.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { refuseUnfinished } from '../../engine/storage/unfinished-directory.ts';

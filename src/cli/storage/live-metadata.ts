@@ -8,8 +8,8 @@ import type { FollowedRecord } from '../../client/follow-records.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
 import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
 import type { Question } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
 import type { CliIo } from '../cli-io.ts';
+import type { Admin } from '../connection/admin.ts';
 import type { ShownMetadata, ShownVoter } from '../shell/metadata-tree.ts';
 import type { MetadataSource } from './metadata-source.ts';
 

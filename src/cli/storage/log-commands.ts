@@ -22,7 +22,7 @@ import {
   walkLog,
   walkSegmentFile,
   walkSnapshot,
-} from '../../engine/storage/log-inspection.ts';
+} from '../../engine/storage/log/log-inspection.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../engine/storage/verify-directory.ts';

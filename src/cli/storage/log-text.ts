@@ -2,7 +2,7 @@
 
 import type { Offset } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
-import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log-inspection.ts';
+import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log/log-inspection.ts';
 import type { BatchesFound, FileFound, Verification } from '../../engine/storage/verify-directory.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';

@@ -1,10 +1,10 @@
 /** `quorate metadata shell`: browses metadata as directories and files. */
 import { QuorateError } from '../../base/error.ts';
-import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { command, type OptionsOf } from '../command.ts';
-import { CONSISTENCY, questionOf } from '../consistency.ts';
+import type { Admin } from '../connection/admin.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
+import { CONSISTENCY, questionOf } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES, exitCodeOf } from '../exit-codes.ts';
 import { argument, gather, option } from '../options.ts';

@@ -4,7 +4,7 @@ import { type FoldedDirectory, foldDirectory } from '../../engine/storage/folded
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { readAnySnapshot } from '../../engine/storage/saved-snapshot.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import { usageError } from '../errors.ts';
 import { readKafkaMetadata, readKafkaSnapshot } from '../migration/kafka-metadata.ts';
 import type { ShownMetadata } from '../shell/metadata-tree.ts';

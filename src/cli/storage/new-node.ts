@@ -1,7 +1,7 @@
 /** Decides with which feature levels and users a new node starts, if its options do not say it all. */
 import type { Random } from '../../base/random.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import type { KafkaBroker } from '../../config/kafka-broker.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { findMetadataVersion, metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION, NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
 import type { RecordOf } from '../../metadata/records.ts';

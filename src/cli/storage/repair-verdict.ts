@@ -8,7 +8,7 @@
 
 import type { MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { majorityOf } from '../../raft/majority.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 
 /** Whether the directory belongs to a voter of the quorum. */

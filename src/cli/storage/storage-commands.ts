@@ -1,7 +1,7 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
 
 import { randomUuid } from '../../base/uuid.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';

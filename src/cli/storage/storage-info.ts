@@ -2,7 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka-broker.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { CliContext } from '../cli-context.ts';
 import { caught } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Failure, QuorateError } from '../../base/error.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
+import type { Admin } from '../connection/admin.ts';
 import { textTable } from '../text-table.ts';
 
 export interface TopicPartition {

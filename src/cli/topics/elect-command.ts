@@ -2,7 +2,7 @@
 
 import { succeeded } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
-import { electionLoss } from '../../metadata/log-end.ts';
+import { electionLoss } from '../../metadata/partitions/log-end.ts';
 import type {
   ElectedPartition,
   ElectionForecast,
@@ -10,12 +10,12 @@ import type {
   ElectLeadersReply,
   PartitionExplanation,
 } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
-import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import type { Admin } from '../connection/admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';

@@ -1,13 +1,13 @@
 /** `quorate brokers explain` and `quorate partitions explain`: print the controller's explanation of a state. */
 import { failure, succeeded } from '../../base/error.ts';
-import { logEndText } from '../../metadata/log-end.ts';
+import { logEndText } from '../../metadata/partitions/log-end.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { ReplicaExplanation } from '../../schema/commands/explanations.ts';
-import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
-import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
-import { ask, askOn, CONSISTENCY, type ReadOptions } from '../consistency.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
+import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { argument, idNumber, option } from '../options.ts';
 import { textTable } from '../text-table.ts';

@@ -2,12 +2,12 @@
 import { QuorateError } from '../../base/error.ts';
 import { thisMachine } from '../../config/surroundings.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
-import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/log-end.ts';
+import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/partitions/log-end.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
-import type { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
+import type { Admin } from '../connection/admin.ts';
+import type { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { nameOf } from './described-partitions.ts';
 
 type Options = OptionsOf<[typeof BROKER_COMMAND_CONFIG]>;
@@ -31,7 +31,7 @@ export async function withLogEnds(
     one.replicas.some(({ brokerId, isAvailable, logEnd }) => isAvailable && !logEnd && brokerId === (id ?? brokerId));
   if (file === undefined || !explained.some((one) => lacks(one))) return explained;
   const [{ readKafkaClient }, { loginWith }, { requestLogEnds }] = await Promise.all([
-    import('../../config/kafka-client.ts'),
+    import('../../config/kafka/kafka-client.ts'),
     import('../../server/brokers/choose-login.ts'),
     import('../../server/brokers/request-log-ends.ts'),
   ]);

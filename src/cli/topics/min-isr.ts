@@ -2,10 +2,10 @@
 import { succeeded } from '../../base/error.ts';
 import type { ConfigDescription, TopicDescription } from '../../schema/commands/commands.ts';
 import { isDynamic } from '../../server/brokers/effective-configs.ts';
-import type { Admin } from '../admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../broker-queries.ts';
 import type { CliIo } from '../cli-io.ts';
-import { questionOf } from '../consistency.ts';
+import type { Admin } from '../connection/admin.ts';
+import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../connection/broker-queries.ts';
+import { questionOf } from '../connection/consistency.ts';
 
 const NAME = 'min.insync.replicas';
 

@@ -7,11 +7,11 @@ import {
   cancelLosesRecords,
   cancelProblem,
   moveProblem,
-} from '../../metadata/reassignment-checks.ts';
+} from '../../metadata/partitions/reassignment-checks.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
-import type { BrokerQueryOptions } from '../broker-queries.ts';
 import type { CliIo } from '../cli-io.ts';
+import type { Admin } from '../connection/admin.ts';
+import type { BrokerQueryOptions } from '../connection/broker-queries.ts';
 import { describedPartitions, type NamedPartition, nameOf, type TopicPartition } from './described-partitions.ts';
 import { findMinIsr } from './min-isr.ts';
 

@@ -3,12 +3,12 @@
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
 import { hasRoomForReplicas } from '../../metadata/brokers.ts';
-import type { Admin } from '../admin.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import type { Admin } from '../connection/admin.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { writeNewFile } from '../new-file.ts';

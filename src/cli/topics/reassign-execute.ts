@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
-import type { Admin } from '../admin.ts';
-import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { withAdmin } from '../cluster-access.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
+import type { Admin } from '../connection/admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { writeNewFile } from '../new-file.ts';
 import { option } from '../options.ts';
 import {

@@ -1,7 +1,7 @@
 /** Reads settings from the command line: `--add-config k=v,k=[v1,v2]`, or a .properties file. */
 import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/error.ts';
-import { readProperties } from '../../config/properties-text.ts';
+import { readProperties } from '../../config/kafka/properties-text.ts';
 import { usageError } from '../errors.ts';
 import { plainNumber } from '../meant-words.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the topics that `--topic` selects: a name or a regular expression, as in Kafka's tools. */
 import { QuorateError } from '../../base/error.ts';
-import type { Admin } from '../admin.ts';
-import { questionOf, type ReadOptions } from '../consistency.ts';
+import type { Admin } from '../connection/admin.ts';
+import { questionOf, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;

@@ -3,14 +3,14 @@
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
-import { BROKER_COMMAND_CONFIG } from '../broker-queries.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { withAdmin } from '../cluster-access.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { ask, askOn, CONSISTENCY } from '../consistency.ts';
+import type { Admin } from '../connection/admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
+import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
 import { findMinIsr } from './min-isr.ts';

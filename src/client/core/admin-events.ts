@@ -1,7 +1,7 @@
 /** The events and effects of {@link AdminCore}. The shell carries effects out in their order. */
 import type { Failure } from '../../base/error.ts';
 import type { NodeId } from '../../base/ids.ts';
-import type { VoterChange } from '../../raft/voter-changes.ts';
+import type { VoterChange } from '../../raft/membership/voter-changes.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type { LeaderAddress, LeadershipTransfer, QuorumDescription } from '../../schema/descriptions.ts';
 import type { LinkEffect, LinkNumber, LostLink } from './controller-link.ts';

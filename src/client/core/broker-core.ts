@@ -13,8 +13,8 @@
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
+import { ReplayError } from '../../metadata/apply/replay-error.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import { ReplayError } from '../../metadata/replay-error.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 import type { BrokerCommand, BrokerEffect, BrokerEvent, StreamNumber } from './broker-events.ts';
 import { BrokerLifecycle } from './broker-lifecycle.ts';

@@ -1,6 +1,6 @@
 /** The state of one partition in the metadata, as plain values. */
 import type { Uuid } from '../../base/uuid.ts';
-import type { PartitionRows } from '../../metadata/partition-rows.ts';
+import type { PartitionRows } from '../../metadata/partitions/partition-rows.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';

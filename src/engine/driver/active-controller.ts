@@ -13,7 +13,7 @@ import type { BoundUse } from '../../base/bound.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
-import type { Controller } from '../../controller/controller.ts';
+import type { ControllerCore } from '../../controller/controller.ts';
 import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
@@ -25,12 +25,12 @@ import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts'
 import { CommandQueue, type WaitingCommand } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import { DecisionLog } from './decision-log.ts';
-import { LongAnswer, shortAnswer } from './long-answer.ts';
-import { LongQuestions } from './long-questions.ts';
+import type { StateHashes } from './hashes/state-hashes.ts';
 import type { Measured } from './options.ts';
 import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
 import type { AnswerParts } from './ports.ts';
-import type { StateHashes } from './state-hashes.ts';
+import { LongAnswer, shortAnswer } from './reads/long-answer.ts';
+import { LongQuestions } from './reads/long-questions.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
 
 interface RunningTransaction {
@@ -64,7 +64,7 @@ const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL
 export class ActiveController {
   readonly #context: DriverContext;
   readonly #state: MetadataState;
-  readonly #controller: Controller;
+  readonly #controller: ControllerCore;
   readonly #hashes: StateHashes;
   readonly #pending: PendingReplies;
   readonly #commands: CommandQueue;
@@ -85,7 +85,7 @@ export class ActiveController {
   #resigned = false;
   #stableOffset: Offset;
 
-  constructor(context: DriverContext, state: MetadataState, controller: Controller, hashes: StateHashes) {
+  constructor(context: DriverContext, state: MetadataState, controller: ControllerCore, hashes: StateHashes) {
     this.#context = context;
     this.#state = state;
     this.#controller = controller;

@@ -2,7 +2,7 @@
 import type { Bound } from '../../base/bound.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
-import type { CrashDetector } from '../../controller/crash-detector.ts';
+import type { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { Raft } from '../../raft/raft.ts';

@@ -4,10 +4,10 @@
  */
 import type { OtherController } from '../../controller/context.ts';
 import { NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
+import { matches } from '../../raft/membership/voters.ts';
 import type { FetchRequest, RaftRequest } from '../../raft/messages.ts';
-import { matches } from '../../raft/voters.ts';
 import type { DriverContext } from './context.ts';
-import type { ComparedMember } from './state-comparison.ts';
+import type { ComparedMember } from './hashes/state-comparison.ts';
 
 /** The version that a release supports which does not say. */
 const UNSAID = 21;

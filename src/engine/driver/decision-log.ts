@@ -3,7 +3,7 @@
  * is committed. Decisions that are undone before that are not logged.
  */
 import type { Offset } from '../../base/ids.ts';
-import type { FencingDecision } from '../../controller/broker-sessions.ts';
+import type { FencingDecision } from '../../controller/brokers/broker-sessions.ts';
 import {
   type BrokerRegistrationChangeRecord,
   type MetadataRecord,

@@ -16,8 +16,8 @@ import { assertNever } from '../../base/assert.ts';
 import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
-import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
-import { CrashDetector } from '../../controller/crash-detector.ts';
+import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
+import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
@@ -25,12 +25,13 @@ import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts
 import type { RaftStatus } from '../../raft/status.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
-import type { Log } from '../storage/log.ts';
+import type { Log } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
 import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import { DiskTrouble } from './disk-trouble.ts';
 import { FollowStreams } from './follow-streams.ts';
+import { StateWatch } from './hashes/state-watch.ts';
 import { HeldCommands } from './held-commands.ts';
 import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
 import { LogEndRequests } from './log-end-requests.ts';
@@ -48,11 +49,10 @@ import type {
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
 import { RaftAnswers } from './raft-answers.ts';
+import { isForFollowers, StateReads } from './reads/state-reads.ts';
 import { recoverNode } from './recover-node.ts';
 import { RoleChangeWatch } from './role-changes.ts';
-import { Snapshots } from './snapshots.ts';
-import { isForFollowers, StateReads } from './state-reads.ts';
-import { StateWatch } from './state-watch.ts';
+import { Snapshots } from './snapshots/snapshots.ts';
 
 /** How long one turn may work before other work gets its turn. */
 const STEP_MS = 3;

@@ -13,12 +13,12 @@ import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import type { ReadResult } from '../storage/log.ts';
+import type { ReadResult } from '../storage/log/log.ts';
 import type { DriverContext } from './context.ts';
 import { FOLLOW_MESSAGE_BYTES } from './options.ts';
 import type { FollowHandle, FollowSink, LocalFollowRequest } from './ports.ts';
-import type { SnapshotFile } from './snapshot-store.ts';
-import type { Snapshots } from './snapshots.ts';
+import type { SnapshotFile } from './snapshots/snapshot-store.ts';
+import type { Snapshots } from './snapshots/snapshots.ts';
 
 interface Stream {
   readonly sink: FollowSink;

@@ -3,9 +3,9 @@ import { type Offset, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftLoad, RaftStatus } from '../../raft/status.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
-import type { Log } from '../storage/log.ts';
+import type { Log } from '../storage/log/log.ts';
 import type { DriverContext } from './context.ts';
-import type { SnapshotFile } from './snapshot-store.ts';
+import type { SnapshotFile } from './snapshots/snapshot-store.ts';
 
 /** For the simulator's checks and tests. */
 export interface DriverInspection {

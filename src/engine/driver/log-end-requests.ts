@@ -1,5 +1,5 @@
 /** Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded. */
-import { LOG_END_TIMEOUT_MS } from '../../controller/log-end-elections.ts';
+import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { DriverContext } from './context.ts';
 

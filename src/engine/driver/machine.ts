@@ -2,16 +2,16 @@
  * The parts of a node that depend on its metadata state: the state itself, the controller, and the active and the standby way
  * to apply records. All of them are recreated when a snapshot from another node replaces the state.
  */
-import { Controller } from '../../controller/controller.ts';
+import { ControllerCore } from '../../controller/controller.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { ActiveController } from './active-controller.ts';
 import type { DriverContext } from './context.ts';
+import type { StateWatch } from './hashes/state-watch.ts';
 import { Standby } from './standby.ts';
-import type { StateWatch } from './state-watch.ts';
 
 export interface Machine {
   readonly state: MetadataState;
-  readonly controller: Controller;
+  readonly controller: ControllerCore;
   readonly standby: Standby;
   readonly active: ActiveController;
 }
@@ -21,7 +21,7 @@ export function buildMachine(context: DriverContext, state: MetadataState, { has
   const { options, controllerOptions, random } = context;
   const isController = (id: number): boolean =>
     id === options.nodeId || levels.others().some((other) => other.id === id);
-  const controller = new Controller(
+  const controller = new ControllerCore(
     state,
     controllerOptions,
     random,

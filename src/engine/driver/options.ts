@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Random } from '../../base/random.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { ControllerOptions, TokenOptions } from '../../controller/options.ts';
-import type { Endpoint } from '../../raft/voters.ts';
+import type { Endpoint } from '../../raft/membership/voters.ts';
 import type { RoleChange } from '../../schema/descriptions.ts';
 import type { Disk } from '../storage/disk.ts';
 import type { ReplicaLogs, Scheduler, Transport } from './ports.ts';

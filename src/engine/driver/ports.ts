@@ -1,11 +1,11 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
-import type { BrokerEvidence } from '../../controller/broker-evidence.ts';
-import type { LogEndRequest, LogEndResult } from '../../controller/log-end-reports.ts';
+import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
+import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
+import type { VoterChange } from '../../raft/membership/voter-changes.ts';
+import type { Endpoint } from '../../raft/membership/voters.ts';
 import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
-import type { VoterChange } from '../../raft/voter-changes.ts';
-import type { Endpoint } from '../../raft/voters.ts';
 import type { Command, Consistency, Reply } from '../../schema/commands/commands.ts';
 import type {
   CommandResult,

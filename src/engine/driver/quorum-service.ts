@@ -9,15 +9,15 @@
  */
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
 import type { NodeId, Offset } from '../../base/ids.ts';
+import type { VoterChange } from '../../raft/membership/voter-changes.ts';
 import type { ReplicaDescription as RaftReplica } from '../../raft/status.ts';
-import type { VoterChange } from '../../raft/voter-changes.ts';
 import type { Consistency } from '../../schema/commands/commands.ts';
 import type { FailureHere, LeaderAddress, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { notController } from './command-queue.ts';
-import { ConfirmedReads } from './confirmed-reads.ts';
 import type { DriverContext } from './context.ts';
+import type { StateWatch } from './hashes/state-watch.ts';
 import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
-import type { StateWatch } from './state-watch.ts';
+import { ConfirmedReads } from './reads/confirmed-reads.ts';
 
 /** A change of the voters that is in the log, but not committed. */
 interface Waiting {

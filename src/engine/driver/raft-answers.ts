@@ -10,7 +10,7 @@ import type {
   SnapshotContent,
 } from '../../raft/messages.ts';
 import type { DriverContext } from './context.ts';
-import type { SnapshotStore } from './snapshot-store.ts';
+import type { SnapshotStore } from './snapshots/snapshot-store.ts';
 
 /**
  * The approximate size limit of one response, whatever the other node accepts: the receiver checks, copies and appends

@@ -3,15 +3,15 @@ import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../controller/options.ts';
-import { NO_POLICIES } from '../../controller/policies.ts';
+import { NO_POLICIES } from '../../controller/topics/policies.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type RaftOptions, resolveRaftOptions } from '../../raft/options.ts';
 import type { RestoredLog } from '../../raft/raft.ts';
 import type { Disk } from '../storage/disk.ts';
 import { readFormatted } from '../storage/format.ts';
 import { snapshotPath } from '../storage/layout.ts';
-import { Log } from '../storage/log.ts';
-import type { LogEvents } from '../storage/log-writer.ts';
+import { Log } from '../storage/log/log.ts';
+import type { LogEvents } from '../storage/log/log-writer.ts';
 import {
   ballotProblem,
   loadQuorumState,
@@ -20,8 +20,8 @@ import {
 } from '../storage/quorum-state-file.ts';
 import { listSnapshots } from '../storage/snapshot-files.ts';
 import { type DriverOptions, type DriverPorts, MIN_DISCONNECT_TIMEOUT_MS } from './options.ts';
-import type { SnapshotFile } from './snapshot-store.ts';
-import { loadState } from './state-loading.ts';
+import type { SnapshotFile } from './snapshots/snapshot-store.ts';
+import { loadState } from './snapshots/state-loading.ts';
 
 /**
  * Limits for what one step decides, applies and encodes, and for one batch of a standby: small enough that even code

@@ -17,7 +17,7 @@ import { TransactionFilter } from '../../metadata/transaction-filter.ts';
 import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { transactionMark } from '../../schema/bytes/transaction-mark.ts';
 import type { DriverContext } from './context.ts';
-import type { StateHashes } from './state-hashes.ts';
+import type { StateHashes } from './hashes/state-hashes.ts';
 
 /** Number of bytes in one read of the log. */
 const READ_BYTES = 1024 * 1024;

@@ -5,13 +5,13 @@
  */
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import { MIN_EPOCH_INCREASE, restoredState } from '../../metadata/restored-partitions.ts';
+import { MIN_EPOCH_INCREASE, restoredState } from '../../metadata/partitions/restored-partitions.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import { encodeSnapshot, type SnapshotHead } from '../../schema/bytes/snapshot.ts';
 import type { Disk } from './disk.ts';
 import { FLUSH_LOG_DIRECTORY, PART_SUFFIX, snapshotPath } from './layout.ts';
-import { type TailRecord, writeTail } from './log-tail.ts';
+import { type TailRecord, writeTail } from './log/log-tail.ts';
 import { writeRestorePoint } from './restore-point.ts';
 
 /** Number of offsets that the lost part of the log may have had. */

@@ -4,15 +4,15 @@ import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.t
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
 import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import { BATCH_HEADER_BYTES, decodeMetadataBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { ChunkedFile } from './chunked-file.ts';
 import type { Disk } from './disk.ts';
 import { readFormatted } from './format.ts';
-import { resolveLogOptions } from './log-options.ts';
+import { resolveLogOptions } from './log/log-options.ts';
+import { type RecoveredLog, type RecoveryReport, recoverLog } from './log/recovery.ts';
 import type { MetaProperties } from './meta-properties.ts';
 import { loadQuorumState } from './quorum-state-file.ts';
-import { type RecoveredLog, type RecoveryReport, recoverLog } from './recovery.ts';
 import { readSnapshot } from './snapshot-files.ts';
 
 const OPTIONS = resolveLogOptions({});

@@ -7,7 +7,7 @@ import { concatenated } from '../../base/bytes.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import { encodeSnapshot, type SnapshotHeadToWrite } from '../../schema/bytes/snapshot.ts';
 import { replaceFileOps } from './atomic-file.ts';
 import { type BaseSnapshot, firstVoters, writeBaseSnapshot } from './base-snapshot.ts';

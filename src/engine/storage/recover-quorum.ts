@@ -8,7 +8,7 @@
  */
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
-import { type Endpoint, SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/voters.ts';
+import { type Endpoint, SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import { replaceFileOps } from './atomic-file.ts';
 import { baseSnapshotId, writeBaseSnapshot } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';

@@ -3,7 +3,7 @@ import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
-import type { VoterSet } from '../../raft/voters.ts';
+import type { VoterSet } from '../../raft/membership/voters.ts';
 import { type BaseSnapshot, baseSnapshotId } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
 import { readSnapshotAt } from './snapshot-files.ts';

@@ -9,7 +9,7 @@ import { assert } from '../../base/assert.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
-import type { PlacedControlRecord } from '../../raft/voter-history.ts';
+import type { PlacedControlRecord } from '../../raft/membership/voter-history.ts';
 import {
   SnapshotDecoder,
   SnapshotEncoder,

@@ -10,7 +10,6 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { QuorumState } from '../../raft/events.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
-import { readCleanMarker } from './batch-scan.ts';
 import type { DiskReader } from './disk.ts';
 import { laterLevel } from './later-release.ts';
 import {
@@ -23,6 +22,7 @@ import {
   snapshotPath,
   TEMPORARY_SUFFIX,
 } from './layout.ts';
+import { readCleanMarker } from './log/batch-scan.ts';
 import {
   type Damage,
   type TornTail,
@@ -30,7 +30,7 @@ import {
   type WalkItem,
   walkLog,
   walkSnapshot,
-} from './log-inspection.ts';
+} from './log/log-inspection.ts';
 import { loadMetaProperties, type MetaProperties } from './meta-properties.ts';
 import { ballotProblem, loadQuorumState } from './quorum-state-file.ts';
 import { listSnapshots } from './snapshot-files.ts';

@@ -6,6 +6,7 @@ import { assert } from '../../base/assert.ts';
 import { concatenated } from '../../base/bytes.ts';
 import { ERROR_NUMBERS, type ErrorCode, errorCodeOf } from '../../base/error.ts';
 import { ZERO_EPOCH } from '../../base/ids.ts';
+import type { ReplicaKey } from '../../raft/membership/voters.ts';
 import type {
   BeginQuorumEpochRequest,
   EndQuorumEpochRequest,
@@ -25,7 +26,6 @@ import type {
   VoteRequest,
   VoteResponse,
 } from '../../raft/messages.ts';
-import type { ReplicaKey } from '../../raft/voters.ts';
 import { splitBatches } from '../../schema/bytes/batch.ts';
 import {
   boxed,

@@ -2,11 +2,11 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { QuorateError } from '../../base/error.ts';
 import type { SaslUser } from '../../base/sasl.ts';
-import type { ScramMechanism } from '../../metadata/security-records.ts';
-import { keysOf, SCRAM_HASHES, salted } from '../tls/scram-keys.ts';
+import type { ScramMechanism } from '../../metadata/security/security-records.ts';
 import { textOf } from './exchange.ts';
 import { plainMessage } from './plain-exchange.ts';
 import { newNonce, xor } from './scram-exchange.ts';
+import { keysOf, SCRAM_HASHES, salted } from './scram-keys.ts';
 
 /** Sends a message and returns the server's response. Rejects if the server refuses the client. */
 export type Ask = (message: Uint8Array) => Promise<Uint8Array>;

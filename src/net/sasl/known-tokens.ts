@@ -2,7 +2,7 @@
  * Logins with a delegation token: its id is the user name, and its secret in base64 is the password. Deriving the keys
  * takes milliseconds, so those of recently used tokens are cached.
  */
-import type { DelegationToken, ScramMechanism } from '../../metadata/security-records.ts';
+import type { DelegationToken, ScramMechanism } from '../../metadata/security/security-records.ts';
 import { BoundedMap } from '../bounded-map.ts';
 import { type ScramSecret, type ScramUser, secretOf } from './scram-exchange.ts';
 

@@ -5,7 +5,7 @@
  * there is no metadata until the controllers have logged in, and nobody may break the quorum by changing that password.
  */
 import type { NamedPassword, SaslMechanism } from '../../base/sasl.ts';
-import type { ScramCredential, ScramMechanism } from '../../metadata/security-records.ts';
+import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { SaslExchange } from './exchange.ts';
 import type { KnownTokens } from './known-tokens.ts';
 import { plainExchange } from './plain-exchange.ts';

@@ -6,9 +6,9 @@
  * 2. Channel binding is not supported, because TLS ends at the port.
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from 'node:crypto';
-import type { ScramMechanism } from '../../metadata/security-records.ts';
-import { keysOf, SCRAM_HASHES, type ScramKeys } from '../tls/scram-keys.ts';
+import type { ScramMechanism } from '../../metadata/security/security-records.ts';
 import { type Identity, type SaslExchange, type SaslStep, textOf } from './exchange.ts';
+import { keysOf, SCRAM_HASHES, type ScramKeys } from './scram-keys.ts';
 
 /** The keys against which a client's proof is checked. */
 export interface ScramSecret extends ScramKeys {

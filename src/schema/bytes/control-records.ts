@@ -3,8 +3,8 @@
  * record of a snapshot file.
  */
 import { type Uuid, ZERO_UUID } from '../../base/uuid.ts';
+import type { Endpoint, ReplicaKey, Voter } from '../../raft/membership/voters.ts';
 import type { ControlRecord } from '../../raft/records.ts';
-import type { Endpoint, ReplicaKey, Voter } from '../../raft/voters.ts';
 import { ByteWriter } from './byte-writer.ts';
 import { int31, many, mapped, nested, optional, port, record, safe, text, uuid } from './record-fields.ts';
 import { RecordsCodec, type RecordTable } from './records-codec.ts';

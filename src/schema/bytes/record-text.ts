@@ -1,6 +1,6 @@
 /** Formats metadata and control records as plain data and as text. */
 import { HIDDEN } from '../../base/secret-settings.ts';
-import { mayHoldSecrets, withoutSecrets } from '../../metadata/record-secrets.ts';
+import { mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';
 
 /** A record's type, and its other fields without secrets. */
 export function recordData(record: { readonly kind: string }): { type: string; data: Record<string, unknown> } {

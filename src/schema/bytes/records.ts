@@ -11,7 +11,7 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   SCRAM_MECHANISMS,
-} from '../../metadata/security-records.ts';
+} from '../../metadata/security/security-records.ts';
 import { readPartitionChanges, readPartitions, writePartitionChanges, writePartitions } from './bulk-records.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';

@@ -5,7 +5,7 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   type Acl,
-} from '../../metadata/security-records.ts';
+} from '../../metadata/security/security-records.ts';
 import { failed, flag, leftOut, list, listOf, oneOf, oneOfOrAny, optional, text } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';

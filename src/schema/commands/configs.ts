@@ -1,7 +1,7 @@
 /** Commands for settings of topics, brokers and other resources, with Kafka's names and semantics. */
 import { assertNever } from '../../base/assert.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
-import type { AclOperation } from '../../metadata/security-records.ts';
+import type { AclOperation } from '../../metadata/security/security-records.ts';
 import {
   failed,
   flag,

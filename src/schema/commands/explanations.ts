@@ -1,5 +1,5 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
-import type { LogEnd } from '../../metadata/log-end.ts';
+import type { LogEnd } from '../../metadata/partitions/log-end.ts';
 import { flag, int32, list, listOf, maybe, optional, outcome, safe, text, word } from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';

@@ -1,6 +1,6 @@
 /** The operations that ACLs must allow for a command, as in Kafka's controllers. */
 import type { Uuid } from '../../base/uuid.ts';
-import { type AclOperation, type AclResourceType, CLUSTER_RESOURCE } from '../../metadata/security-records.ts';
+import { type AclOperation, type AclResourceType, CLUSTER_RESOURCE } from '../../metadata/security/security-records.ts';
 
 /** An operation that a command performs on a resource. */
 export interface Need {

@@ -1,5 +1,5 @@
 /** Commands for client quotas, with Kafka's names and semantics. */
-import type { QuotaEntity, QuotaEntityType } from '../../metadata/security-records.ts';
+import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
 import { double, failed, flag, list, listOf, mapped, oneOf, optional, text, unsent, within } from '../fields.ts';
 import { message } from '../message.ts';
 import { type CommandOf, change, question, type ReplyOf } from './declared.ts';

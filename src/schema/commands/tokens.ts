@@ -1,6 +1,6 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
 import { type Failure, failure } from '../../base/error.ts';
-import type { DelegationToken } from '../../metadata/security-records.ts';
+import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import { bytes, flag, list, optional, optionalList, outcomeWithin, safe, selector, text, unsent } from '../fields.ts';
 import { message } from '../message.ts';
 import type { Shape } from '../shape.ts';

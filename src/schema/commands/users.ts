@@ -1,5 +1,9 @@
 /** Commands for passwords of users, with Kafka's names and semantics. */
-import { SCRAM_MECHANISMS, type ScramCredential, type ScramMechanism } from '../../metadata/security-records.ts';
+import {
+  SCRAM_MECHANISMS,
+  type ScramCredential,
+  type ScramMechanism,
+} from '../../metadata/security/security-records.ts';
 import {
   bytes,
   failed,

@@ -3,8 +3,8 @@
  * members of the cluster: they may do what brokers do, and see everything.
  */
 import type { Role } from '../../base/roles.ts';
-import type { AclIndex } from '../../metadata/acl-index.ts';
-import { isSaidSomewhere, verdictOn } from '../../metadata/authorize.ts';
+import type { AclIndex } from '../../metadata/security/acl-index.ts';
+import { isSaidSomewhere, verdictOn } from '../../metadata/security/authorize.ts';
 import { COMMANDS, type Command, declarationOf } from '../../schema/commands/commands.ts';
 import { type KnownTopics, type Need, onCluster } from '../../schema/commands/needs.ts';
 import type { Principal } from './principals.ts';

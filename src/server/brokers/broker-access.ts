@@ -1,6 +1,6 @@
 /** Everything for which a controller asks Kafka's brokers on its own: log ends, and their replicas after a restore. */
 import type { NodeConfig } from '../../config/config.ts';
-import type { LogEndRequest, LogEndResult } from '../../controller/log-end-reports.ts';
+import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';

@@ -1,8 +1,8 @@
 /** Chooses the listener of a Kafka broker at which to ask it, and the login for that listener. */
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { loadInterBrokerLogin } from '../../config/kafka-broker-login.ts';
-import type { KafkaClient } from '../../config/kafka-client.ts';
+import { loadInterBrokerLogin } from '../../config/kafka/kafka-broker-login.ts';
+import type { KafkaClient } from '../../config/kafka/kafka-client.ts';
 import { ownUser } from '../../config/node-config.ts';
 import { surroundingsOf } from '../../config/surroundings.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';

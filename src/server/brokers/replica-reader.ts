@@ -11,7 +11,7 @@ import {
   ResponseError,
 } from '@platformatic/kafka';
 import { type Uuid, uuidFromBytes, uuidToBytes } from '../../base/uuid.ts';
-import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/log-end-reports.ts';
+import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import type { HostedReplica } from './broker-questions.ts';
 import { epochProbe } from './epoch-probe.ts';

@@ -1,6 +1,6 @@
 /** Requests log ends from one broker, for the controller and for the command line. */
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/log-end-reports.ts';
+import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
 import type { BrokerLogin } from './broker-questions.ts';
 import type { BrokerThread } from './broker-thread.ts';
 

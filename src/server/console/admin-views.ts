@@ -5,7 +5,7 @@
 import { naturalOrder } from '../../base/natural-order.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
-import type { Acl } from '../../metadata/security-records.ts';
+import type { Acl } from '../../metadata/security/security-records.ts';
 import type { ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
 import type { ConfigReport } from '../brokers/config-reader.ts';
 import { effectiveConfigs, isDynamic } from '../brokers/effective-configs.ts';

@@ -1,7 +1,7 @@
 /** Reads a log backwards in whole batches. The log itself can only be read forwards. */
 import { QuorateError } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
-import type { Log } from '../../engine/storage/log.ts';
+import type { Log } from '../../engine/storage/log/log.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 
 const READ_BYTES = 256 * 1024;

@@ -3,9 +3,10 @@
  * each broker, and why a broker is fenced.
  */
 import { QuorateError } from '../../base/error.ts';
+import { counted } from '../../base/sentences.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
-import { counted, REMEDIES, WAS_SHUT_DOWN } from '../../controller/explain-broker.ts';
+import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/brokers/explain-broker.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';

@@ -1,13 +1,13 @@
 /** Parses and checks the changes that the page requests. */
 import { z } from 'zod';
 import { QuorateError } from '../../base/error.ts';
-import { MAX_REPLICAS } from '../../metadata/isr-mask.ts';
+import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
-} from '../../metadata/security-records.ts';
+} from '../../metadata/security/security-records.ts';
 
 const MAX_INT32 = 2_147_483_647;
 const filled = z.string().min(1);

@@ -6,12 +6,12 @@
 import { assertNever } from '../../base/assert.ts';
 import { QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
+import { counted, sentence } from '../../base/sentences.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { counted, sentence } from '../../controller/explain-broker.ts';
+import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/topic-settings.ts';
 import { partitionAt } from '../../controller/lookups.ts';
-import { electsUncleanly, minInsyncReplicas } from '../../controller/topic-settings.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import {
@@ -20,10 +20,10 @@ import {
   cancelLosesRecords,
   cancelProblem,
   moveProblem,
-} from '../../metadata/reassignment-checks.ts';
+} from '../../metadata/partitions/reassignment-checks.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
-import type { Acl, AclResourceType } from '../../metadata/security-records.ts';
-import { newCredential } from '../../net/tls/scram-keys.ts';
+import type { Acl, AclResourceType } from '../../metadata/security/security-records.ts';
+import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type {
   AlterUserScramCredentialsCommand,
   Command,

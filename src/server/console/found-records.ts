@@ -1,7 +1,7 @@
 /** Collects the records that a search through the log finds. It gets batches from the newest to the oldest. */
 
-import { mayHoldSecrets, withoutSecrets } from '../../metadata/record-secrets.ts';
 import { offsetSpan } from '../../metadata/records.ts';
+import { mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type DecodedBatch, decodeBatch } from '../../schema/bytes/batch.ts';
 import type { LogRecord } from './api.ts';
 import { type AnyRecord, holdsText, type NameOf, recordFields, summaryOf, topicsOf } from './record-row.ts';

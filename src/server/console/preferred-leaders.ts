@@ -1,5 +1,5 @@
 /** Finds partitions that the preferred replica does not lead, and those of them for which an election would change that. */
-import { AcceptableReplicas } from '../../controller/acceptable-replicas.ts';
+import { AcceptableReplicas } from '../../controller/partitions/acceptable-replicas.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { partitionOf, type RowExtent } from '../../metadata/topics.ts';
 

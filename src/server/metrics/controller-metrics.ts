@@ -2,7 +2,7 @@
  * The metrics of a controller: name, help text and value. The names are stable, because dashboards and alerts use them.
  * A test compares them with a running controller.
  */
-import type { FencingCause } from '../../controller/broker-sessions.ts';
+import type { FencingCause } from '../../controller/brokers/broker-sessions.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
 import type { Series } from './exposition.ts';

@@ -7,7 +7,7 @@
  *   2  a walk begins only if the metadata has changed since the last one began, and there was a request within the last minute
  */
 import type { Clock } from '../../base/clock.ts';
-import { FailedDirectories } from '../../controller/failed-directories.ts';
+import { FailedDirectories } from '../../controller/brokers/failed-directories.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';

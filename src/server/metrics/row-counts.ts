@@ -4,10 +4,10 @@ import {
   minInsyncReplicas,
   neededInSync,
   type SettingsContext,
-} from '../../controller/topic-settings.ts';
+} from '../../controller/configs/topic-settings.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { maskSize } from '../../metadata/isr-mask.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { BrokerRow } from '../console/api.ts';
 

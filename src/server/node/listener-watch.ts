@@ -5,7 +5,7 @@
 import { connect, isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
 import { type Address, addressText } from '../../config/address.ts';
-import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/broker-evidence.ts';
+import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { NameLookups } from '../../net/channel/name-lookups.ts';
 

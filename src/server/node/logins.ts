@@ -5,7 +5,7 @@ import type { NodeConfig, PortConfig } from '../../config/config.ts';
 import { introduce } from '../../net/sasl/client-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
-import { tokenSigner } from '../../net/tls/token-signer.ts';
+import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import type { Caller, Gate } from '../access/gate.ts';
 import type { LoginOptions } from '../kafka/sasl-session.ts';
 

@@ -8,7 +8,7 @@ import type { BoundUse } from '../../base/bound.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
-import type { SnapshotFile } from '../../engine/driver/snapshot-store.ts';
+import type { SnapshotFile } from '../../engine/driver/snapshots/snapshot-store.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import type { Samples } from '../console/api.ts';

@@ -3,9 +3,9 @@
  * look-ups run on the threads that write the log.
  */
 import { lookup } from 'node:dns/promises';
-import { isHostName } from '../../controller/alter-client-quotas.ts';
+import { isHostName } from '../../controller/security/alter-client-quotas.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
-import { bytesOfAddress } from '../../metadata/host-pattern.ts';
+import { bytesOfAddress } from '../../metadata/security/host-pattern.ts';
 import type { AlterClientQuotasCommand } from '../../schema/commands/commands.ts';
 
 type Resolve = (host: string) => Promise<unknown>;

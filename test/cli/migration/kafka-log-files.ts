@@ -10,8 +10,8 @@ import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addControlRecord } from '../../../src/net/kafka/log/control-records.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
+import type { Voter } from '../../../src/raft/membership/voters.ts';
 import type { ControlRecord } from '../../../src/raft/records.ts';
-import type { Voter } from '../../../src/raft/voters.ts';
 import { simEndpoint } from '../../sim/world/network.ts';
 
 export const LEVEL: SingleRecord = { kind: 'FeatureLevel', name: 'metadata.version', level: 33 };

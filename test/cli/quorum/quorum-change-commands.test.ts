@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { failure, QuorateError } from '../../../src/base/error.ts';
 import { offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import { FakeAdmin, QUORUM, runOn } from '../fake-admin.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 

@@ -1,7 +1,7 @@
 /** `--add-scram` of `storage format`. */
 import { expect, test } from 'vitest';
 import { firstUsers } from '../../../src/cli/security/first-users.ts';
-import { keysOf, salted } from '../../../src/net/tls/scram-keys.ts';
+import { keysOf, salted } from '../../../src/net/sasl/scram-keys.ts';
 
 test('a password, a salted one: the same keys', async () => {
   const salt = Buffer.from('salt of alice');

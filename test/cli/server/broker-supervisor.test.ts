@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { Registration } from '../../../src/cli/server/broker-life.ts';
 import { BrokerSupervisor } from '../../../src/cli/server/broker-supervisor.ts';
-import { loadKafkaBroker } from '../../../src/config/kafka-broker.ts';
+import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { kafkaProgram } from '../../../src/cli/server/kafka-program.ts';
 import { KAFKA_VERSION } from '../../../src/cli/storage/kafka-release.ts';
-import type { Environment } from '../../../src/config/placeholders.ts';
+import type { Environment } from '../../../src/config/environment/placeholders.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { useFakeRelease } from './fake-release.ts';
 

@@ -9,7 +9,7 @@ import { exists, makeFolder, move, remove, writeFile } from '../../../src/cli/se
 import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
 import { guardState, prepareGuardedBroker } from '../../../src/cli/server/kafka-guard.ts';
 import type { NodeLayout } from '../../../src/cli/server/node-layout.ts';
-import type { KafkaBroker } from '../../../src/config/kafka-broker.ts';
+import type { KafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { writeBaseSnapshot } from '../../../src/engine/storage/base-snapshot.ts';
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';

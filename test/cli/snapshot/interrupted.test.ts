@@ -11,7 +11,7 @@ import { formatDirectory, restoreDirectory } from '../../../src/engine/storage/f
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
 import { unfinishedCommand } from '../../../src/engine/storage/unfinished-directory.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../../src/raft/voters.ts';
+import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../../src/raft/membership/voters.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { formattedOnly, META, topic } from '../migration/kafka-files.ts';
 

@@ -11,7 +11,7 @@ import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addControlRecord } from '../../../src/net/kafka/log/control-records.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
-import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/voters.ts';
+import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { FakeAdmin, openSilentAdmin } from '../fake-admin.ts';
 import { topic } from '../migration/kafka-files.ts';

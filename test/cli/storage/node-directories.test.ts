@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { firstUsers } from '../../../src/cli/security/first-users.ts';
 import { brokerDirectoryIds, readBrokerDirectories } from '../../../src/cli/storage/broker-directories.ts';
-import { type KafkaBroker, loadKafkaBroker } from '../../../src/config/kafka-broker.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { repairRefusal } from '../../../src/cli/storage/repair-verdict.ts';
-import type { VoterSet } from '../../../src/raft/voters.ts';
+import type { VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../src/schema/descriptions.ts';
 import { DIRECTORY_IDS, STATE_ALARM } from '../fake-admin.ts';
 

@@ -4,7 +4,7 @@ import type { BoundUse } from '../../../src/base/bound.ts';
 import { type Epoch, offset } from '../../../src/base/ids.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import { RaftAnswers } from '../../../src/engine/driver/raft-answers.ts';
-import { SnapshotStore } from '../../../src/engine/driver/snapshot-store.ts';
+import { SnapshotStore } from '../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
 import type { ReplyTo } from '../../../src/raft/events.ts';
 import type { FetchSnapshotResponse, RaftResponse } from '../../../src/raft/messages.ts';

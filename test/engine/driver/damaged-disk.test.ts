@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import { RaftAnswers } from '../../../src/engine/driver/raft-answers.ts';
-import { SnapshotStore } from '../../../src/engine/driver/snapshot-store.ts';
+import { SnapshotStore } from '../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../../src/engine/storage/layout.ts';
 import type { ReplyTo } from '../../../src/raft/events.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { Driver } from '../../../src/engine/driver/driver.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import { SmallCluster } from './small-cluster.ts';
 
 type Done = (result: object | null) => void;

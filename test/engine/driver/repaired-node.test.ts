@@ -5,8 +5,8 @@ import { randomUuid } from '../../../src/base/uuid.ts';
 import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import { planRepair, repairDirectory } from '../../../src/engine/storage/repair-directory.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
-import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/voters.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
+import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { endpointsOf, SmallCluster } from './small-cluster.ts';
 
 const INTERVAL = 64;

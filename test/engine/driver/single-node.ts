@@ -5,7 +5,7 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { ONE_UUID, randomUuid } from '../../../src/base/uuid.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
-import type { Endpoint } from '../../../src/raft/voters.ts';
+import type { Endpoint } from '../../../src/raft/membership/voters.ts';
 import type { Command, CreateTopicsCommand, Replies } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult, RoleChange } from '../../../src/schema/descriptions.ts';
 import { heartbeatCommand } from '../../fixtures/records.ts';

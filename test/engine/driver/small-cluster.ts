@@ -13,7 +13,7 @@ import {
   encodeRaftResponse,
 } from '../../../src/net/peer/raft-messages.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
-import type { Endpoint } from '../../../src/raft/voters.ts';
+import type { Endpoint } from '../../../src/raft/membership/voters.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult, QuorumDescription } from '../../../src/schema/descriptions.ts';
 import type { Turns } from '../../../src/server/kafka/turns.ts';

@@ -1,7 +1,7 @@
 /** Voters that an operator adds with what no log can hold. */
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import type { VersionRange } from '../../../src/raft/voters.ts';
+import type { VersionRange } from '../../../src/raft/membership/voters.ts';
 import { endpointsOf, SmallCluster } from './small-cluster.ts';
 
 const NEWCOMER = 4;

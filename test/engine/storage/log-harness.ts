@@ -2,9 +2,9 @@
 import type { Epoch, Offset } from '../../../src/base/ids.ts';
 import type { DiskError } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
-import { Log } from '../../../src/engine/storage/log.ts';
-import type { LogOptions } from '../../../src/engine/storage/log-options.ts';
-import type { RecoveryReport } from '../../../src/engine/storage/recovery.ts';
+import { Log } from '../../../src/engine/storage/log/log.ts';
+import type { LogOptions } from '../../../src/engine/storage/log/log-options.ts';
+import type { RecoveryReport } from '../../../src/engine/storage/log/recovery.ts';
 import type { BatchToAppend } from '../../../src/raft/events.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
 import { MemoryDisk } from './memory-disk.ts';

@@ -19,7 +19,7 @@ import { holderOf, lockDirectory } from '../../../src/engine/storage/directory-l
 import type { DiskError, DiskOp } from '../../../src/engine/storage/disk.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
-import { Log } from '../../../src/engine/storage/log.ts';
+import { Log } from '../../../src/engine/storage/log/log.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { until } from '../../e2e/until.ts';
 import { format } from '../../fixtures/stored.ts';

@@ -5,7 +5,7 @@ import type { Epoch, Offset, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import type { DiskReader } from '../../../src/engine/storage/disk.ts';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
-import { walkLog } from '../../../src/engine/storage/log-inspection.ts';
+import { walkLog } from '../../../src/engine/storage/log/log-inspection.ts';
 import { QuorumStateFile } from '../../../src/engine/storage/quorum-state-file.ts';
 import { removeSnapshots, SnapshotWriter } from '../../../src/engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../../src/engine/storage/verify-directory.ts';

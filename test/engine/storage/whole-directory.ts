@@ -9,7 +9,7 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { type FormatRequest, formatDirectory, readFormatted } from '../../../src/engine/storage/format.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.ts';
-import type { LogOptions } from '../../../src/engine/storage/log-options.ts';
+import type { LogOptions } from '../../../src/engine/storage/log/log-options.ts';
 import { loadQuorumState, QuorumStateFile } from '../../../src/engine/storage/quorum-state-file.ts';
 import { readSnapshot, SnapshotWriter } from '../../../src/engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../../src/engine/storage/verify-directory.ts';

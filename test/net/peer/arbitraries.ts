@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { ERROR_NUMBERS, type ErrorCode, type Failure } from '../../../src/base/error.ts';
 import { type Epoch, epoch, type Offset, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
 import { type Uuid, uuidFromBytes } from '../../../src/base/uuid.ts';
+import type { Endpoint, ReplicaKey } from '../../../src/raft/membership/voters.ts';
 import type {
   FetchContent,
   RaftRequest,
@@ -10,7 +11,6 @@ import type {
   SnapshotContent,
   StoredBatch,
 } from '../../../src/raft/messages.ts';
-import type { Endpoint, ReplicaKey } from '../../../src/raft/voters.ts';
 import { sealBatch, splitBatches } from '../../../src/schema/bytes/batch.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
 import type { LeaderAddress } from '../../../src/schema/descriptions.ts';

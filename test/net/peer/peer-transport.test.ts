@@ -12,8 +12,8 @@ import {
   encodeResponseFrame,
   encodeUnknownRequestFrame,
 } from '../../../src/net/peer/raft-messages.ts';
+import type { Endpoint } from '../../../src/raft/membership/voters.ts';
 import type { VoteResponse } from '../../../src/raft/messages.ts';
-import type { Endpoint } from '../../../src/raft/voters.ts';
 import {
   correlation,
   FakeInbox,

@@ -3,13 +3,13 @@ import { pbkdf2Sync } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SaslMechanism } from '../../../src/base/sasl.ts';
-import type { ScramMechanism } from '../../../src/metadata/security-records.ts';
+import type { ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import { introduce } from '../../../src/net/sasl/client-exchange.ts';
 import type { SaslExchange, SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainExchange } from '../../../src/net/sasl/plain-exchange.ts';
 import { ScramExchange, type ScramUser } from '../../../src/net/sasl/scram-exchange.ts';
-import { keysOf, newCredential } from '../../../src/net/tls/scram-keys.ts';
+import { keysOf, newCredential } from '../../../src/net/sasl/scram-keys.ts';
 
 const NONCE = 'rOprNGfwEbeRWgbNEkqO';
 const SERVER_NONCE = '%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0';

@@ -5,8 +5,8 @@ import { DelegationTokenTable } from '../../../src/metadata/entity-tables.ts';
 import type { SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownTokens } from '../../../src/net/sasl/known-tokens.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
-import { salted } from '../../../src/net/tls/scram-keys.ts';
-import { tokenSigner } from '../../../src/net/tls/token-signer.ts';
+import { salted } from '../../../src/net/sasl/scram-keys.ts';
+import { tokenSigner } from '../../../src/net/sasl/token-signer.ts';
 
 const ID = 'tbxQsAZZS_mF1CNrPQw4cA';
 const sign = tokenSigner('of all brokers and controllers') as (tokenId: string) => Uint8Array;

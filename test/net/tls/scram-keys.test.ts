@@ -1,7 +1,7 @@
 /** Keys of passwords: the example of RFC 7677. */
 import { pbkdf2Sync } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { keysOf, newKeys } from '../../../src/net/tls/scram-keys.ts';
+import { keysOf, newKeys } from '../../../src/net/sasl/scram-keys.ts';
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 

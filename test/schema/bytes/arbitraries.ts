@@ -16,8 +16,8 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   SCRAM_MECHANISMS,
-} from '../../../src/metadata/security-records.ts';
-import type { ReplicaKey, Voter } from '../../../src/raft/voters.ts';
+} from '../../../src/metadata/security/security-records.ts';
+import type { ReplicaKey, Voter } from '../../../src/raft/membership/voters.ts';
 import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
 
 const kind = <K extends string>(name: K): fc.Arbitrary<K> => fc.constant(name);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HIDDEN } from '../../../src/base/secret-settings.ts';
-import { mayHoldSecrets, withoutSecrets } from '../../../src/metadata/record-secrets.ts';
 import { type MetadataRecord, totalOffsetSpan } from '../../../src/metadata/records.ts';
+import { mayHoldSecrets, withoutSecrets } from '../../../src/metadata/security/record-secrets.ts';
 import { decodeBatch, readBatchHeader, sealBatch, splitBatches } from '../../../src/schema/bytes/batch.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
 import { SnapshotDecoder, SnapshotEncoder } from '../../../src/schema/bytes/snapshot.ts';

@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
-import { AclTable } from '../../../src/metadata/acls.ts';
-import type { Acl } from '../../../src/metadata/security-records.ts';
+import { AclTable } from '../../../src/metadata/security/acls.ts';
+import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command, NewTopic, Reply } from '../../../src/schema/commands/commands.ts';
 import { AclJudge, type AclSource } from '../../../src/server/access/acl-judge.ts';
 import { type Caller, Gate } from '../../../src/server/access/gate.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Log } from '../../../src/engine/storage/log.ts';
+import type { Log } from '../../../src/engine/storage/log/log.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { BackwardReader } from '../../../src/server/console/backward-reader.ts';
 import { common, contentOf, LogHarness, newDisk, SMALL } from '../../engine/storage/log-harness.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Acl } from '../../../src/metadata/security-records.ts';
+import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type {
   ApiFailure,
   BrokerDetail,

@@ -3,7 +3,7 @@
 import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
+import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
 import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';

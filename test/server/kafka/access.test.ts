@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
-import { AclTable } from '../../../src/metadata/acls.ts';
 import type { SecurityProtocol } from '../../../src/metadata/records.ts';
-import type { AclOperation, AclResourceType } from '../../../src/metadata/security-records.ts';
+import { AclTable } from '../../../src/metadata/security/acls.ts';
+import type { AclOperation, AclResourceType } from '../../../src/metadata/security/security-records.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { encodePrincipal } from '../../../src/net/kafka/wire/principal.ts';

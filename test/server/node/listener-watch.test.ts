@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { HELD_AFTER_MS } from '../../../src/controller/broker-evidence.ts';
+import { HELD_AFTER_MS } from '../../../src/controller/brokers/broker-evidence.ts';
 import { ListenerWatch } from '../../../src/server/node/listener-watch.ts';
 import { until } from '../../e2e/until.ts';
 

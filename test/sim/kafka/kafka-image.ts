@@ -5,18 +5,18 @@
  * A broker does not discard the records of an aborted transaction: every record that it receives has an effect.
  */
 import type { Uuid } from '../../../src/base/uuid.ts';
-import type { StoredAcl } from '../../../src/metadata/acls.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import type { StateDescription } from '../../../src/metadata/describe-state.ts';
 import type { PartitionView } from '../../../src/metadata/image-readers.ts';
 import { CONFIG_RESOURCE_TYPES, SECURITY_PROTOCOLS } from '../../../src/metadata/records.ts';
+import type { StoredAcl } from '../../../src/metadata/security/acls.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   type DelegationToken,
-} from '../../../src/metadata/security-records.ts';
+} from '../../../src/metadata/security/security-records.ts';
 import type { KafkaRecord, RecordName } from '../../../src/net/kafka/wire/records.ts';
 import { die } from './broker-death.ts';
 import { KafkaUsers } from './kafka-users.ts';

@@ -1,4 +1,4 @@
-import { isDirectoryOnline } from '../../../src/metadata/directory-table.ts';
+import { isDirectoryOnline } from '../../../src/metadata/partitions/directory-table.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../../src/schema/commands/commands.ts';
 import {
   type BrokerContents,

@@ -3,7 +3,7 @@
  * know which brokers are dead: the same observations could have come from a living one.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
-import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/broker-evidence.ts';
+import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import { CLOCK_MARGIN, type NodeView, Oracle, TURN_SLACK_MS } from './oracle.ts';
 

@@ -1,7 +1,7 @@
 /** Laws on the replicated log: what is equal, what is durable, and what is committed. */
 import type { NodeId } from '../../../src/base/ids.ts';
+import type { VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
-import type { VoterSet } from '../../../src/raft/voters.ts';
 import type { History } from './history.ts';
 import type { LoggedBatch, Place } from './log-book.ts';
 import { type NodeView, Oracle, type Witness } from './oracle.ts';

@@ -3,14 +3,14 @@
 import { must } from '../../../src/base/assert.ts';
 import type { ErrorCode, Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
+import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { violations } from '../../../src/metadata/invariants.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import type { Counters } from '../counters.ts';

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { BrokerCommand, LeadershipEffect } from '../../../src/client/core/broker-events.ts';
-import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
+import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { DriverLoad } from '../../../src/engine/driver/inspection.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';

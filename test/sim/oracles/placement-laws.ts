@@ -1,6 +1,10 @@
 import { isReservedDirectoryId } from '../../../src/base/uuid.ts';
-import { DIRECTORY_LOST, DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../../src/metadata/directory-table.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import {
+  DIRECTORY_LOST,
+  DIRECTORY_MIGRATING,
+  DIRECTORY_UNASSIGNED,
+} from '../../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
 import { unfoldRecord } from '../../../src/metadata/unfold-record.ts';
 import { allPartitions, type PlacedRecord, RecordLaw } from './oracle.ts';

@@ -3,8 +3,8 @@
 import { beforeEach, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, ZERO_UUID } from '../../../src/base/uuid.ts';
+import type { VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
-import type { VoterSet } from '../../../src/raft/voters.ts';
 import { TWIN_ID } from '../scenario.ts';
 import { breaks, endOfEpoch, Fixture, fetch, node, VOTERS, vote, voteRequest } from './fixture.ts';
 import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';

@@ -2,7 +2,7 @@
 import { beforeEach, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import type { MetadataRecord, RecordOf } from '../../../src/metadata/records.ts';
-import type { Acl, QuotaEntity } from '../../../src/metadata/security-records.ts';
+import type { Acl, QuotaEntity } from '../../../src/metadata/security/security-records.ts';
 import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
 import { TRIED } from '../chore-schema.ts';
 import { answer, CommittedLog, question, uuid } from './committed-log.ts';

@@ -1,8 +1,8 @@
 import type { Failure } from '../../../src/base/error.ts';
-import { isAllowed } from '../../../src/metadata/authorize.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
-import type { Acl, AclOperation } from '../../../src/metadata/security-records.ts';
+import { isAllowed } from '../../../src/metadata/security/authorize.ts';
+import type { Acl, AclOperation } from '../../../src/metadata/security/security-records.ts';
 import type { AclFilter, Command, Replies } from '../../../src/schema/commands/commands.ts';
 import { AclJudge } from '../../../src/server/access/acl-judge.ts';
 import { TRIED } from '../chore-schema.ts';

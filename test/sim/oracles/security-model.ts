@@ -3,7 +3,7 @@
  * tables and indexes of the product.
  */
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
-import type { Acl, AclOperation, QuotaEntity } from '../../../src/metadata/security-records.ts';
+import type { Acl, AclOperation, QuotaEntity } from '../../../src/metadata/security/security-records.ts';
 
 export interface ListedAcl extends Acl {
   readonly id: string;

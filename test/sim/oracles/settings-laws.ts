@@ -1,4 +1,4 @@
-import { topicConfigProblem } from '../../../src/controller/topic-configs.ts';
+import { topicConfigProblem } from '../../../src/controller/configs/topic-configs.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { ConfigRecord, MetadataRecord } from '../../../src/metadata/records.ts';
 import type { ConfigChange, ConfigResource } from '../../../src/schema/commands/commands.ts';

@@ -1,6 +1,6 @@
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { RecordOf } from '../../../src/metadata/records.ts';
-import type { DelegationToken } from '../../../src/metadata/security-records.ts';
+import type { DelegationToken } from '../../../src/metadata/security/security-records.ts';
 import { TOKENS } from '../world/driver-options.ts';
 import { type Answer, type PlacedRecord, type Question, RecordLaw } from './oracle.ts';
 

@@ -2,9 +2,9 @@
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
+import type { Voter, VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
-import type { Voter, VoterSet } from '../../../src/raft/voters.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
 import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
 import type { History, KnownBatch } from './history.ts';

@@ -1,5 +1,5 @@
 /** A model of what a Kafka broker does with messages. It acts on its own copy of the metadata, which may be stale. */
-import type { LogEnd } from '../../../src/metadata/log-end.ts';
+import type { LogEnd } from '../../../src/metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 
 export type Partition = Pick<

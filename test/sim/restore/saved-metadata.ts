@@ -5,7 +5,7 @@ import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { type FormatRequest, formatDirectory, restoreDirectory } from '../../../src/engine/storage/format.ts';
 import { planRecovery, recoverQuorum } from '../../../src/engine/storage/recover-quorum.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/voters.ts';
+import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { named } from '../../controller/requests.ts';
 import { CLUSTER_ID } from '../../controller/world.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';

@@ -1,5 +1,5 @@
 /** The production controller without a quorum and without disks: what it decides is committed at once. */
-import type { LogEndRequest, LogEndResult } from '../../../src/controller/log-end-reports.ts';
+import type { LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';

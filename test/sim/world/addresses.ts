@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
-import type { Endpoint } from '../../../src/raft/voters.ts';
+import type { Endpoint } from '../../../src/raft/membership/voters.ts';
 import { simEndpoint } from './network.ts';
 
 type Locations = ReadonlyMap<NodeId, Endpoint>;

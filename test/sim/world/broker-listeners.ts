@@ -3,7 +3,7 @@
  * false when a connection is reset, or a firewall begins to reject a controller.
  */
 import { SeededRandom } from '../../../src/base/random.ts';
-import { DROPS_AS_REFUSAL, type ListenerEvidence } from '../../../src/controller/broker-evidence.ts';
+import { DROPS_AS_REFUSAL, type ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { Actor } from './actor.ts';
 import type { SimBroker } from './broker.ts';
 import type { SimNode } from './node.ts';

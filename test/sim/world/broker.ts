@@ -17,8 +17,8 @@ import type {
 import type { LinkNumber } from '../../../src/client/core/controller-link.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
-import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/directory-table.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/partitions/directory-table.ts';
 import type { RecordBatch } from '../../../src/metadata/records.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
 import { SnapshotDecoder } from '../../../src/schema/bytes/snapshot.ts';

@@ -2,7 +2,7 @@
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { ELIGIBLE_LEADER_REPLICAS, ELR_FEATURE } from '../../../src/metadata/features.ts';
-import type { Voter } from '../../../src/raft/voters.ts';
+import type { Voter } from '../../../src/raft/membership/voters.ts';
 import { firstVoters, type ScenarioConfig } from '../scenario.ts';
 import { SimDiskPort } from './disk.ts';
 import { simEndpoint } from './network.ts';

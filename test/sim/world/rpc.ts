@@ -6,7 +6,7 @@ import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
 import type { ErrorCode } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence } from '../../../src/controller/broker-evidence.ts';
+import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import type {
   ControllerService,
@@ -15,7 +15,7 @@ import type {
   LeadershipTransferDone,
   QuorumChangeDone,
 } from '../../../src/engine/driver/ports.ts';
-import type { VoterChange } from '../../../src/raft/voter-changes.ts';
+import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import {
   decodeAnswerFrame,
   decodeCommandFrame,

@@ -17,7 +17,7 @@ import {
   QUOTA_ENTITY_TYPES,
   type QuotaEntity,
   SCRAM_MECHANISMS,
-} from '../../../metadata/security-records.ts';
+} from '../../../metadata/security/security-records.ts';
 import type { SingleRecord } from '../../../metadata/unfold-record.ts';
 import type { KafkaRecord, RecordFields } from '../wire/records.ts';
 import { nameOfNumber } from '../wire/schema.ts';

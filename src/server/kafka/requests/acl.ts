@@ -7,7 +7,7 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   type Acl,
-} from '../../../metadata/security-records.ts';
+} from '../../../metadata/security/security-records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AclFilter } from '../../../schema/commands/commands.ts';

@@ -3,8 +3,8 @@
 import { ERROR_NUMBERS, type Failure, failure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
-import type { VoterChange } from '../../../raft/voter-changes.ts';
-import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/voters.ts';
+import type { VoterChange } from '../../../raft/membership/voter-changes.ts';
+import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
 import { problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';

@@ -6,10 +6,10 @@ import {
   type QuotaEntity,
   SCRAM_MECHANISMS,
   type ScramMechanism,
-} from '../../../metadata/security-records.ts';
+} from '../../../metadata/security/security-records.ts';
 import type { RequestBody } from '../../../net/kafka/wire/apis.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
-import { keysOf } from '../../../net/tls/scram-keys.ts';
+import { keysOf } from '../../../net/sasl/scram-keys.ts';
 import type { AlterClientQuotasCommand, Replies } from '../../../schema/commands/commands.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';

@@ -1,0 +1,11 @@
+/** Builds parts of sentences for people. */
+
+/** For example "1 replica" or "3 replicas". */
+export function counted(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? '' : 's'}`;
+}
+
+/** Turns a part of a sentence into a complete one. */
+export function sentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}

@@ -1,0 +1,32 @@
+/** The interface that commands use for the cluster. AdminClient of the client library implements it; tests use a fake one. */
+import type { SaslUser } from '../../base/sasl.ts';
+import type { AdminClient } from '../../client/admin-client.ts';
+import type { ClientTls } from '../../client/client-tls.ts';
+
+/** TLS and login of a command's connections. */
+export interface ShownToControllers {
+  /** null: plain text. */
+  readonly tls: ClientTls | null;
+  /** null: no password login. */
+  readonly sasl: SaslUser | null;
+}
+
+export interface OpenAdminOptions extends ShownToControllers {
+  /** Addresses host:port of some controllers. */
+  readonly bootstrap: readonly string[];
+  /** Time limit for a command, in milliseconds. */
+  readonly timeoutMs: number;
+}
+
+export type Admin = Pick<
+  AdminClient,
+  | 'execute'
+  | 'describeQuorum'
+  | 'changeVoters'
+  | 'transferLeadership'
+  | 'snapshot'
+  | 'describeCluster'
+  | 'describeElectionHistory'
+  | 'follow'
+  | 'close'
+>;

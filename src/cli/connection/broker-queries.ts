@@ -1,0 +1,80 @@
+/** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
+import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
+import { thisMachine } from '../../config/surroundings.ts';
+import { brokerKindOf } from '../../metadata/brokers.ts';
+import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { BrokerLogin } from '../../server/brokers/broker-questions.ts';
+import type { Credentials } from '../../server/brokers/choose-login.ts';
+import type { ConfigQuery, ConfigReport } from '../../server/brokers/config-reader.ts';
+import type { CliIo } from '../cli-io.ts';
+import type { OptionsOf } from '../command.ts';
+import { option } from '../options.ts';
+import type { Admin } from './admin.ts';
+import { type CONSISTENCY, questionOf } from './consistency.ts';
+
+export const BROKER_COMMAND_CONFIG = option(
+  '--broker-command-config <file>',
+  'like --command-config, but only for requests to the brokers',
+);
+export type BrokerQueryOptions = OptionsOf<[typeof BROKER_COMMAND_CONFIG, typeof CONSISTENCY]>;
+
+/** The registered brokers if they are Kafka's; a text: why the controllers do not list them. */
+export async function kafkaBrokers(
+  admin: Admin,
+  options: BrokerQueryOptions,
+): Promise<readonly BrokerDescription[] | string> {
+  try {
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...questionOf(options) });
+    return brokers.map(succeeded).filter((broker) => brokerKindOf(broker) === 'kafka');
+  } catch (thrown) {
+    // A user may have the right to describe a topic, but not the cluster.
+    if (thrown instanceof QuorateError && thrown.code === 'CLUSTER_AUTHORIZATION_FAILED') return thrown.message;
+    throw thrown;
+  }
+}
+
+/** The reports of those of `brokers` that serve and answer; a text: why there are none. */
+export async function requestConfigs(
+  io: CliIo,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[] | string,
+  query: ConfigQuery,
+): Promise<readonly ConfigReport[] | string> {
+  if (typeof brokers === 'string') return brokers;
+  const serving = brokers.filter(({ fenced }) => !fenced);
+  if (serving.length === 0) return brokers.length === 1 ? 'the broker is fenced' : 'no broker is active';
+  try {
+    const login = await chooseLogin(options, serving);
+    if (login === null) return 'the brokers need a login: give a client file with --broker-command-config';
+    return await (await io.openBrokers()).ask(login, 'configs', query);
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    const isRefused = thrown.code.endsWith('_AUTHORIZATION_FAILED');
+    return isRefused ? 'the brokers reject the login, or it lacks the right DescribeConfigs' : messageOf(thrown);
+  }
+}
+
+/** The first that the brokers have a listener for: the user's client file, the brokers' login in the node's file, or none. */
+async function chooseLogin(
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[],
+): Promise<BrokerLogin | null> {
+  const [{ readKafkaClient }, { loadInterBrokerLogin }, { loginWith, NO_CREDENTIALS }] = await Promise.all([
+    import('../../config/kafka/kafka-client.ts'),
+    import('../../config/kafka/kafka-broker-login.ts'),
+    import('../../server/brokers/choose-login.ts'),
+  ]);
+  const file = options.brokerCommandConfig ?? options.commandConfig;
+  const candidates: readonly (() => Credentials | null)[] = [
+    () => (file === undefined ? null : readKafkaClient(file, thisMachine.environment)),
+    () => (options.config === undefined ? null : loadInterBrokerLogin(options.config)),
+    () => NO_CREDENTIALS,
+  ];
+  for (const read of candidates) {
+    const credentials = read();
+    const logins = credentials === null ? [] : brokers.flatMap((broker) => loginWith(broker, credentials) ?? []);
+    const [first] = logins;
+    if (first !== undefined) return { ...first, brokers: logins.flatMap((login) => login.brokers) };
+  }
+  return null;
+}

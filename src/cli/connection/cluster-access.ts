@@ -1,0 +1,106 @@
+/** Finds the cluster for a command, and connects to it. */
+
+import { QuorateError } from '../../base/error.ts';
+import { addressText, parseAddressList } from '../../config/address.ts';
+import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../../config/config.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import { thisMachine } from '../../config/surroundings.ts';
+import type { Command, Replies } from '../../schema/commands/commands.ts';
+import type { CliIo } from '../cli-io.ts';
+import { usageError } from '../errors.ts';
+import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
+import type { Admin, OpenAdminOptions } from './admin.ts';
+import { shownToControllers } from './tls-options.ts';
+
+/** Longer than an election takes. */
+const PATIENCE_MS = 1500;
+
+/** Runs `work` with a connection to the cluster that the options name. `bootstrap`: the addresses that it connects to. */
+export async function withAdmin<T>(
+  io: CliIo,
+  options: GlobalOptions,
+  work: (admin: Admin, bootstrap: readonly string[]) => Promise<T>,
+): Promise<T> {
+  const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
+  const { bootstrap, config } = await whereToAsk(options);
+  const shown = await shownToControllers(options, config);
+  return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
+    const done = new AbortController();
+    void tellWhyItWaits(io, admin, done.signal);
+    try {
+      return await work(admin, bootstrap);
+    } finally {
+      done.abort();
+    }
+  });
+}
+
+/** Connects to these controllers, runs `work`, and always closes the connection. */
+export async function withConnection<T>(
+  io: CliIo,
+  to: OpenAdminOptions,
+  work: (admin: Admin) => Promise<T>,
+): Promise<T> {
+  const admin = await io.openAdmin(to);
+  try {
+    return await work(admin);
+  } finally {
+    await admin.close();
+  }
+}
+
+/** Connects for one command. */
+export function execute<C extends Command>(io: CliIo, options: GlobalOptions, command: C): Promise<Replies[C['kind']]> {
+  return withAdmin(io, options, (admin) => admin.execute(command));
+}
+
+/** Without a leader, a command waits until its timeout. Then print why it waits, and what would help. */
+async function tellWhyItWaits(io: CliIo, admin: Admin, done: AbortSignal): Promise<void> {
+  await io.pause(PATIENCE_MS, done);
+  if (done.aborted) return;
+  try {
+    const { nodeId, leader } = await admin.describeCluster();
+    if (leader !== null || done.aborted) return;
+    const todo = "a majority of the voters must run and be connected; see 'quorate cluster health'";
+    io.err(`note: waiting for a leader; controller ${nodeId} knows none: ${todo}\n`);
+  } catch (thrown) {
+    // No controller answers. The command reports that at its timeout.
+    if (!(thrown instanceof QuorateError)) throw thrown;
+  }
+}
+
+interface Cluster {
+  readonly bootstrap: readonly string[];
+  /** The configuration, if one is named or used; null: none. */
+  readonly config: Config | null;
+}
+
+/** The controllers named on the command line, or else those in the configuration. That is only loaded if it is needed, because it takes long. */
+export async function whereToAsk(options: GlobalOptions): Promise<Cluster> {
+  const named = namedServers(options);
+  if (named !== undefined && options.config === undefined) return { bootstrap: named, config: null };
+  const { hasDefaultConfig, loadConfigOrDefault } = await import('../../config/load-config.ts');
+  if (options.config === undefined && !hasDefaultConfig()) {
+    throw usageError(
+      `no cluster is given, and there is no ${DEFAULT_CONFIG_FILE} here: use -c <file> or --bootstrap-server host:port`,
+    );
+  }
+  const { config } = loadConfigOrDefault(options.config);
+  return {
+    bootstrap: named ?? [
+      ...config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints)),
+      ...config.bootstrapServers.map(addressText),
+    ],
+    config,
+  };
+}
+
+/** Controllers named without a configuration. A configuration file on the command line overrides the environment variable. */
+export function namedServers(options: GlobalOptions): readonly string[] | undefined {
+  const named = options.bootstrapServer ?? options.bootstrapController;
+  const text = thisMachine.environment[BOOTSTRAP_SERVER] ?? '';
+  if (named !== undefined || options.config !== undefined || text === '') return named;
+  const parsed = parseAddressList(text);
+  if (typeof parsed === 'string') throw usageError(`${BOOTSTRAP_SERVER}: ${parsed}`);
+  return parsed.map(addressText);
+}

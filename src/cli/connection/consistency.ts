@@ -1,0 +1,55 @@
+/** The option `--consistency`, for all commands that read metadata. */
+
+import type { Question, QuestionReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
+import type { CliIo } from '../cli-io.ts';
+import type { OptionsOf } from '../command.ts';
+import { option } from '../options.ts';
+import type { Admin } from './admin.ts';
+import { withAdmin } from './cluster-access.ts';
+
+export const CONSISTENCY = option(
+  '--consistency <which>',
+  'local: any controller answers from its own state, which may be old; works without a leader (default: linearizable)',
+).choices(['linearizable', 'local']);
+
+/** The options of commands that read metadata. */
+export type ReadOptions = OptionsOf<[typeof CONSISTENCY]>;
+
+/** The part of a request that sets the consistency. */
+export function questionOf({ consistency }: ReadOptions): Question {
+  return consistency === undefined ? {} : { consistency };
+}
+
+/** Connects for one question. */
+export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, question: C): Promise<Replies[C['kind']]> {
+  return withAdmin(io, options, (admin) => askOn(io, admin, options, question));
+}
+
+/** Asks the cluster, and says who has answered if that was not the leader. */
+export async function askOn<C extends ReadCommand>(
+  io: CliIo,
+  admin: Admin,
+  options: ReadOptions,
+  question: C,
+): Promise<Replies[C['kind']]> {
+  const reply = await admin.execute({ ...question, ...questionOf(options) });
+  tellReadFrom(io, options, reply);
+  return reply;
+}
+
+/** For a local read, prints on standard error which controller answered and how old its state is. */
+export function tellReadFrom(io: CliIo, { consistency }: ReadOptions, { readFrom }: QuestionReply): void {
+  if (consistency !== 'local') return;
+  if (readFrom === undefined) {
+    io.err("note: the active controller answered, because it does not support '--consistency local'\n");
+    return;
+  }
+  const { nodeId, endOffset, msSinceLeader } = readFrom;
+  const heard =
+    msSinceLeader === null
+      ? 'it has found no leader since it started'
+      : msSinceLeader === 0
+        ? 'it leads'
+        : `it last heard from the leader ${msSinceLeader} ms ago`;
+  io.err(`note: state of controller ${nodeId} at offset ${endOffset}; ${heard}\n`);
+}

@@ -1,0 +1,90 @@
+/** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
+import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
+import type { CertificateFiles } from '../config.ts';
+import { configError, shown } from '../config-problem.ts';
+import { ENVIRONMENT } from '../environment/environment-source.ts';
+import { withPaths } from '../listeners.ts';
+import { isKafkaFile, readConfigFile } from '../load-config.ts';
+import { type Surroundings, thisMachine, workingDirectoryOf } from '../surroundings.ts';
+import type { KafkaClient } from './kafka-client.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { openKafkaFile } from './kafka-input.ts';
+import { readLogins, requireUser, serverSections } from './kafka-logins.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
+
+const LISTENER_KEY = 'inter.broker.listener.name';
+const PROTOCOL_KEY = 'security.inter.broker.protocol';
+const MECHANISM_KEY = 'sasl.mechanism.inter.broker.protocol';
+
+export interface InterBrokerLogin extends KafkaClient {
+  /** The name of the listener that brokers use for each other. */
+  readonly listener: string;
+  /** False if the file turns off the check of host names in certificates. */
+  readonly checksHostName: boolean;
+}
+
+/** `name`: the file of a configuration. null: it says nothing about brokers. Throws INVALID_ARGUMENT. */
+export function loadInterBrokerLogin(name: string, around: Surroundings = thisMachine): InterBrokerLogin | null {
+  if (name === ENVIRONMENT) return readInterBrokerLogin(name, null, around);
+  const { text, bytes } = readConfigFile(name);
+  return isKafkaFile(name, text) ? readInterBrokerLogin(name, text, around, bytes) : null;
+}
+
+/** `text` null: there is no file, but the variables of Kafka's container images. `bytes`: what it was decoded from. */
+export function readInterBrokerLogin(
+  name: string,
+  text: string | null,
+  around: Surroundings,
+  bytes?: Uint8Array,
+): InterBrokerLogin | null {
+  const file = openKafkaFile({ name, text, bytes }, around);
+  const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
+  if (named === null && !file.isForBroker) return null;
+  const listener = (named ?? 'PLAINTEXT').toUpperCase();
+  const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(around)) };
+  if (file.problems.length > 0) throw configError(file.source(), file.problems);
+  return login;
+}
+
+/** How the broker connects to a listener. `mechanismKey` names its SASL mechanism, and relative paths start at `base`. */
+export function readListenerLogin(
+  file: KafkaFile,
+  listener: string,
+  mechanismKey: string,
+  base: string,
+): Omit<InterBrokerLogin, 'listener'> {
+  return {
+    tls: readListenerStores(file, listener, base),
+    sasl: protocolOf(file, listener).startsWith('SASL') ? readUser(file, listener, mechanismKey) : null,
+    checksHostName: readHostCheck(file, prefixOf(listener)).checkHostName,
+  };
+}
+
+/** null: the listener has no TLS. */
+export function readListenerStores(file: KafkaFile, listener: string, base: string): CertificateFiles | null {
+  if (!protocolOf(file, listener).endsWith('SSL')) return null;
+  const prefix = prefixOf(listener);
+  const { keys: _, ...stores } = readStores(file, (key) => (file.has(prefix + key) ? prefix + key : key));
+  return withPaths(stores, base);
+}
+
+function protocolOf(file: KafkaFile, listener: string): string {
+  const mappings = file.list('listener.security.protocol.map').map((mapping) => mapping.toUpperCase().split(':'));
+  return mappings.find(([mapped]) => mapped?.trim() === listener)?.[1]?.trim() ?? listener;
+}
+
+function prefixOf(listener: string): string {
+  return `listener.name.${listener.toLowerCase()}.`;
+}
+
+function readUser(file: KafkaFile, listener: string, mechanismKey: string): SaslUser | null {
+  const mechanism = file.value(mechanismKey) ?? 'GSSAPI';
+  if (!isSaslMechanism(mechanism)) {
+    file.refuse(mechanismKey, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
+    return null;
+  }
+  const key = `${prefixOf(listener)}${mechanism.toLowerCase()}.sasl.jaas.config`;
+  const logins = readLogins(file, key, serverSections(listener));
+  const user = logins === null ? null : requireUser(file, key, logins);
+  return user === null ? null : { mechanism, ...user };
+}

@@ -1,0 +1,68 @@
+/** Reads the file that Kafka's tools take with `--command-config`: the TLS settings and the login of a client. */
+
+import { readFileSync } from 'node:fs';
+import { messageOf, QuorateError } from '../../base/error.ts';
+import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
+import type { CertificateFiles } from '../config.ts';
+import { configError, shown } from '../config-problem.ts';
+import type { Environment } from '../environment/placeholders.ts';
+import { fileText } from '../file-text.ts';
+import { withPaths } from '../listeners.ts';
+import { findStores } from './kafka-directories.ts';
+import { KafkaFile } from './kafka-file.ts';
+import { PROTOCOLS } from './kafka-keys.ts';
+import { readLogins, requireUser } from './kafka-logins.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
+import { readProperties } from './properties-text.ts';
+
+export interface KafkaClient {
+  /** null: plain text. */
+  readonly tls: (CertificateFiles & { readonly checkHostName?: boolean }) | null;
+  /** null: no login with a password. */
+  readonly sasl: SaslUser | null;
+}
+
+/** Throws INVALID_ARGUMENT. The message shows no passwords. */
+export function readKafkaClient(path: string, environment: Environment): KafkaClient {
+  let bytes: Uint8Array;
+  try {
+    bytes = readFileSync(path);
+  } catch (thrown) {
+    throw new QuorateError('INVALID_ARGUMENT', `cannot read ${path}: ${messageOf(thrown)}`);
+  }
+  const properties = readProperties(fileText(bytes, 'latin1') ?? '').map((each) => ({ ...each, variable: null }));
+  const file = new KafkaFile(path, properties, environment);
+  findStores(file, process.cwd());
+  const protocol = (file.value('security.protocol') ?? 'PLAINTEXT').toUpperCase();
+  if (!PROTOCOLS.includes(protocol))
+    file.refuse('security.protocol', `is ${shown(protocol)}; allowed: ${PROTOCOLS.join(', ')}`);
+  const client = {
+    tls: protocol.endsWith('SSL') ? certificates(file, process.cwd()) : null,
+    sasl: protocol.startsWith('SASL') ? user(file) : null,
+  };
+  if (file.problems.length > 0) throw configError(file.source(), file.problems);
+  return client;
+}
+
+function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
+  const { keys: _, ...files } = readStores(file);
+  return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName };
+}
+
+function user(file: KafkaFile): SaslUser | null {
+  const mechanism = file.value('sasl.mechanism') ?? 'GSSAPI';
+  if (!isSaslMechanism(mechanism)) {
+    file.refuse('sasl.mechanism', `is ${shown(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')}`);
+    return null;
+  }
+  const key = 'sasl.jaas.config';
+  const logins = readLogins(file, key, ['KafkaClient']);
+  if (logins === null) return null;
+  if (logins.modules.some(({ options }) => options.get('tokenauth') === 'true')) {
+    const why = 'has tokenauth="true", but controllers accept delegation tokens only from Kafka\'s clients';
+    file.refuse(key, `${why}; allowed: a user with a password`);
+    return null;
+  }
+  const found = requireUser(file, key, logins);
+  return found === null ? null : { mechanism, ...found };
+}

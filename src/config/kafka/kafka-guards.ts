@@ -1,0 +1,117 @@
+/**
+ * Rejects keys of a Kafka file by which Kafka's controllers protect something, and Quorate cannot: most name a Java class. If the
+ * key were ignored, the controller would start without the protection. So the operator has to write something else, or to name the
+ * key in `quorate.ignored.keys`.
+ */
+import { shown } from '../config-problem.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { AUTHORIZER_KEY, IGNORED_KEYS_KEY } from './kafka-keys.ts';
+
+export const STANDARD_AUTHORIZER = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+
+interface Guard {
+  /** The key may also follow `listener.name.NAME.`, with or without the name of a mechanism. */
+  readonly key: string;
+  /** What the key does. Follows "which" in the message. */
+  readonly task: string;
+  /** What to write instead. */
+  readonly instead: string;
+  /** Values for which Quorate does the same. */
+  readonly known?: readonly string[] | RegExp;
+  /** Why Quorate cannot do it. */
+  readonly why?: string;
+  /** The key matters only if a listener of the controller has such a protocol. */
+  readonly protocol?: RegExp;
+}
+
+const POLICY =
+  'rules of Quorate, by variables such as QUORATE_POLICIES_MIN_REPLICATION_FACTOR (policies in docs/settings.md)';
+
+const GUARDS: readonly Guard[] = [
+  {
+    key: AUTHORIZER_KEY,
+    task: 'decides who may do what',
+    instead: `${STANDARD_AUTHORIZER}, which uses ACLs`,
+    known: [STANDARD_AUTHORIZER],
+  },
+  { key: 'create.topic.policy.class.name', task: 'decides which topics may be created', instead: POLICY },
+  { key: 'alter.config.policy.class.name', task: 'decides which settings may be changed', instead: POLICY },
+  {
+    key: 'client.quota.callback.class',
+    task: 'limits how much clients may ask for',
+    instead: 'quotas in the metadata (quorate quotas alter)',
+  },
+  {
+    key: 'principal.builder.class',
+    task: 'decides which principal a client is',
+    instead: 'ssl.principal.mapping.rules',
+    known: ['org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder'],
+    protocol: /SSL|SASL/,
+  },
+  {
+    key: 'ssl.engine.factory.class',
+    task: 'sets up TLS',
+    instead: 'ssl.keystore.location and ssl.truststore.location',
+    known: ['org.apache.kafka.common.security.ssl.DefaultSslEngineFactory'],
+    protocol: /SSL/,
+  },
+  {
+    key: 'ssl.trustmanager.algorithm',
+    task: 'decides which certificates are trusted',
+    instead: 'PKIX',
+    known: ['PKIX', 'SunX509', 'X509', 'X.509'],
+    protocol: /SSL/,
+  },
+  {
+    key: 'ssl.enabled.protocols',
+    task: 'leaves out TLSv1.2',
+    instead: 'TLSv1.2,TLSv1.3',
+    known: /TLSv1\.2/i,
+    why: 'Quorate always accepts both TLSv1.2 and TLSv1.3',
+    protocol: /SSL/,
+  },
+  {
+    key: 'ssl.cipher.suites',
+    task: 'limits how connections are encrypted',
+    instead: 'no such key',
+    why: 'Quorate uses the cipher suites of Node.js',
+    protocol: /SSL/,
+  },
+  {
+    key: 'sasl.server.callback.handler.class',
+    task: 'checks the passwords of clients',
+    instead: 'users in sasl.jaas.config (PLAIN), or in the metadata (SCRAM, quorate users add)',
+    known: ['org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler'],
+    protocol: /SASL/,
+  },
+];
+
+/** Rejects such keys. `protocols`: those of the controller's listeners, by name. */
+export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, string>): void {
+  for (const key of file.keys()) {
+    const [, listener, ofListener] = /^listener\.name\.([^.]+)\.(.+)$/.exec(key) ?? [];
+    const bare = ofListener ?? key;
+    const guard = GUARDS.find(
+      (each) => bare === each.key || (ofListener !== undefined && bare.endsWith(`.${each.key}`)),
+    );
+    if (guard === undefined) continue;
+    // A listener that has its own value does not use the one for all listeners.
+    const isOverridden = (name: string): boolean =>
+      guard.protocol !== undefined && file.has(`listener.name.${name}.${key}`);
+    const concerned = [...protocols].filter(([name]) =>
+      listener === undefined ? !isOverridden(name.toLowerCase()) : name.toLowerCase() === listener,
+    );
+    if (!concerned.some(([, protocol]) => (guard.protocol ?? /^/).test(protocol))) continue;
+    const name = file.value(key);
+    if (name === null || isKnown(name, guard)) continue;
+    const way = `${IGNORED_KEYS_KEY}=${[...file.ignored, key].join(',')} to start without it`;
+    file.refuse(
+      key,
+      `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'Quorate runs no Java'}; allowed: ${guard.instead}, or ${way}`,
+    );
+  }
+}
+
+function isKnown(value: string, { known }: Guard): boolean {
+  return known instanceof RegExp ? known.test(value) : known?.includes(value) === true;
+}

@@ -1,0 +1,112 @@
+/** The keys of a Kafka file that Quorate's controllers use. */
+import { SASL_MECHANISMS } from '../../base/sasl.ts';
+import { KAFKA_SYNONYMS } from '../settings.ts';
+
+/** The address of the console, metrics and probes. This key is Quorate's own, and Kafka ignores it. */
+export const HTTP_KEY = 'quorate.http.listener';
+/** Lists keys that are ignored although they protect something in Kafka. This key is Quorate's own, too. */
+export const IGNORED_KEYS_KEY = 'quorate.ignored.keys';
+export const AUTHORIZER_KEY = 'authorizer.class.name';
+
+/** A listener with one of these names has this protocol, unless the file says otherwise. */
+export const PROTOCOLS: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
+
+const SSL_KEYS = [
+  'ssl.keystore.type',
+  'ssl.keystore.location',
+  'ssl.keystore.password',
+  'ssl.keystore.certificate.chain',
+  'ssl.keystore.key',
+  'ssl.key.password',
+  'ssl.truststore.type',
+  'ssl.truststore.location',
+  'ssl.truststore.password',
+  'ssl.truststore.certificates',
+  'ssl.client.auth',
+  'ssl.endpoint.identification.algorithm',
+  'ssl.principal.mapping.rules',
+] as const;
+export type SslKey = (typeof SSL_KEYS)[number];
+
+export const TOKEN_SECRET_KEY = 'delegation.token.secret.key';
+/** The name of the same key until Kafka 3.9. */
+export const TOKEN_MASTER_KEY = 'delegation.token.master.key';
+export const ZOOKEEPER_MIGRATION_KEY = 'zookeeper.metadata.migration.enable';
+
+/** Keys for a single listener, after `listener.name.NAME.` */
+export const LISTENER_KEYS: readonly string[] = [
+  ...SSL_KEYS,
+  'sasl.enabled.mechanisms',
+  ...SASL_MECHANISMS.map((mechanism) => `${mechanism.toLowerCase()}.sasl.jaas.config`),
+];
+
+/** Keys that are used if a listener has another protocol than PLAINTEXT, or if there are ACLs. */
+const SECURITY_KEYS: readonly string[] = [
+  ...SSL_KEYS,
+  'sasl.enabled.mechanisms',
+  'sasl.mechanism.controller.protocol',
+  'super.users',
+  'allow.everyone.if.no.acl.found',
+];
+
+/** Keys that are always used. */
+export const USED_KEYS: readonly string[] = [
+  'node.id',
+  'broker.id',
+  'process.roles',
+  'controller.quorum.voters',
+  'controller.quorum.bootstrap.servers',
+  'controller.quorum.auto.join.enable',
+  'listeners',
+  'advertised.listeners',
+  'controller.listener.names',
+  'listener.security.protocol.map',
+  'log.dir',
+  'log.dirs',
+  'metadata.log.dir',
+  'auto.leader.rebalance.enable',
+  TOKEN_SECRET_KEY,
+  TOKEN_MASTER_KEY,
+  ZOOKEEPER_MIGRATION_KEY,
+  AUTHORIZER_KEY,
+  HTTP_KEY,
+  IGNORED_KEYS_KEY,
+  ...KAFKA_SYNONYMS.keys(),
+];
+
+export const KAFKA_KEYS: readonly string[] = [...USED_KEYS, ...SECURITY_KEYS];
+
+/** Whether the key is about security, for all listeners or for a single one. */
+export function isSecurityKey(key: string): boolean {
+  const ofListener = /^listener\.name\.[^.]+\.(.+)$/.exec(key)?.[1];
+  return ofListener === undefined ? SECURITY_KEYS.includes(key) : LISTENER_KEYS.includes(ofListener);
+}
+
+/** Whether a broker ignores the key, so that on a node with both roles it is meant for the controller. */
+export function isOnlyForController(key: string, controllerListeners: readonly string[]): boolean {
+  const [, listener, ofListener = ''] = /^listener\.name\.([^.]+)\.(.+)$/.exec(key) ?? [];
+  // The broker uses the keys about TLS and SASL to connect to the controllers.
+  if (listener !== undefined)
+    return controllerListeners.includes(listener.toUpperCase()) && !/(^|\.)(ssl|sasl)\./.test(ofListener);
+  return /^(controller\.(performance|quorum\.(append|election))\.|unclean\.leader\.election\.interval)/.test(key);
+}
+
+/** Keys whose values are directories. */
+export const DIRECTORY_KEYS: readonly string[] = ['log.dirs', 'log.dir', 'metadata.log.dir', 'cordoned.log.dirs'];
+
+/** Whether a text has the form of Kafka's keys. Other lines may be parts of a secret. */
+export function isLikeKey(text: string): boolean {
+  return text === 'listeners' || /^[a-z][\w-]*(\.[\w-]+)+$/i.test(text);
+}
+
+const GLUED_SECRET = /(passw(?!ord(?:\.|$))|(?:secret|master)\.key(?!\.|$)|secret(?!\.|$)).+/i;
+
+/** A key for messages, without a password: if the `=` after `password` is missing, the password is part of the key. */
+export function shownKey(key: string): string {
+  return key.replace(GLUED_SECRET, '$1…');
+}
+
+/** The variable for a key in Kafka's container images. */
+export function imageVariableOf(key: string): string {
+  return `KAFKA_${key.toUpperCase().replaceAll('_', '__').replaceAll('-', '___').replaceAll('.', '_')}`;
+}

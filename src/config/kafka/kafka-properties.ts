@@ -1,0 +1,136 @@
+/**
+ * Converts a Kafka server's .properties file to the configuration of one Quorate controller. One warning lists the keys that are
+ * not used.
+ */
+
+import { closestName } from '../../base/closest-name.ts';
+import type { Address } from '../address.ts';
+import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
+import type { Surroundings } from '../surroundings.ts';
+import { CLUSTER_ID_KEY } from './image-variables.ts';
+import { readKafkaControllers } from './kafka-controllers.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import {
+  isLikeKey,
+  isOnlyForController,
+  isSecurityKey,
+  shownKey,
+  TOKEN_MASTER_KEY,
+  TOKEN_SECRET_KEY,
+  USED_KEYS,
+  ZOOKEEPER_MIGRATION_KEY,
+} from './kafka-keys.ts';
+import { readKafkaSecurity } from './kafka-security.ts';
+import { readKafkaSettings } from './kafka-settings.ts';
+
+/** The content of a Kafka file, in the shape of cluster.yaml. */
+export interface KafkaConfig extends WrittenConfig {
+  readonly warnings: readonly ConfigProblem[];
+  readonly nodeId: number | null;
+  readonly bootstrapServers: readonly Address[];
+}
+
+export function readKafkaConfig(file: KafkaFile, around: Surroundings): KafkaConfig {
+  const { problems, warnings } = file;
+  if (!isForController(file)) {
+    return { data: null, source: file.source(), problems, warnings, nodeId: null, bootstrapServers: [] };
+  }
+  const nodeId = readNodeId(file);
+  const clusterId = readClusterId(file);
+  file.saidBy('quorum.autoJoin', 'controller.quorum.auto.join.enable');
+  const { controllers, bootstrapServers, listenerNames } = readKafkaControllers(file, nodeId, around);
+  const security = readKafkaSecurity(file, listenerNames);
+  const tokenKey = file.isSet(TOKEN_SECRET_KEY) ? TOKEN_SECRET_KEY : TOKEN_MASTER_KEY;
+  const tokenSecretKey = file.value(tokenKey);
+  file.saidBy('security.tokenSecretKey', tokenKey);
+  if (file.switch(ZOOKEEPER_MIGRATION_KEY) === true) {
+    const first = "if brokers still run with ZooKeeper, finish the migration with Kafka's controllers first";
+    file.warn(
+      ZOOKEEPER_MIGRATION_KEY,
+      `is true, but Quorate reads nothing from ZooKeeper: ${first}; then remove this key`,
+    );
+  }
+  sortKeys(file, security !== null, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
+  return {
+    data: {
+      clusterId,
+      controllers,
+      quorum: { autoJoin: file.switch('controller.quorum.auto.join.enable') ?? false },
+      ...readKafkaSettings(file),
+      ...(security === null && tokenSecretKey === null ? {} : { security: { ...security, tokenSecretKey } }),
+    },
+    source: file.source(),
+    problems,
+    warnings,
+    nodeId,
+    bootstrapServers,
+  };
+}
+
+/** The cluster id from the variables of a container image; null: they have none. In a file, Kafka ignores the key. */
+export function readClusterId(file: KafkaFile): string | null {
+  if (!file.written().some(({ key, variable }) => key === CLUSTER_ID_KEY && variable !== null)) return null;
+  file.saidBy('clusterId', CLUSTER_ID_KEY);
+  return file.value(CLUSTER_ID_KEY);
+}
+
+/** Whether the file has a controller. If it has only a broker, no other problems are reported. */
+function isForController(file: KafkaFile): boolean {
+  const key = 'process.roles';
+  const roles = file.list(key);
+  if (roles.length === 0) {
+    file.refuse(key, 'is missing or empty (a legacy cluster with ZooKeeper?); allowed: controller, broker, or both');
+    return true;
+  }
+  if (roles.some((role) => role !== 'controller' && role !== 'broker')) {
+    file.refuse(key, `is ${shown(roles.join(','))}; allowed: controller, broker, or both`);
+    return false;
+  }
+  if (roles.includes('controller')) return true;
+  const what = 'is broker, so this file has no controller; quorate server starts the broker';
+  file.refuse(key, `${what}; allowed here: process.roles=controller, or broker,controller`);
+  return false;
+}
+
+/** Reads `node.id`, or `broker.id`, its older name. */
+export function readNodeId(file: KafkaFile): number | null {
+  const key = file.value('node.id') === null && file.has('broker.id') ? 'broker.id' : 'node.id';
+  const text = file.value(key);
+  const id = /^\+?\d{1,10}$/.test(text ?? '') ? Number(text) : Number.NaN;
+  if (!(id <= 2_147_483_647)) {
+    const what = text === null ? 'is missing' : `is ${shown(text)}`;
+    file.refuse(key, `${what}; allowed: a whole number from 0 to 2147483647`);
+    return null;
+  }
+  const older = file.value('broker.id');
+  if (older !== null && Number(older) !== id) {
+    file.refuse('broker.id', `is ${shown(older)}, but node.id is ${id}; allowed: one of the two`);
+  }
+  return id;
+}
+
+/** Warns about unused keys. They are no errors, as in Kafka, because many files have keys of plug-ins and distributions. */
+function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
+  const ignored: string[] = [];
+  for (const key of file.keys()) {
+    if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
+    // No other key of Kafka's is that close to one of these.
+    const meant = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
+    if (meant === null) ignored.push(key);
+    else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${meant}?)` });
+  }
+  const fromVariables = file.written().flatMap(({ key, variable }) => (variable === null ? [] : [key]));
+  const [first, ...others] = ignored
+    .filter((key) => isLikeKey(key) || fromVariables.includes(key))
+    .filter((key) => !file.isForBroker || isOnlyForController(key, file.controllerListeners));
+  if (first !== undefined) {
+    const message = `is not used here${others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`}`;
+    file.warnings.push({ path: [first], atKey: true, message });
+  }
+  // These can be lines of a private key: they are not shown.
+  const odd = ignored.find((key) => !isLikeKey(key) && !fromVariables.includes(key));
+  if (odd === undefined) return;
+  const { line } = file.source().placeOf([odd], true);
+  const message = `line ${line} does not begin with a Kafka key: does the line before it lack a backslash at its end?`;
+  file.warnings.push({ path: [], atKey: true, message });
+}

@@ -1,0 +1,173 @@
+/**
+ * Reads from a Kafka .properties file how the listeners of its controller are protected, in the shape of cluster.yaml. Names and
+ * rules are Kafka's.
+ */
+
+import { type ListenerSecurity, type PrincipalRule, QUORATE } from '../config.ts';
+import { shown } from '../config-problem.ts';
+import { listItems } from '../plain-data.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { refuseGuards, STANDARD_AUTHORIZER } from './kafka-guards.ts';
+import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
+import { readSasl } from './kafka-sasl.ts';
+import { readHostCheck, readStores } from './kafka-stores.ts';
+
+const OPEN: ListenerSecurity = {
+  protocol: 'plaintext',
+  certificateFile: null,
+  keyFile: null,
+  keyPassword: null,
+  caFile: null,
+  checkHostName: true,
+  sasl: null,
+};
+
+const EVERYBODY = ['User:*'];
+/** The principal of clients that have not authenticated. */
+const ANONYMOUS = 'User:ANONYMOUS';
+
+/** The section `security`; null: all listeners are open. `listenerNames`: the controller's. Without a QUORATE, the first one becomes it. */
+export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly string[]): object | null {
+  const protocols = protocolsOf(file, listenerNames);
+  refuseGuards(file, protocols);
+  const byAcls = file.value(AUTHORIZER_KEY) === STANDARD_AUTHORIZER;
+  if (!byAcls && [...protocols.values()].every((protocol) => protocol === 'PLAINTEXT')) return null;
+  const main = listenerNames.includes(QUORATE) ? QUORATE : listenerNames[0];
+  const listeners: Record<string, ListenerSecurity> = {};
+  for (const [name, protocol] of protocols) {
+    const as = name === main ? QUORATE : name;
+    const hasTls = protocol === 'SSL' || protocol === 'SASL_SSL';
+    const hasSasl = protocol.startsWith('SASL');
+    const transport = hasTls ? listenerSecurity(file, name, as, hasSasl) : OPEN;
+    file.saidBy(`security.listeners.${as}.protocol`, MAP);
+    listeners[as] = hasSasl ? { ...transport, sasl: readSasl(file, name, as) } : transport;
+  }
+  const all = Object.values(listeners);
+  const isMutual = all.some(({ protocol }) => protocol === 'mtls');
+  const hasSasl = all.some(({ sasl }) => sasl !== null);
+  for (const path of ['security.roles.controller', 'security.superUsers']) file.saidBy(path, 'super.users');
+  const rulesKey = written(file, main ?? QUORATE, 'ssl.principal.mapping.rules');
+  const rules = isMutual
+    ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file.refuse(rulesKey, message))
+    : [];
+  for (const index of rules.keys()) file.saidBy(`security.principalRules[${index}].subject`, rulesKey);
+  file.saidBy('security.authorizer', AUTHORIZER_KEY);
+  file.saidBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
+  // Separated by semicolons, because subjects have commas.
+  const supers = listItems(file.value('super.users') ?? '', ';');
+  const allowsUnspoken = byAcls && (file.switch('allow.everyone.if.no.acl.found') ?? false);
+  if (byAcls && !isMutual && !hasSasl && !allowsUnspoken && !supers.includes(ANONYMOUS))
+    file.warn(
+      AUTHORIZER_KEY,
+      `uses ACLs, but this listener does not authenticate clients: brokers and admins are all ${ANONYMOUS}, who may do nothing until an ACL allows it; add ${ANONYMOUS} to super.users, or authenticate clients`,
+    );
+  if (!byAcls && isMutual && !hasSasl && supers.length > 0) {
+    const what = `is set without ${AUTHORIZER_KEY}: Kafka then allows every trusted certificate, but Quorate only these`;
+    file.warn('super.users', `${what}; list all nodes and admins, or remove the key`);
+  }
+  return {
+    listeners,
+    client: shownByTools(listeners[QUORATE]),
+    superUsers: isMutual || byAcls ? supers : [],
+    principalRules: rules,
+    authorizer: byAcls ? 'acls' : 'roles',
+    allowEveryoneIfNoAclFound: allowsUnspoken,
+    // Without an authorizer, Kafka allows authenticated clients everything.
+    ...(!byAcls && (hasSasl || (isMutual && supers.length === 0))
+      ? { roles: { controller: EVERYBODY, broker: EVERYBODY, admin: EVERYBODY } }
+      : {}),
+  };
+}
+
+/** Tools that use the file of a controller authenticate like the controller. */
+function shownByTools(listener: ListenerSecurity | undefined): object {
+  if (listener?.protocol !== 'mtls') return { sasl: listener?.sasl?.controller ?? null };
+  const { certificateFile, keyFile, keyPassword } = listener;
+  return { certificateFile, keyFile, keyPassword };
+}
+
+const MAP = 'listener.security.protocol.map';
+
+/** The protocol of each listener. */
+function protocolsOf(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
+  const said = new Map(
+    file.list(MAP).map((mapping) => {
+      const [name = '', protocol = ''] = mapping.split(':').map((part) => part.trim().toUpperCase());
+      return [name, protocol] as const;
+    }),
+  );
+  const isOpen = [...said.values()].every((protocol) => protocol === 'PLAINTEXT');
+  return new Map(
+    listenerNames.map((name) => {
+      const protocol = said.get(name) ?? (PROTOCOLS.includes(name) ? name : 'PLAINTEXT');
+      if (!isOpen && !said.has(name)) file.warn(MAP, `does not name ${name}, so its protocol is ${protocol}`);
+      if (PROTOCOLS.includes(protocol)) return [name, protocol];
+      const allowed = PROTOCOLS.map((each) => `${name}:${each}`).join(', ');
+      file.refuse(MAP, `${shown(`${name}:${protocol}`)} is not available; allowed: ${allowed}`);
+      return [name, 'PLAINTEXT'];
+    }),
+  );
+}
+
+/** The key for this listener if it is set, or else the key for all listeners. */
+function written(file: KafkaFile, name: string, key: SslKey): string {
+  const own = `listener.name.${name.toLowerCase()}.${key}`;
+  return file.isSet(own) ? own : key;
+}
+
+/** `as`: its name in the configuration. `hasSasl`: clients use passwords. Then only the listener's own key can require certificates. */
+function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: boolean): ListenerSecurity {
+  const keyOf = (key: SslKey): string => written(file, name, key);
+  const clientAuthKey = keyOf('ssl.client.auth');
+  const clientAuth = file.value(clientAuthKey) ?? 'none';
+  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(file, clientAuthKey);
+  if (hasSasl && protocol === 'mtls')
+    file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
+  if (protocol === null) {
+    const own = `listener.name.${name.toLowerCase()}.ssl.client.auth`;
+    const where = clientAuthKey === own ? '' : `, here or in ${own}`;
+    const allowed = `required (only clients with a certificate) or none${where}`;
+    file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: ${allowed}`);
+  }
+  const at = `security.listeners.${as}.`;
+  file.saidBy(`${at}keyPassword`, keyOf('ssl.key.password'));
+  const { keys, ...files } = readStores(file, keyOf);
+  for (const [name, key] of Object.entries(keys)) file.saidBy(`${at}${name}`, key);
+  const { key: hostCheckKey, checkHostName } = readHostCheck(file, `listener.name.${name.toLowerCase()}.`);
+  file.saidBy(`${at}checkHostName`, hostCheckKey);
+  return { protocol: protocol ?? 'tls', ...files, checkHostName, sasl: null };
+}
+
+function protocolOf(file: KafkaFile, key: string): 'tls' | 'mtls' | null {
+  const clientAuth = file.value(key)?.toLowerCase() ?? 'none';
+  if (clientAuth === 'required') return 'mtls';
+  if (clientAuth === 'none') return 'tls';
+  // An optional certificate only names the client, and without an authorizer the name decides nothing.
+  if (clientAuth !== 'requested' || file.isSet(AUTHORIZER_KEY)) return null;
+  file.warn(
+    key,
+    'is requested, but the controller asks for no certificate; to admit only clients with one, use required',
+  );
+  return 'tls';
+}
+
+const RULE = /^\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/;
+
+/** Parses `RULE:pattern/replacement/` and DEFAULT (the whole subject), separated by commas. */
+function mappingRules(text: string, refuse: (message: string) => void): PrincipalRule[] {
+  const rules: PrincipalRule[] = [];
+  for (let rest = text; rest !== ''; ) {
+    const match = RULE.exec(rest);
+    const [whole = '', pattern, name = '', letters] = match ?? [];
+    if (match === null) {
+      refuse(
+        `${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ with or without L or U behind it, DEFAULT`,
+      );
+      return [];
+    }
+    const rule = pattern === undefined ? { subject: '(.*)', name: '$1' } : { subject: pattern, name };
+    rules.push(letters ? { ...rule, letterCase: letters === 'L' ? 'lower' : 'upper' } : rule);
+    rest = rest.slice(whole.length);
+  }
+  return rules;
+}

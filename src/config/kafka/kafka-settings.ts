@@ -1,0 +1,85 @@
+/**
+ * Reads the numbers and switches of a Kafka file. Every value that Kafka accepts is accepted. If Quorate does not support it, the
+ * nearest supported value is used, with a warning.
+ */
+import { shown } from '../config-problem.ts';
+import { HEADROOM_BYTES, KAFKA_SYNONYMS, type NumberSetting, SETTINGS } from '../settings.ts';
+import type { KafkaFile } from './kafka-file.ts';
+
+/** Sections in the shape of cluster.yaml. */
+type Sections = Record<string, Record<string, unknown>>;
+
+const FETCH_TIMEOUT = 'controller.quorum.fetch.timeout.ms';
+const ELECTION_TIMEOUT = 'controller.quorum.election.timeout.ms';
+const SESSION_TIMEOUT = 'broker.session.timeout.ms';
+const HEARTBEAT_INTERVAL = 'broker.heartbeat.interval.ms';
+
+/** Kafka's default. Ours is shorter. */
+const KAFKA_FETCH_TIMEOUT_MS = 2000;
+
+/** The least values. They must hold a fetch or a batch, whose sizes a Kafka file does not set. */
+const LEAST: Readonly<Record<string, number>> = {
+  'socket.request.max.bytes': SETTINGS.limits.maxFetchBytes.default + HEADROOM_BYTES,
+  'metadata.log.segment.bytes': SETTINGS.limits.maxBatchBytes.default + HEADROOM_BYTES,
+};
+
+export function readKafkaSettings(file: KafkaFile): Sections {
+  const numbers = new Map<string, number>();
+  for (const [key, { setting }] of KAFKA_SYNONYMS) {
+    const value = setting.unit === 'switch' ? null : readNumber(file, key, setting);
+    if (value !== null) numbers.set(key, value);
+  }
+  fitTimers(file, numbers);
+  const sections: Sections = {};
+  for (const [key, { section, name, setting }] of KAFKA_SYNONYMS) {
+    const value = setting.unit === 'switch' ? file.switch(key) : (numbers.get(key) ?? null);
+    if (value === null) continue;
+    sections[section] = { ...sections[section], [name]: value };
+    file.saidBy(`${section}.${name}`, key);
+  }
+  if (file.switch('auto.leader.rebalance.enable') === false)
+    sections.timers = { ...sections.timers, leaderImbalanceCheckIntervalMs: 0 };
+  return sections;
+}
+
+/** The value in our unit; null: missing or invalid. */
+function readNumber(file: KafkaFile, key: string, setting: NumberSetting): number | null {
+  const text = file.value(key);
+  if (text === null) return null;
+  const { factor = 1, least = Number.NEGATIVE_INFINITY, unlimited } = setting.kafka ?? {};
+  const number = /^[+-]?\d{1,19}$/.test(text) ? Number(text) : Number.NaN;
+  if (!(number >= least)) {
+    const allowed = `a whole number${least === Number.NEGATIVE_INFINITY ? '' : ` of at least ${least}`}`;
+    file.refuse(key, `is ${shown(text)}; allowed: ${allowed}`);
+    return null;
+  }
+  if (unlimited !== undefined && number <= unlimited) return setting.max;
+  const low = Math.max(setting.min, LEAST[key] ?? 0) / factor;
+  const high = setting.max / factor;
+  const used = Math.min(Math.max(number, low), high);
+  if (used !== number) giveWay(file, key, number, used, number < low ? 'the least' : 'the most');
+  return used * factor;
+}
+
+/** Adapts timers that do not fit together. Kafka does not compare them. */
+function fitTimers(file: KafkaFile, numbers: Map<string, number>): void {
+  const election = numbers.get(ELECTION_TIMEOUT);
+  if (election !== undefined) {
+    const ours = SETTINGS.timers.fetchTimeoutMs.default;
+    const fetch = numbers.get(FETCH_TIMEOUT) ?? (election > ours ? KAFKA_FETCH_TIMEOUT_MS : ours);
+    numbers.set(FETCH_TIMEOUT, fetch);
+    if (election > fetch) {
+      giveWay(file, ELECTION_TIMEOUT, election, fetch, `the same as ${FETCH_TIMEOUT}, and the most`);
+      numbers.set(ELECTION_TIMEOUT, fetch);
+    }
+  }
+  const heartbeat = numbers.get(HEARTBEAT_INTERVAL);
+  const half = Math.floor((numbers.get(SESSION_TIMEOUT) ?? SETTINGS.timers.brokerSessionTimeoutMs.default) / 2);
+  if (heartbeat === undefined || heartbeat <= half) return;
+  giveWay(file, HEARTBEAT_INTERVAL, heartbeat, half, `half of ${SESSION_TIMEOUT}, and the most`);
+  numbers.set(HEARTBEAT_INTERVAL, half);
+}
+
+function giveWay(file: KafkaFile, key: string, given: number, used: number, why: string): void {
+  file.warn(key, `is ${given}; ${used} is used, ${why} that Quorate works with`);
+}

@@ -1,0 +1,81 @@
+import { type Failure, failure } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import type { AssignReplicasToDirsCommand, AssignReplicasToDirsReply } from '../../schema/commands/commands.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import { electionFor, rulesFor } from '../configs/topic-settings.ts';
+import type { Decision } from '../context.ts';
+import { findPartition, findSender, findTopic } from '../lookups.ts';
+import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
+import { buildPartitionChange, goalOf } from '../partitions/partition-change.ts';
+import { lastBatch } from '../partitions/row-scan.ts';
+
+type AssignedDirectory = AssignReplicasToDirsReply['directories'][number];
+type AssignedPartition = AssignedDirectory['topics'][number]['partitions'][number];
+
+/** How many partitions one step processes. */
+const PARTITIONS_PER_STEP = 2000;
+
+/** Decides changes of directories. */
+export function assignReplicasToDirs(decision: Decision, command: AssignReplicasToDirsCommand): Outcome {
+  const broker = findSender(decision.state, command);
+  if ('code' in broker) return failed(broker);
+  const directories: AssignedDirectory[] = [];
+  const steps = assignments(decision, broker, command, directories);
+  return unit(`directories of broker ${broker.brokerId}`, steps, () => ({ kind: 'AssignReplicasToDirs', directories }));
+}
+
+function* assignments(
+  decision: Decision,
+  { brokerId, logDirs }: BrokerRegistration,
+  command: AssignReplicasToDirsCommand,
+  results: AssignedDirectory[],
+): Steps {
+  const { state, options } = decision;
+  const builder = new BatchBuilder(options);
+  const { accepts } = new AcceptableReplicas(state, null);
+  const done = new Set<string>();
+
+  const assign = (topicId: Uuid, index: number, directory: Uuid): Failure | null => {
+    const key = `${topicId}/${index}`;
+    if (done.has(key))
+      return failure('INVALID_REQUEST', `the request names partition ${index} of topic ${topicId} twice`);
+    done.add(key);
+    const topic = findTopic(state, { topicId });
+    if ('code' in topic) return topic;
+    const partition = findPartition(state, topic, index);
+    if ('code' in partition) return partition;
+    const { replicas, directories, isr } = partition;
+    const at = replicas.indexOf(brokerId);
+    if (at < 0) {
+      const what = `partition ${topic.name}-${index} has no replica on broker ${brokerId}`;
+      return failure('NOT_LEADER_OR_FOLLOWER', `${what}, only on ${replicas.join(', ')}`);
+    }
+    const goal = {
+      ...goalOf(partition, electionFor(decision, topic.name)),
+      directories: directories.with(at, directory),
+      isr: isDirectoryOnline(logDirs, directory) ? isr : isr.filter((member) => member !== brokerId),
+    };
+    const change = buildPartitionChange(partition, goal, rulesFor(decision, topic.name, accepts));
+    if (change !== null) builder.addChange(change);
+    return null;
+  };
+
+  let worked = 0;
+  for (const { directoryId, topics } of command.directories) {
+    const assigned: AssignedDirectory['topics'][number][] = [];
+    results.push({ directoryId, topics: assigned });
+    for (const { topicId, partitions } of topics) {
+      const answered: AssignedPartition[] = [];
+      assigned.push({ topicId, partitions: answered });
+      for (const partition of partitions) {
+        if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+        if (builder.isFull) yield builder.take();
+        answered.push({ partition, failure: assign(topicId, partition, directoryId) });
+      }
+    }
+  }
+  yield* lastBatch(builder);
+}

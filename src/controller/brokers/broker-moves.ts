@@ -1,0 +1,104 @@
+/**
+ * Changes partitions when a broker leaves (fenced, shut down, unregistered, restarted, lost directories) or arrives
+ * (unfenced). All its partitions change together with the broker's own record, in one atomic unit.
+ *
+ * Partitions come before the record of a leaving broker and after that of an arriving one. So even between the batches of a
+ * transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within a unit.)
+ */
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import { elrEnabled } from '../configs/topic-settings.ts';
+import type { ControllerContext } from '../context.ts';
+import type { Steps } from '../outcome.ts';
+import { RowElections } from '../partitions/row-elections.ts';
+import { lastBatch, leaderless, type Scan, visitRows } from '../partitions/row-scan.ts';
+
+/** The cost of deciding a row, in units of rows scanned. */
+const VISIT_COST = 100;
+
+/** A broker that leaves all ISRs and leaderships. */
+export interface Departure {
+  readonly broker: BrokerRegistration;
+  /** Its last stop may have lost records, so it also leaves the ELR. */
+  readonly unclean: boolean;
+  /** The record to write after the changes of its partitions. */
+  readonly last: MetadataRecord;
+}
+
+/** Removes the broker from every ISR and leadership. */
+export function* departureSteps(context: ControllerContext, departure: Departure): Steps {
+  const { partitions, brokers } = context.state;
+  const brokerId = departure.broker.brokerId;
+  const builder = new BatchBuilder(context.options);
+  // A broker that is not active is in an ISR only as the last member, without leading. So there is nothing to look for (M2).
+  const withElr = elrEnabled(context);
+  if (brokers.isActive(brokerId) || (withElr && departure.unclean)) {
+    const changed = { brokerId, registration: null };
+    const plan = { changed, leaving: brokerId, unclean: departure.unclean, election: 'ONLINE' } as const;
+    const elections = new RowElections(context, plan, builder);
+    const everywhere = withElr && departure.unclean;
+    const scan: Scan = (from, max, out) =>
+      everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
+    const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
+    const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected };
+    yield* visitRows(context, builder, search, (rows, count) => elections.decide(rows, count));
+  }
+  if (builder.isFull) yield builder.take();
+  builder.add(departure.last);
+  yield* lastBatch(builder);
+}
+
+/** Removes replicas from their ISRs if `broker` has their directory online and `after` does not. `last` is the record of that change. */
+export function* directoryLossSteps(
+  context: ControllerContext,
+  broker: BrokerRegistration,
+  after: BrokerRegistration,
+  last: MetadataRecord,
+): Steps {
+  const { partitions } = context.state;
+  const { brokerId } = broker;
+  const builder = new BatchBuilder(context.options);
+  const active = context.state.brokers.isActive(brokerId);
+  const changed = { brokerId, registration: active ? after : null };
+  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE' } as const;
+  const elections = new RowElections(context, plan, builder);
+  /** By the number of the directory. There are few. */
+  const losses = new Map<number, boolean>();
+  const isAffected = (row: number): boolean => {
+    const at = Math.log2(partitions.replicaBitOf(row, brokerId));
+    const index = partitions.directoryIndexAt(row, at);
+    let isLost = losses.get(index);
+    if (isLost === undefined) {
+      const directory = partitions.directories.idOf(index);
+      isLost = isDirectoryOnline(broker.logDirs, directory) && !isDirectoryOnline(after.logDirs, directory);
+      losses.set(index, isLost);
+    }
+    return isLost;
+  };
+  const scan: Scan = (from, max, out) => partitions.scanBroker(brokerId, from, max, out);
+  const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected: active ? partitions.inIsrOf(brokerId) : 0 };
+  yield* visitRows(context, builder, search, (rows, count) => {
+    let kept = 0;
+    for (let i = 0; i < count; i++) if (isAffected(rows[i] as number)) rows[kept++] = rows[i] as number;
+    elections.decide(rows, kept);
+  });
+  if (builder.isFull) yield builder.take();
+  builder.add(last);
+  yield* lastBatch(builder);
+}
+
+/** Elects leaders for partitions without one, if the arriving broker, or by now any other, can lead. */
+export function* arrivalSteps(context: ControllerContext, arrived: BrokerRegistration, first: MetadataRecord): Steps {
+  const { partitions } = context.state;
+  const builder = new BatchBuilder(context.options);
+  builder.add(first);
+  const changed = { brokerId: arrived.brokerId, registration: arrived };
+  const plan = { changed, leaving: -1, unclean: false, election: 'ONLINE' } as const;
+  const elections = new RowElections(context, plan, builder);
+  yield* visitRows(context, builder, leaderless(partitions, VISIT_COST), (rows, count) =>
+    elections.decide(rows, count),
+  );
+  yield* lastBatch(builder);
+}

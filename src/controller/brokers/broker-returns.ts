@@ -1,0 +1,91 @@
+/**
+ * Decides when a broker that was away may lead its partitions again. It must have stayed up for a while, and for longer
+ * after each further crash. This is soft state, which each active controller starts anew.
+ */
+import type { ControllerOptions } from '../options.ts';
+
+/** How long a broker must be up after a stop or a single crash. */
+const STAY_UP_MS = 5_000;
+/** The same after a second crash. It doubles with each further one, up to the interval of the regular balancing. */
+const STAY_UP_AGAIN_MS = 30_000;
+/** Crashes are forgotten after this long without one. */
+const FORGET_MS = 900_000;
+/** Replicas that catch up within this time share one search for their partitions. */
+const GATHER_MS = 1_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class BrokerReturns {
+  readonly #options: Pick<ControllerOptions, 'autoLeaderRebalance' | 'leaderImbalanceCheckIntervalMs'>;
+  readonly #crashes = new Map<number, { readonly count: number; readonly lastMs: number }>();
+  /** Brokers that have never led anything. */
+  readonly #newBrokers = new Set<number>();
+  /** When each broker that has returned may lead again. */
+  readonly #readyMs = new Map<number, number>();
+  #dueMs = NEVER;
+
+  constructor(options: ControllerOptions) {
+    this.#options = options;
+  }
+
+  /** When to call {@link beginSearch}. */
+  get dueMs(): number {
+    return this.#dueMs;
+  }
+
+  clear(): void {
+    this.#crashes.clear();
+    this.#newBrokers.clear();
+    this.#readyMs.clear();
+    this.#dueMs = NEVER;
+  }
+
+  noteNewBroker(brokerId: number): void {
+    this.#newBrokers.add(brokerId);
+    this.#crashes.delete(brokerId);
+  }
+
+  /** Notes that an unfenced broker has gone without saying so. */
+  noteCrash(brokerId: number, nowMs: number): void {
+    this.#crashes.set(brokerId, { count: this.#crashCount(brokerId, nowMs) + 1, lastMs: nowMs });
+    this.#readyMs.delete(brokerId);
+  }
+
+  /** Notes that a broker was unfenced. */
+  noteArrival(brokerId: number, nowMs: number): void {
+    if (this.#newBrokers.delete(brokerId) || !this.#options.autoLeaderRebalance) return;
+    const crashes = this.#crashCount(brokerId, nowMs);
+    const stayUpMs = crashes < 2 ? STAY_UP_MS : STAY_UP_AGAIN_MS * 2 ** (crashes - 2);
+    const readyMs = nowMs + Math.min(stayUpMs, this.#options.leaderImbalanceCheckIntervalMs);
+    this.#readyMs.set(brokerId, readyMs);
+    this.#dueMs = Math.min(this.#dueMs, readyMs);
+  }
+
+  /** Notes that replicas may have caught up. */
+  noteIsrChange(nowMs: number): void {
+    if (this.#readyMs.size > 0) this.#dueMs = Math.min(this.#dueMs, nowMs + GATHER_MS);
+  }
+
+  /** Notes that a search for the partitions of ready brokers begins. Later returns are left to the regular balancing. */
+  beginSearch(nowMs: number): void {
+    this.#dueMs = NEVER;
+    for (const [brokerId, readyMs] of this.#readyMs) {
+      if (readyMs > nowMs) this.#dueMs = Math.min(this.#dueMs, readyMs);
+      else if (nowMs - readyMs > this.#options.leaderImbalanceCheckIntervalMs) this.#readyMs.delete(brokerId);
+    }
+  }
+
+  /** Whether the broker has returned lately, and has stayed up for long enough. */
+  isReady(brokerId: number, nowMs: number): boolean {
+    return (this.#readyMs.get(brokerId) ?? NEVER) <= nowMs;
+  }
+
+  /** Whether the broker has crashed repeatedly, and has not stayed up for long enough since. */
+  isUnstable(brokerId: number, nowMs: number): boolean {
+    return (this.#readyMs.get(brokerId) ?? nowMs) > nowMs && this.#crashCount(brokerId, nowMs) > 1;
+  }
+
+  #crashCount(brokerId: number, nowMs: number): number {
+    const crashes = this.#crashes.get(brokerId);
+    return crashes === undefined || nowMs - crashes.lastMs > FORGET_MS ? 0 : crashes.count;
+  }
+}

@@ -1,0 +1,290 @@
+/**
+ * Decides from evidence that a broker's process is gone, so that it need not be waited for until its session expires.
+ * This is soft state. Standby controllers collect evidence too, because the active one often dies with the broker.
+ *
+ * Invariants:
+ *  1. Silence is no evidence: a connection must have closed, or the supervisor must have seen the process end.
+ *  2. The network says nothing against a broker that is connected to this controller, or whose listener holds a
+ *     connection.
+ *  3. A listener that began to refuse while the broker was still connected is behind a firewall, and proves nothing.
+ *  4. If most brokers are missing, the fault is probably here: no refusal is acted on at once, and missing
+ *     connections prove nothing.
+ *  5. Waiting is counted in short steps, so a pause of this controller does not count as a broker's absence.
+ */
+import { assertNever } from '../../base/assert.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import type { BrokerRegistration, BrokerTable } from '../../metadata/brokers.ts';
+import type { ControllerOptions } from '../options.ts';
+import { type BrokerEvidence, DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from './broker-evidence.ts';
+
+/** The connections of a dying process close within this time of each other, also through proxies. */
+const TOGETHER_MS = 500;
+const STEP_MS = 20;
+/** After a fail-over, how long a broker may take longer than most others to find the new controller. */
+const STRAGGLER_MS = 40;
+/** The pause before a broker is reported again, if its fencing was not written. */
+const RETRY_MS = 1000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** The kinds of evidence, strongest first. */
+export type CrashCause = 'process-ended' | 'listener-closed' | 'disconnected';
+
+/** The verdict that the process of a registration is gone. */
+export interface Crash {
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+  readonly cause: CrashCause;
+  /** The evidence, as part of a sentence. */
+  readonly evidence: string;
+  /** When the first sign was seen, on the monotonic clock. */
+  readonly sinceMs: number;
+}
+
+type Brokers = Pick<BrokerTable, 'get' | 'all' | 'active'>;
+
+interface Listener {
+  readonly brokerEpoch: number;
+  /** When the open connection was accepted; null: there is none. */
+  openedMs: number | null;
+  /** When it closed a connection that it had held; null: never. */
+  lostMs: number | null;
+  /** Connections that it has dropped since. */
+  drops: number;
+  /** The address that has refused since; null: none. */
+  refusedAt: string | null;
+}
+
+/** All evidence about one broker id. */
+interface Observed {
+  connections: number;
+  /** Since when it has no connection to the active controller; null: it has one, or works without one. */
+  missingSinceMs: number | null;
+  /** Its last connection was to this controller, as the active one. Otherwise it may still be looking for it. */
+  wasServed: boolean;
+  listener: Listener | null;
+  /** The processes of registrations below `endOffset` with one of these directories have ended. */
+  ended: { readonly endOffset: number; readonly directories: readonly Uuid[]; readonly atMs: number } | null;
+  crash: Crash | null;
+}
+
+interface Suspect {
+  waitedMs: number;
+  /** The part of the wait since most brokers are connected. */
+  aloneMs: number;
+  notBeforeMs: number;
+}
+
+export class CrashDetector {
+  readonly #options: Pick<ControllerOptions, 'fastFencing' | 'brokerDisconnectTimeoutMs' | 'brokerSessionTimeoutMs'>;
+  readonly #observed = new Map<number, Observed>();
+  readonly #suspects = new Map<number, Suspect>();
+  /** null: this controller is not active. */
+  #brokers: Brokers | null = null;
+  #leaderLostMs: number | null = null;
+  #steppedMs = 0;
+  #dueMs = NEVER;
+
+  constructor(options: ControllerOptions) {
+    this.#options = options;
+  }
+
+  /** When to call {@link takeCrash}; Infinity while no broker is under suspicion. */
+  get dueMs(): number {
+    return this.#dueMs;
+  }
+
+  /** Notes that this controller has stopped following a leader. Until then that leader watched the brokers. */
+  noteLeaderLost(nowMs: number): void {
+    this.#leaderLostMs = nowMs;
+  }
+
+  activate(brokers: Brokers, nowMs: number): void {
+    if (!this.#options.fastFencing) return;
+    this.#brokers = brokers;
+    for (const { brokerId } of brokers.active()) {
+      const observed = this.#observe(brokerId);
+      observed.wasServed = false;
+      if (observed.connections > 0) observed.missingSinceMs = null;
+      else observed.missingSinceMs = Math.max(observed.missingSinceMs ?? 0, this.#leaderLostMs ?? nowMs);
+      this.#suspect(brokerId, nowMs);
+    }
+  }
+
+  deactivate(): void {
+    this.#brokers = null;
+    this.#leaderLostMs = null;
+    this.#suspects.clear();
+    this.#dueMs = NEVER;
+    for (const observed of this.#observed.values()) {
+      observed.crash = null;
+      observed.wasServed = false;
+    }
+  }
+
+  /** Takes an observation. `brokers`: the registrations that this controller knows, up to `logEndOffset`. */
+  note(evidence: BrokerEvidence, brokers: Brokers, logEndOffset: number, nowMs: number): void {
+    if (!this.#options.fastFencing) return;
+    const { brokerId } = evidence;
+    const observed = this.#observe(brokerId);
+    switch (evidence.kind) {
+      case 'connected':
+        observed.connections++;
+        observed.missingSinceMs = null;
+        break;
+      case 'disconnected':
+        if (--observed.connections > 0) return;
+        observed.missingSinceMs = nowMs;
+        observed.wasServed = this.#brokers !== null;
+        // Any client can name an id, so only those of brokers are kept.
+        if (brokers.get(brokerId) === undefined && observed.ended === null) this.#observed.delete(brokerId);
+        break;
+      case 'listenerAccepted':
+      case 'listenerClosed':
+      case 'listenerRefused':
+        noteListener(observed, evidence, nowMs);
+        break;
+      case 'processEnded':
+        observed.ended = { endOffset: logEndOffset, directories: evidence.directories, atMs: nowMs };
+        break;
+      default:
+        assertNever(evidence);
+    }
+    this.#suspect(brokerId, nowMs);
+  }
+
+  /** Notes a heartbeat of the registered process, which refutes earlier evidence. */
+  noteHeartbeat(brokerId: number, nowMs: number): void {
+    const observed = this.#observed.get(brokerId);
+    if (observed === undefined) return;
+    // The last heartbeat of a process may wait in a queue while its connection closes.
+    if (observed.missingSinceMs !== null && nowMs - observed.missingSinceMs <= TOGETHER_MS) return;
+    observed.missingSinceMs = null;
+    observed.ended = null;
+    observed.crash = null;
+  }
+
+  /** Notes a new registration, to which the evidence about earlier ones does not apply. */
+  noteRegistration(brokerId: number): void {
+    const observed = this.#observed.get(brokerId);
+    if (observed !== undefined) observed.missingSinceMs = null;
+    this.#suspects.delete(brokerId);
+  }
+
+  /** Why the process of this registration counts as gone; null: it may be running. */
+  crashOf({ brokerId, brokerEpoch }: BrokerRegistration): Crash | null {
+    const crash = this.#observed.get(brokerId)?.crash ?? null;
+    return crash?.brokerEpoch === brokerEpoch ? crash : null;
+  }
+
+  /** Examines the suspects, and returns the crash of one that must be fenced now. After null, `dueMs` is in the future. */
+  takeCrash(nowMs: number): Crash | null {
+    const brokers = this.#brokers;
+    if (brokers === null) return null;
+    const stepMs = Math.min(nowMs - this.#steppedMs, 2 * STEP_MS); // invariant 5
+    this.#steppedMs = nowMs;
+    const areMostMissing = this.#areMostMissing(brokers);
+    let due: Crash | null = null;
+    for (const [brokerId, suspect] of this.#suspects) {
+      suspect.waitedMs += stepMs;
+      suspect.aloneMs = areMostMissing ? 0 : suspect.aloneMs + stepMs;
+      const broker = brokers.get(brokerId);
+      const observed = this.#observed.get(brokerId);
+      const crash = broker && observed ? weigh(broker, observed, nowMs) : null;
+      if (!broker || !observed || crash === null || suspect.waitedMs > this.#options.brokerSessionTimeoutMs) {
+        this.#suspects.delete(brokerId);
+        continue;
+      }
+      const isDue = this.#hasWaitedEnough(crash.cause, suspect, observed.wasServed, areMostMissing);
+      // A successor may register as soon as the evidence is strong, even while the fencing waits.
+      if (isDue || crash.cause !== 'disconnected') observed.crash = crash;
+      if (isDue && broker.fenced) this.#suspects.delete(brokerId);
+      else if (isDue && due === null && suspect.notBeforeMs <= nowMs) {
+        suspect.notBeforeMs = nowMs + RETRY_MS;
+        due = crash;
+      }
+    }
+    if (due !== null) this.#dueMs = nowMs;
+    else this.#dueMs = this.#suspects.size === 0 ? NEVER : nowMs + STEP_MS;
+    return due;
+  }
+
+  #hasWaitedEnough(cause: CrashCause, suspect: Suspect, wasServed: boolean, areMostMissing: boolean): boolean {
+    const timeoutMs = this.#options.brokerDisconnectTimeoutMs;
+    if (cause === 'process-ended') return true;
+    if (cause === 'disconnected') return suspect.aloneMs >= timeoutMs;
+    if (areMostMissing) return suspect.waitedMs >= timeoutMs;
+    return wasServed || suspect.aloneMs >= STRAGGLER_MS;
+  }
+
+  /** Invariant 4. */
+  #areMostMissing(brokers: Brokers): boolean {
+    const active = brokers.active();
+    let missing = 0;
+    for (const { brokerId } of active) if ((this.#observed.get(brokerId)?.missingSinceMs ?? null) !== null) missing++;
+    return missing > 1 && 2 * missing > active.length;
+  }
+
+  /** Puts the broker under suspicion if there is evidence against it, and ends the suspicion if it is connected. */
+  #suspect(brokerId: number, nowMs: number): void {
+    const broker = this.#brokers?.get(brokerId);
+    const observed = this.#observed.get(brokerId);
+    if (broker === undefined || observed === undefined) return;
+    const crash = weigh(broker, observed, nowMs);
+    if (crash === null) {
+      this.#suspects.delete(brokerId);
+      return;
+    }
+    if (this.#suspects.size === 0) this.#steppedMs = nowMs;
+    if (!this.#suspects.has(brokerId)) this.#suspects.set(brokerId, { waitedMs: 0, aloneMs: 0, notBeforeMs: 0 });
+    this.#dueMs = Math.min(this.#dueMs, crash.cause === 'disconnected' ? nowMs + STEP_MS : nowMs);
+  }
+
+  #observe(brokerId: number): Observed {
+    let observed = this.#observed.get(brokerId);
+    if (observed === undefined) {
+      observed = { connections: 0, missingSinceMs: null, wasServed: false, listener: null, ended: null, crash: null };
+      this.#observed.set(brokerId, observed);
+    }
+    return observed;
+  }
+}
+
+function noteListener(observed: Observed, { kind, brokerEpoch, address }: ListenerEvidence, nowMs: number): void {
+  if (observed.listener?.brokerEpoch !== brokerEpoch)
+    observed.listener = { brokerEpoch, openedMs: null, lostMs: null, drops: 0, refusedAt: null };
+  const { listener } = observed;
+  if (kind === 'listenerClosed' && isHeld(listener, nowMs)) {
+    listener.lostMs = nowMs;
+    listener.drops = 0;
+    listener.refusedAt = null;
+  } else if (kind === 'listenerRefused' || (kind === 'listenerClosed' && ++listener.drops >= DROPS_AS_REFUSAL)) {
+    listener.refusedAt ??= address;
+  }
+  listener.openedMs = kind === 'listenerAccepted' ? nowMs : null;
+}
+
+function isHeld({ openedMs }: Listener, nowMs: number): boolean {
+  return openedMs !== null && nowMs - openedMs >= HELD_AFTER_MS;
+}
+
+/** The strongest evidence against a registration; null: there is none. */
+function weigh(broker: BrokerRegistration, observed: Observed, nowMs: number): Crash | null {
+  const { brokerId, brokerEpoch, logDirs } = broker;
+  const { ended, missingSinceMs } = observed;
+  if (ended !== null && brokerEpoch < ended.endOffset && ended.directories.some((id) => logDirs.includes(id))) {
+    const sinceMs = Math.min(ended.atMs, missingSinceMs ?? NEVER);
+    return { brokerId, brokerEpoch, cause: 'process-ended', evidence: 'its process ended', sinceMs };
+  }
+  const listener = observed.listener?.brokerEpoch === brokerEpoch ? observed.listener : null;
+  if (missingSinceMs === null || (listener !== null && isHeld(listener, nowMs))) return null; // invariant 2
+  const lostMs = listener?.lostMs ?? null;
+  const isLost = lostMs !== null && lostMs >= missingSinceMs - TOGETHER_MS; // invariant 3
+  const sinceMs = isLost ? Math.min(lostMs, observed.wasServed ? missingSinceMs : NEVER) : missingSinceMs;
+  if (isLost && listener !== null && listener.refusedAt !== null) {
+    const evidence = `its connections closed, and ${listener.refusedAt} stopped accepting connections`;
+    return { brokerId, brokerEpoch, cause: 'listener-closed', evidence, sinceMs };
+  }
+  if (!isLost && !observed.wasServed) return null; // invariant 1
+  const evidence = 'its connections closed, and it did not reconnect';
+  return { brokerId, brokerEpoch, cause: 'disconnected', evidence, sinceMs };
+}

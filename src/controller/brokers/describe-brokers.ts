@@ -1,0 +1,39 @@
+/** DescribeBrokers: registrations, and what the active controller knows about sessions. */
+import { type Failure, failure } from '../../base/error.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type {
+  BrokerDescription,
+  DescribeBrokersCommand,
+  DescribeBrokersReply,
+} from '../../schema/commands/commands.ts';
+import { AnswerRoom } from '../answer-room.ts';
+import type { Inquiry } from '../context.ts';
+import { fencingOf } from './explain-broker.ts';
+
+/** Describes brokers. Only the active controller knows about their sessions. */
+export function describeBrokers(context: Inquiry, command: DescribeBrokersCommand): DescribeBrokersReply | Failure {
+  const { brokers } = context.state;
+  const room = new AnswerRoom(context.options.maxAnswerBytes);
+  const described: DescribeBrokersReply['brokers'][number][] = [];
+  for (const brokerId of command.brokerIds ?? brokers.all().map((broker) => broker.brokerId)) {
+    const broker = brokers.get(brokerId);
+    const problem = broker === undefined ? null : room.refusesBroker(broker);
+    if (problem !== null) return problem;
+    if (broker !== undefined) described.push(describeBroker(context, broker));
+    else described.push({ ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId });
+  }
+  return { kind: 'DescribeBrokers', brokers: described };
+}
+
+function describeBroker(context: Inquiry, broker: BrokerRegistration): BrokerDescription {
+  const session = context.sessions.get(broker.brokerId);
+  const { partitions } = context.state;
+  const { registrationOffset: _, ...registration } = broker;
+  return {
+    ...registration,
+    leaderCount: partitions.leadsOf(broker.brokerId),
+    isrCount: partitions.inIsrOf(broker.brokerId),
+    msSinceLastContact: session?.heard === true ? Math.floor(context.now.monotonicMs - session.lastContactMs) : null,
+    fencedReason: fencingOf(context, broker)?.why ?? null,
+  };
+}

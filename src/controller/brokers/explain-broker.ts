@@ -1,0 +1,97 @@
+/** Explains why a broker does not serve, and what to do about it. */
+import { counted, sentence } from '../../base/sentences.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
+import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
+import type { Inquiry } from '../context.ts';
+
+/** What ends a state, in complete sentences. */
+export const REMEDIES = {
+  heartbeat: 'Its next heartbeat ends that: see that its process runs and reaches the controllers.',
+  start: 'It serves again once its process is started.',
+  catchUp: 'It serves once it has applied the rest. If it gets no further, look into its log.',
+  itself: 'The broker ends that itself: its log says what it waits for.',
+  ask: 'Ask the active controller.',
+} as const;
+
+/** Why a broker is fenced that must be started again. */
+export const WAS_SHUT_DOWN = 'it was shut down';
+
+/** Why a broker is fenced (part of a sentence), and what to do about it. */
+export interface Fencing {
+  readonly why: string;
+  readonly remedy: string;
+}
+
+/** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
+export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing | null {
+  if (!broker.fenced) return null;
+  if (!context.isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
+  const session = context.sessions.get(broker.brokerId);
+  const crash = context.crashes.crashOf(broker);
+  if (crash !== null && session?.ended !== true) {
+    const fencing = session?.fencing ?? null;
+    return { why: fencing?.cause === crash.cause ? fencing.reason : crash.evidence, remedy: REMEDIES.start };
+  }
+  if (session === undefined || !session.heard) {
+    const why = 'nothing has been heard of it since this controller became the active one';
+    return { why, remedy: REMEDIES.heartbeat };
+  }
+  const silentMs = context.now.monotonicMs - session.lastContactMs;
+  const past = session.fencing === null ? '' : `${session.fencing.reason}; since then `;
+  if (session.ended) return { why: WAS_SHUT_DOWN, remedy: REMEDIES.start };
+  if (silentMs >= context.options.brokerSessionTimeoutMs) {
+    const why = session.fencing?.reason ?? `its session expired: no heartbeat for ${Math.round(silentMs)} ms`;
+    return { why, remedy: REMEDIES.heartbeat };
+  }
+  if (session.lacksDirectory)
+    return { why: 'all of its log directories are offline', remedy: sentence(DIRECTORY_REPAIR) };
+  const wantedEnd = broker.registrationOffset + 1;
+  if (session.metadataEndOffset < wantedEnd) {
+    const missing = wantedEnd - session.metadataEndOffset;
+    const why = `${past}it is catching up: it has applied the metadata to ${session.metadataEndOffset}, ${missing} record(s) short of its registration`;
+    return { why, remedy: REMEDIES.catchUp };
+  }
+  if (session.wantFence) return { why: `${past}it has caught up and asks to stay fenced`, remedy: REMEDIES.itself };
+  if (broker.inControlledShutdown) {
+    return { why: `${past}it is shutting down; a new start registers it again`, remedy: REMEDIES.start };
+  }
+  return { why: `${past}it has caught up and waits for its next heartbeat`, remedy: REMEDIES.heartbeat };
+}
+
+/** `failedReplicas`: how many of its replicas are in failed log directories. */
+export function explainBroker(context: Inquiry, broker: BrokerRegistration, failedReplicas: number): BrokerExplanation {
+  const { brokerId } = broker;
+  const { partitions } = context.state;
+  const [leads, inSync] = [partitions.leadsOf(brokerId), partitions.inIsrOf(brokerId)];
+  const fencing = fencingOf(context, broker);
+  if (fencing !== null) {
+    const last =
+      inSync === 0
+        ? ''
+        : ` It is the last one in the ISR of ${counted(inSync, 'partition')}, and has to come back for them.`;
+    const summary = `Broker ${brokerId} is fenced: it leads no partition, and clients are not sent to it.${last}`;
+    return { brokerId, state: 'fenced', summary, reason: sentence(fencing.why), remedy: fencing.remedy };
+  }
+  if (broker.inControlledShutdown) {
+    return {
+      brokerId,
+      state: 'stopping',
+      summary: `Broker ${brokerId} is shutting down, and still leads ${counted(leads, 'partition')}.`,
+      reason: 'It has asked to stop. Others take its partitions over before it goes.',
+      remedy: REMEDIES.start,
+    };
+  }
+  const work = `it leads ${counted(leads, 'partition')}, and is in sync for ${inSync}`;
+  if (failedReplicas > 0) {
+    return {
+      brokerId,
+      state: 'unfenced',
+      summary: `Broker ${brokerId} serves only in part: ${work}.`,
+      reason: `A log directory has failed, with ${counted(failedReplicas, 'replica')} in it.`,
+      remedy: sentence(DIRECTORY_REPAIR),
+    };
+  }
+  const summary = `Broker ${brokerId} serves: ${work}.`;
+  return { brokerId, state: 'unfenced', summary, reason: null, remedy: null };
+}

@@ -1,0 +1,43 @@
+/**
+ * Counts the replicas in failed log directories, by broker. A broker's registration lists only its online directories, so
+ * a directory has failed if a replica is assigned to one that is not listed. Fenced brokers are left out: one that starts
+ * with a new disk assigns its replicas anew.
+ */
+
+import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import { NO_LEADER } from '../../metadata/records.ts';
+import type { FailedDirectory } from '../../schema/commands/brokers.ts';
+
+type State = Pick<MetadataState, 'partitions' | 'brokers'>;
+
+export class FailedDirectories {
+  readonly #replicas = new Map<number, number>();
+
+  /** Counts the rows [from, to) of the partition table. */
+  addRows({ partitions, brokers }: State, from: number, to: number): void {
+    for (let row = from; row < to; row++) {
+      if (!partitions.isLive(row)) continue;
+      const count = partitions.replicaCountOf(row);
+      // Such a replica leaves the ISR, unless it is the last one. Then the partition has no leader.
+      if (maskSize(partitions.isrMaskOf(row)) === count && partitions.leaderOf(row) !== NO_LEADER) continue;
+      for (let at = 0; at < count; at++) {
+        const broker = brokers.get(partitions.replicaAt(row, at));
+        if (broker === undefined || broker.fenced) continue;
+        if (isDirectoryOnline(broker.logDirs, partitions.directoryAt(row, at))) continue;
+        this.#replicas.set(broker.brokerId, this.replicasOf(broker.brokerId) + 1);
+      }
+    }
+  }
+
+  replicasOf(brokerId: number): number {
+    return this.#replicas.get(brokerId) ?? 0;
+  }
+
+  /** In ascending order of broker id. */
+  list(): readonly FailedDirectory[] {
+    const all = [...this.#replicas].map(([brokerId, replicas]) => ({ brokerId, replicas }));
+    return all.sort((a, b) => a.brokerId - b.brokerId);
+  }
+}

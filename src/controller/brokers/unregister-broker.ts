@@ -1,0 +1,22 @@
+/** UnregisterBroker: removes a broker's registration, whether it is running or not. Its replicas stay assigned to it. */
+import { sometimes } from '../../base/coverage.ts';
+import { failure } from '../../base/error.ts';
+import type { UnregisterBrokerCommand } from '../../schema/commands/commands.ts';
+import type { Decision } from '../context.ts';
+import { failed, type Outcome, unit } from '../outcome.ts';
+import { departureSteps } from './broker-moves.ts';
+
+/** Decides an unregistration. */
+export function unregisterBroker(decision: Decision, command: UnregisterBrokerCommand): Outcome {
+  const broker = decision.state.brokers.get(command.brokerId);
+  if (broker === undefined) {
+    return failed(
+      failure('BROKER_ID_NOT_REGISTERED', `broker ${command.brokerId} is not registered; see the list of brokers`),
+    );
+  }
+  sometimes('controller: broker unregistered');
+  const { brokerId, brokerEpoch } = broker;
+  const last = { kind: 'UnregisterBroker', brokerId, brokerEpoch } as const;
+  const steps = departureSteps(decision, { broker, unclean: true, last });
+  return unit(`unregistration of broker ${brokerId}`, steps, () => ({ kind: 'UnregisterBroker' }));
+}

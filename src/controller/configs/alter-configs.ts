@@ -1,0 +1,261 @@
+/**
+ * AlterConfigs and IncrementalAlterConfigs: settings of topics, brokers, groups and client metrics. The first replaces all
+ * settings of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing to it.
+ *
+ * Invariants: (1) Every stored value was checked. (2) Values that are already stored are not checked again, so that a setting
+ * from an earlier release never prevents another change. (3) While ELR is on, partitions whose ISR is large enough for the
+ * new min.insync.replicas lose their ELR in the same unit.
+ */
+import { assertNever } from '../../base/assert.ts';
+import { type Failure, failure } from '../../base/error.ts';
+import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
+import type { ConfigRecord } from '../../metadata/records.ts';
+import type {
+  AlterConfigsCommand,
+  AlterConfigsReply,
+  ConfigChange,
+  ConfigResource,
+  IncrementalAlterConfigsCommand,
+  IncrementalAlterConfigsReply,
+  WriteCommand,
+} from '../../schema/commands/commands.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import type { Decision } from '../context.ts';
+import { valueSizeProblem } from '../kafka-size.ts';
+import { type Outcome, type Steps, unit } from '../outcome.ts';
+import { clearFilledElrs } from '../partitions/filled-elrs.ts';
+import { lastBatch } from '../partitions/row-scan.ts';
+import { repeatedIn } from '../repeated.ts';
+import { settingPolicy } from '../topics/policies.ts';
+import { brokerConfigProblem } from './broker-configs.ts';
+import { brokerConfigConflict } from './broker-conflicts.ts';
+import { defaultListOf, IN_WORDS, resourceProblem, SETTINGS } from './config-resources.ts';
+import { topicSettingsFor } from './former-topic-settings.ts';
+import { groupConflict, otherConfigProblem } from './other-configs.ts';
+import { itemsOf, type Settings } from './setting-types.ts';
+import { brokersProblem, topicConfigProblem } from './topic-configs.ts';
+import { topicConfigConflict } from './topic-conflicts.ts';
+import { elrEnabled, MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
+
+const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
+
+type Alteration = AlterConfigsCommand | IncrementalAlterConfigsCommand;
+type AlteredResource = (AlterConfigsReply | IncrementalAlterConfigsReply)['resources'][number];
+
+/** How many resources one step processes. */
+const RESOURCES_PER_STEP = 500;
+
+/** Decides changes of settings. */
+export function alterConfigs(decision: Decision, command: Alteration): Outcome {
+  const run = new ConfigAlteration(decision, command.validateOnly);
+  const steps = command.kind === 'AlterConfigs' ? run.replace(command) : run.change(command);
+  return unit('settings', steps, () => ({ kind: command.kind, resources: run.results }));
+}
+
+/** Whether the command may allow partitions without a leader to get one. */
+export function mayAllowUncleanElections(command: WriteCommand): boolean {
+  if (command.kind !== 'AlterConfigs' && command.kind !== 'IncrementalAlterConfigs') return false;
+  return (
+    !command.validateOnly &&
+    command.resources.some(({ configs }) => configs.some(({ name }) => name === UNCLEAN_LEADER_ELECTION))
+  );
+}
+
+/** A setting and its new value; null removes it. `isLeftOut`: it has no value on purpose. */
+type Wanted = Pick<ConfigRecord, 'name' | 'value'> & { readonly isLeftOut?: boolean };
+
+class ConfigAlteration {
+  readonly results: AlteredResource[] = [];
+  readonly #decision: Decision;
+  readonly #validateOnly: boolean;
+  readonly #builder: BatchBuilder;
+  /** The new values by {@link settingKey}, because the records of the unit are not applied yet. */
+  readonly #written = new Map<string, string | null>();
+  readonly #topicSettings: Settings;
+  #changesMinIsr = false;
+
+  constructor(decision: Decision, validateOnly: boolean) {
+    this.#decision = decision;
+    this.#validateOnly = validateOnly;
+    this.#builder = new BatchBuilder(decision.options);
+    this.#topicSettings = topicSettingsFor(decision.state.brokers);
+  }
+
+  *replace({ resources }: AlterConfigsCommand): Steps {
+    yield* this.#each(resources, (resource) => {
+      const named = new Set(resource.configs.map(({ name }) => name));
+      const missing = [...this.#configsOf(resource).keys()].filter((name) => !named.has(name));
+      return [...resource.configs, ...missing.map((name) => ({ name, value: null, isLeftOut: true }))];
+    });
+  }
+
+  *change({ resources }: IncrementalAlterConfigsCommand): Steps {
+    yield* this.#each(resources, ({ configs, ...resource }) => {
+      const wanted: Wanted[] = [];
+      for (const change of configs) {
+        const value = this.#changed(resource, change);
+        if (value !== null && typeof value === 'object') return value;
+        wanted.push({ name: change.name, value, isLeftOut: value === null && change.operation !== 'SET' });
+      }
+      return wanted;
+    });
+  }
+
+  /** `wantedOf`: the new settings of a resource. */
+  *#each<R extends ConfigResource & { readonly configs: readonly { readonly name: string }[] }>(
+    resources: readonly R[],
+    wantedOf: (resource: R) => readonly Wanted[] | Failure,
+  ): Steps {
+    const keyOf = ({ resourceType, resourceName }: ConfigResource): string => `${resourceType}/${resourceName}`;
+    const repeated = repeatedIn(resources.map(keyOf));
+    let worked = 0;
+    for (const resource of resources) {
+      if (++worked % RESOURCES_PER_STEP === 0) yield [];
+      const { resourceType, resourceName } = resource;
+      const problem = repeated.has(keyOf(resource))
+        ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
+        : twice(resource.configs);
+      const wanted = problem ?? wantedOf(resource);
+      const records = 'code' in wanted ? wanted : this.#records(resource, wanted);
+      this.results.push({ resourceType, resourceName, failure: 'code' in records ? records : null });
+      if ('code' in records || this.#validateOnly) continue;
+      for (const record of records) {
+        if (this.#builder.isFull) yield this.#builder.take();
+        this.#builder.add(record);
+        this.#written.set(settingKey(resourceType, resourceName, record.name), record.value);
+        if (record.name === MIN_INSYNC_REPLICAS) this.#changesMinIsr = true;
+      }
+    }
+    if (this.#changesMinIsr && elrEnabled(this.#decision)) {
+      yield* clearFilledElrs(this.#decision, { valueOf: this.#valueAfter }, this.#builder);
+    }
+    yield* lastBatch(this.#builder);
+  }
+
+  readonly #valueAfter: ConfigsView['valueOf'] = (...setting) => {
+    const written = this.#written.get(settingKey(...setting));
+    return written === undefined ? this.#decision.state.configs.valueOf(...setting) : written;
+  };
+
+  #configsOf({ resourceType, resourceName }: ConfigResource): ReadonlyMap<string, string> {
+    return this.#decision.state.configs.configsOf(resourceType, resourceName);
+  }
+
+  /** The value of a setting after an incremental change. */
+  #changed(resource: ConfigResource, { name, operation, value }: ConfigChange): string | null | Failure {
+    switch (operation) {
+      case 'SET':
+        return value;
+      case 'DELETE':
+        return null;
+      case 'APPEND':
+      case 'SUBTRACT': {
+        const unset = defaultListOf(resource.resourceType, name);
+        if (typeof unset === 'object') return unset;
+        const current = this.#configsOf(resource).get(name) ?? null;
+        const items = itemsOf(current ?? unset);
+        const known = new Set(items);
+        const others = new Set(itemsOf(value ?? ''));
+        const after =
+          operation === 'APPEND'
+            ? [...items, ...[...others].filter((item) => !known.has(item))]
+            : items.filter((item) => !others.has(item));
+        return after.length === items.length ? current : after.join(',');
+      }
+      default:
+        return assertNever(operation);
+    }
+  }
+
+  #records(resource: ConfigResource, wanted: readonly Wanted[]): readonly ConfigRecord[] | Failure {
+    const { resourceType, resourceName } = resource;
+    const before = this.#configsOf(resource);
+    // Settings of an unregistered broker can still be deleted.
+    const onlyDeletes =
+      resourceType === 'BROKER' && before.size > 0 && wanted.every(({ isLeftOut }) => isLeftOut === true);
+    const missing = onlyDeletes ? null : resourceProblem(this.#decision, resource);
+    if (missing !== null) return missing;
+    const records: ConfigRecord[] = [];
+    for (const { name, value, isLeftOut } of wanted) {
+      const isChanged = (before.get(name) ?? null) !== value;
+      // If a setting that names a file is written again, brokers reload the file, even if the value is the same.
+      const isKept = !isChanged && value !== null && resourceType !== 'BROKER';
+      const problem =
+        (isLeftOut === true || isKept ? null : this.#valueProblem(resource, name, value)) ??
+        this.#minIsrProblem(resource, name, value);
+      if (problem !== null) return problem;
+      const fixed = isChanged ? settingPolicy(this.#decision.options.policies, name) : null;
+      if (fixed !== null) return fixed;
+      if (isChanged || (resourceType === 'BROKER' && value !== null))
+        records.push({ kind: 'Config', resourceType, resourceName, name, value });
+    }
+    return this.#conflict(resource, before, records) ?? records;
+  }
+
+  #conflict(
+    { resourceType, resourceName }: ConfigResource,
+    before: ReadonlyMap<string, string>,
+    records: readonly ConfigRecord[],
+  ): Failure | null {
+    switch (resourceType) {
+      case 'TOPIC':
+        return topicConfigConflict(this.#decision, before, records);
+      case 'BROKER':
+        return brokerConfigConflict(this.#decision.state, resourceName, records);
+      case 'GROUP':
+        return groupConflict(before, records);
+      case 'CLIENT_METRICS':
+        return null;
+      default:
+        return assertNever(resourceType);
+    }
+  }
+
+  #valueProblem(
+    { resourceType: type, resourceName }: ConfigResource,
+    name: string,
+    value: string | null,
+  ): Failure | null {
+    const kind = this.#decision.state.brokers.clusterKind();
+    if (type === 'BROKER') {
+      const problem = brokerConfigProblem(kind, name, value, resourceName === DEFAULT_BROKER_RESOURCE);
+      return problem ?? (name === CORDONED_LOG_DIRS ? this.#cordoningProblem() : null);
+    }
+    if (type === 'TOPIC')
+      return topicConfigProblem(name, value, this.#topicSettings) ?? brokersProblem(kind, name, value);
+    const range = type === 'GROUP' ? this.#decision.options.groupRanges.get(name) : undefined;
+    const problem = otherConfigProblem(SETTINGS[type], IN_WORDS[type], name, value, range);
+    return problem ?? (kind === 'kafka' ? valueSizeProblem(name, value) : null);
+  }
+
+  #cordoningProblem(): Failure | null {
+    const level = this.#decision.state.features.metadataVersion;
+    if (level >= CORDONED_DIRECTORIES) return null;
+    const message = `'${CORDONED_LOG_DIRS}' needs metadata.version ${CORDONED_DIRECTORIES}, and the cluster has ${level}; raise it first`;
+    return failure('INVALID_CONFIG', message);
+  }
+
+  /** With ELR, all controllers and brokers must agree on one minimum. */
+  #minIsrProblem({ resourceType, resourceName }: ConfigResource, name: string, value: string | null): Failure | null {
+    if (resourceType !== 'BROKER' || name !== MIN_INSYNC_REPLICAS || !elrEnabled(this.#decision)) return null;
+    if (resourceName !== DEFAULT_BROKER_RESOURCE) {
+      const message = `while eligible leader replicas are on, ${name} cannot be set for single brokers; set it for topics or for all brokers`;
+      return failure('INVALID_CONFIG', message);
+    }
+    if (value !== null) return null;
+    return failure(
+      'INVALID_CONFIG',
+      `while eligible leader replicas are on, all brokers need a ${name}; set another value`,
+    );
+  }
+}
+
+function settingKey(resourceType: string, resourceName: string, name: string): string {
+  return `${resourceType}/${resourceName}/${name}`;
+}
+
+function twice(configs: readonly { readonly name: string }[]): Failure | null {
+  const [name] = repeatedIn(configs.map((config) => config.name));
+  return name === undefined ? null : failure('INVALID_REQUEST', `the setting '${name}' is given twice`);
+}

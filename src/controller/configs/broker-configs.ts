@@ -1,0 +1,97 @@
+/**
+ * Settings of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its settings. It checks values
+ * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known settings.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import { isSecretSetting } from '../../base/secret-settings.ts';
+import { sortedByKey } from '../../base/text-order.ts';
+import type { BrokerKind } from '../../schema/commands/commands.ts';
+import { valueSizeProblem } from '../kafka-size.ts';
+import { OWN_BROKER_SETTINGS, SINGLE_BROKER_SETTINGS } from './broker-settings.ts';
+import {
+  both,
+  DISTINCT_LIST,
+  int,
+  listOf,
+  long,
+  missingValue,
+  type Settings,
+  type SettingValues,
+  setting,
+  valueProblem,
+} from './setting-types.ts';
+import { KAFKA_SEGMENT_BYTES, TOPIC_SETTINGS } from './topic-configs.ts';
+
+/** The defaults for topics without a setting of their own. */
+const TOPIC_DEFAULTS: Settings = new Map(
+  [...TOPIC_SETTINGS].flatMap(([name, { brokerSetting, values, defaultValue, what }]) => {
+    if (brokerSetting === null) return [];
+    return [[brokerSetting, setting(values, defaultValue, { what: `For topics without ${name}: ${what}` })]];
+  }),
+);
+
+/** All known settings. */
+export const BROKER_SETTINGS: Settings = new Map(sortedByKey([...OWN_BROKER_SETTINGS, ...TOPIC_DEFAULTS]));
+
+/** A setting of one listener, such as listener.name.internal.max.connections. */
+const LISTENER_SETTING = /^listener\.name\.[^.]*\.(.+)$/;
+/** The listener settings that can be set for all brokers at once. */
+const LISTENER_LIMITS: readonly string[] = ['max.connection.creation.rate', 'max.connections', 'num.network.threads'];
+const KEY_FILES = /^ssl\.(key\.password|(key|trust)store\..+)$/;
+/** Settings that brokers read only when they start, and equivalent ones that they also read later. */
+const IN_MILLISECONDS: ReadonlyMap<string, string> = new Map([
+  ['log.retention.hours', 'log.retention.ms'],
+  ['log.retention.minutes', 'log.retention.ms'],
+  ['log.roll.hours', 'log.roll.ms'],
+  ['log.roll.jitter.hours', 'log.roll.jitter.ms'],
+]);
+
+/** Settings for which Kafka's brokers accept other values than topics do. */
+const KAFKA_VALUES: ReadonlyMap<string, SettingValues> = new Map([
+  ['log.cleanup.policy', both(listOf('compact', 'delete'), DISTINCT_LIST)],
+  ['log.flush.interval.ms', long()],
+  [
+    'log.retention.ms',
+    both(long(), { type: 'LONG', problemOf: (value) => (Number(value) === 0 ? 'at least 1, or -1' : null) }),
+  ],
+  ['log.segment.bytes', int(KAFKA_SEGMENT_BYTES)],
+]);
+
+/**
+ * Returns why this value cannot be stored for brokers of this kind, or null. `isForAll`: it is set for all brokers at once.
+ * The brokers' own files are not known here, so only values that no broker could accept are rejected.
+ */
+export function brokerConfigProblem(
+  kind: BrokerKind | null,
+  name: string,
+  value: string | null,
+  isForAll: boolean,
+): Failure | null {
+  if (name === '') return failure('INVALID_REQUEST', 'a setting has no name');
+  if (value === null) return missingValue(name, 'delete it');
+  const isKafka = kind === 'kafka';
+  const base = (isKafka ? LISTENER_SETTING.exec(name)?.[1] : undefined) ?? name;
+  const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;
+  const known = BROKER_SETTINGS.get(base);
+  if (unread !== null || known === undefined || !(isKafka || TOPIC_DEFAULTS.has(name))) return unread;
+  const values = (isKafka ? KAFKA_VALUES.get(base) : undefined) ?? known.values;
+  return isSecretSetting(name) ? null : valueProblem(name, value, values);
+}
+
+/** Returns why Kafka's brokers would ignore a setting at this place, or null. `base`: its name without the prefix of a listener. */
+function placeProblem(name: string, base: string, isForAll: boolean): Failure | null {
+  const inMs = IN_MILLISECONDS.get(name);
+  if (inMs !== undefined) {
+    return failure(
+      'INVALID_CONFIG',
+      `brokers read '${name}' from their own files alone; set '${inMs}', in milliseconds`,
+    );
+  }
+  const isOfListener = name !== base;
+  if (!isOfListener && KEY_FILES.test(name)) {
+    return failure('INVALID_CONFIG', `'${name}' is for single listeners: set 'listener.name.NAME.${name}'`);
+  }
+  const isForSingleBrokers = isOfListener ? !LISTENER_LIMITS.includes(base) : SINGLE_BROKER_SETTINGS.has(name);
+  if (!isForAll || !isForSingleBrokers) return null;
+  return failure('INVALID_CONFIG', `'${name}' is for single brokers: set it for each by its id`);
+}

@@ -1,0 +1,136 @@
+/**
+ * Checks whether the settings of a topic, each valid by itself, are valid together. The rules are those of Kafka 4.4, and some
+ * also hold for the brokers' defaults. If a broker finds a conflict, it applies no changes to the topic until that is resolved.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import type { ConfigRecord } from '../../metadata/records.ts';
+import type { ControllerContext } from '../context.ts';
+import { itemsOf } from './setting-types.ts';
+import { TOPIC_SETTINGS } from './topic-configs.ts';
+
+/** Returns the effective value of a topic's setting, or of the brokers' setting that is its default. */
+export type InForce = (topicSetting: string) => string;
+
+/** A setting that conflicts with another one. */
+interface Conflict {
+  /** Both are the names of topic settings. */
+  readonly name: string;
+  readonly other: string;
+  /** What `name` must be, compared to `other`. */
+  readonly wanted: string;
+}
+
+/** The value of local.retention.* that means: the same as retention.*. */
+const AS_RETENTION = -2n;
+const UNLIMITED = -1n;
+const REMOTE_STORAGE = 'remote.storage.enable';
+
+/** Returns why these changes conflict with each other or with the topic's settings `before`, or null. */
+export function topicConfigConflict(
+  context: Pick<ControllerContext, 'options' | 'state'>,
+  before: ReadonlyMap<string, string>,
+  changes: readonly Pick<ConfigRecord, 'name' | 'value'>[],
+): Failure | null {
+  const own = new Map<string, string | null>(before);
+  for (const { name, value } of changes) own.set(name, value);
+  const inForce: InForce = (name) => own.get(name) ?? defaultOf(context, name);
+  const conflict = compactionConflict(inForce);
+  if (conflict !== null) return refusal(inForce, conflict);
+  // Other brokers have their own ways of tiered storage.
+  if (context.state.brokers.clusterKind() !== 'kafka') return null;
+  if (isTrue(inForce(REMOTE_STORAGE))) return remoteStorageProblem(inForce, context.options.remoteStorageEnable);
+  if (!isTrue(before.get(REMOTE_STORAGE) ?? '') || isTrue(inForce('remote.log.delete.on.disable'))) return null;
+  return failure(
+    'INVALID_CONFIG',
+    `turning off ${REMOTE_STORAGE} deletes what is in tiered storage: set remote.log.delete.on.disable=true with it, ` +
+      'or keep the records readable with remote.log.copy.disable=true instead',
+  );
+}
+
+/** The default for topics: the value set for all brokers, or Kafka's own default. */
+function defaultOf({ state }: Pick<ControllerContext, 'state'>, name: string): string {
+  const { brokerSetting = null, defaultValue } = TOPIC_SETTINGS.get(name) ?? {};
+  const ofBrokers =
+    brokerSetting === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
+  return ofBrokers ?? defaultValue ?? '';
+}
+
+function remoteStorageProblem(inForce: InForce, isEnabled: boolean): Failure | null {
+  if (!isEnabled) {
+    return failure(
+      'INVALID_CONFIG',
+      `the topic cannot have ${REMOTE_STORAGE}=true: the controllers are configured for brokers without tiered storage; ` +
+        'if the brokers have it, set defaults.remoteStorageEnable (remote.log.storage.system.enable) for all controllers',
+    );
+  }
+  const policies = itemsOf(inForce('cleanup.policy'));
+  if (policies.some((policy) => policy !== 'delete')) {
+    return failure(
+      'INVALID_CONFIG',
+      `a topic with ${REMOTE_STORAGE}=true cannot be compacted; set cleanup.policy=delete`,
+    );
+  }
+  const conflict = localRetentionConflict(inForce) ?? copyLagConflict(inForce) ?? readOnlyConflict(inForce);
+  return conflict === null ? null : refusal(inForce, conflict);
+}
+
+function refusal(inForce: InForce, { name, other, wanted }: Conflict): Failure {
+  return failure(
+    'INVALID_CONFIG',
+    `${name} is ${inForce(name).trim()}, but must be ${wanted} ${other} (${inForce(other).trim()}); change one of them`,
+  );
+}
+
+/** The value of a setting as a number; `otherwise` if the stored text is not one, because it was not checked. */
+export function wholeNumber(text: string, otherwise: bigint): bigint {
+  return /^[+-]?[0-9]+$/.test(text.trim()) ? BigInt(text.trim().replace(/^\+/, '')) : otherwise;
+}
+
+function isTrue(text: string): boolean {
+  return text.trim().toLowerCase() === 'true';
+}
+
+function compactionConflict(inForce: InForce): Conflict | null {
+  const least = wholeNumber(inForce('min.compaction.lag.ms'), 0n);
+  const most = wholeNumber(inForce('max.compaction.lag.ms'), least);
+  if (least <= most) return null;
+  return { name: 'min.compaction.lag.ms', other: 'max.compaction.lag.ms', wanted: 'at most' };
+}
+
+/** Whether brokers would keep more locally than the topic keeps in total. */
+export function localRetentionConflict(inForce: InForce): Conflict | null {
+  for (const unit of ['bytes', 'ms'] as const) {
+    const [name, other] = [`local.retention.${unit}`, `retention.${unit}`];
+    const [local, whole] = [wholeNumber(inForce(name), AS_RETENTION), wholeNumber(inForce(other), UNLIMITED)];
+    if (whole < 0n || local === AS_RETENTION) continue;
+    if (local === UNLIMITED || local > whole) return { name, other, wanted: 'at most' };
+  }
+  return null;
+}
+
+/** Whether brokers could delete local segments before they are copied. */
+export function copyLagConflict(inForce: InForce): Conflict | null {
+  for (const unit of ['bytes', 'ms'] as const) {
+    const [name, local] = [`remote.copy.lag.${unit}`, `local.retention.${unit}`];
+    const lag = wholeNumber(inForce(name), UNLIMITED);
+    const isAsRetention = wholeNumber(inForce(local), AS_RETENTION) === AS_RETENTION;
+    const other = isAsRetention ? `retention.${unit}` : local;
+    const kept = wholeNumber(inForce(other), UNLIMITED);
+    if (lag > 0n && kept >= 0n && lag > kept) return { name, other, wanted: 'at most' };
+  }
+  return null;
+}
+
+/** Whether a topic that no longer copies segments would keep less on the brokers than in total. */
+function readOnlyConflict(inForce: InForce): Conflict | null {
+  if (!isTrue(inForce('remote.log.copy.disable'))) return null;
+  for (const unit of ['bytes', 'ms'] as const) {
+    const [name, other] = [`local.retention.${unit}`, `retention.${unit}`];
+    const local = wholeNumber(inForce(name), AS_RETENTION);
+    if (local !== AS_RETENTION && local !== wholeNumber(inForce(other), local)) {
+      return { name, other, wanted: 'with remote.log.copy.disable the same as' };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,46 @@
+/** Finds brokers and controllers that do not support a feature level, and what to do about each. */
+import { METADATA_VERSION } from '../../metadata/features.ts';
+import type { ControllerContext, OtherController } from '../context.ts';
+import { supportedRange } from './broker-features.ts';
+
+/** How many are listed by name. Of the others, only the number is given. */
+const MOST_NAMED = 20;
+
+/** One clause for each, brokers first. Empty: all support the levels. */
+export function blockersOf(
+  { state, otherControllers }: Pick<ControllerContext, 'state' | 'otherControllers'>,
+  levels: ReadonlyMap<string, number>,
+): readonly string[] {
+  const blockers: string[] = [];
+  for (const broker of state.brokers.all()) {
+    const lacking = [...levels].flatMap(([feature, level]) => {
+      const supported = supportedRange(broker, feature);
+      if (supported === null || (level >= supported.minVersion && level <= supported.maxVersion)) return [];
+      return [`${feature} ${supported.minVersion} to ${supported.maxVersion}`];
+    });
+    const { brokerId: id } = broker;
+    const remedy = `upgrade it, or, if it is gone, run: quorate brokers unregister --id ${id}`;
+    if (lacking.length > 0) blockers.push(`broker ${id} supports ${lacking.join(', ')} (${remedy})`);
+  }
+  // The other features concern only brokers.
+  const metadataVersion = levels.get(METADATA_VERSION);
+  for (const controller of metadataVersion === undefined ? [] : otherControllers()) {
+    const problem = controllerProblem(controller, metadataVersion ?? 0);
+    if (problem !== null) blockers.push(problem);
+  }
+  if (blockers.length <= MOST_NAMED) return blockers;
+  return [...blockers.slice(0, MOST_NAMED), `and ${blockers.length - MOST_NAMED} more`];
+}
+
+function controllerProblem(controller: OtherController, level: number): string | null {
+  const { id, directoryId, isVoter, newestMetadataVersion: newest } = controller;
+  if (newest !== null && newest >= level) return null;
+  // An observer is forgotten after a while.
+  if (newest === null && !isVoter) return null;
+  const directory = directoryId === null ? '' : ` --controller-directory-id ${directoryId}`;
+  const gone = isVoter
+    ? `, or, if it is gone, run: quorate quorum remove-controller --controller-id ${id}${directory}`
+    : '';
+  if (newest === null) return `controller ${id} has not been heard of (start it${gone})`;
+  return `controller ${id} supports metadata.version up to ${newest} (upgrade it${gone})`;
+}

@@ -1,0 +1,135 @@
+/**
+ * AlterPartitionReassignments: gives partitions other replicas, or cancels such a change while it is in progress. New replicas
+ * join at once. Old ones stay until all remaining replicas are in sync; then an ISR change completes the reassignment
+ * ({@link ./partition-change.ts}). The rules are KRaft's, with one difference: a replica that an earlier, unfinished
+ * reassignment was adding still counts as being added. So cancelling restores the replicas from before all of them.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import {
+  cancelLosesRecords,
+  cancelProblem,
+  moveProblem,
+  replicasToRemove,
+} from '../../metadata/partitions/reassignment-checks.ts';
+import type { PartitionRecord } from '../../metadata/records.ts';
+import type { Topic } from '../../metadata/topics.ts';
+import type {
+  AlterPartitionReassignmentsCommand,
+  AlterPartitionReassignmentsReply,
+} from '../../schema/commands/commands.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import { electsUncleanly, rulesFor } from '../configs/topic-settings.ts';
+import type { Decision } from '../context.ts';
+import { findPartition, findTopic } from '../lookups.ts';
+import { type Outcome, type Steps, unit } from '../outcome.ts';
+import { NewReplicas } from '../topics/new-partitions.ts';
+import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { buildPartitionChange, goalOf, type PartitionGoal } from './partition-change.ts';
+import { lastBatch } from './row-scan.ts';
+
+type Reassigned = AlterPartitionReassignmentsReply['topics'][number];
+
+/** How many partitions one step processes. */
+const PARTITIONS_PER_STEP = 2000;
+
+/** Decides reassignments. */
+export function alterPartitionReassignments(decision: Decision, command: AlterPartitionReassignmentsCommand): Outcome {
+  const run = new Reassignment(decision, command.allowReplicationFactorChange);
+  return unit('reassignment of partitions', run.steps(command), () => ({
+    kind: 'AlterPartitionReassignments',
+    topics: run.results,
+  }));
+}
+
+class Reassignment {
+  readonly results: Reassigned[] = [];
+  readonly #decision: Decision;
+  readonly #allowsOtherFactor: boolean;
+  readonly #builder: BatchBuilder;
+  readonly #acceptable: AcceptableReplicas;
+  readonly #newReplicas: NewReplicas;
+
+  constructor(decision: Decision, allowsOtherFactor: boolean) {
+    this.#decision = decision;
+    this.#allowsOtherFactor = allowsOtherFactor;
+    this.#builder = new BatchBuilder(decision.options);
+    this.#acceptable = new AcceptableReplicas(decision.state, null);
+    this.#newReplicas = new NewReplicas(decision.state);
+  }
+
+  *steps({ topics }: AlterPartitionReassignmentsCommand): Steps {
+    const done = new Set<string>();
+    let worked = 0;
+    for (const { name, partitions } of topics) {
+      const topic = findTopic(this.#decision.state, { name });
+      const answered: Reassigned['partitions'][number][] = [];
+      this.results.push({ name, partitions: answered });
+      for (const { partition, replicas } of partitions) {
+        if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+        if (this.#builder.isFull) yield this.#builder.take();
+        const key = `${name}/${partition}`;
+        const problem = done.has(key)
+          ? failure('INVALID_REQUEST', `the request names partition ${name}-${partition} twice`)
+          : 'code' in topic
+            ? topic
+            : this.#reassign(topic, partition, replicas);
+        done.add(key);
+        answered.push({ partition, failure: problem });
+      }
+    }
+    yield* lastBatch(this.#builder);
+  }
+
+  #reassign(topic: Topic, index: number, replicas: readonly number[] | null): Failure | null {
+    const partition = findPartition(this.#decision.state, topic, index);
+    if ('code' in partition) return partition;
+    const name = `${topic.name}-${index}`;
+    const { brokers } = this.#decision.state;
+    const problem =
+      replicas === null
+        ? cancelProblem(name, partition, brokers, electsUncleanly(this.#decision, topic.name))
+        : moveProblem(name, partition, replicas, brokers, this.#allowsOtherFactor);
+    if (problem !== null) return problem;
+    const goal = replicas === null ? cancelled(partition) : this.#begun(partition, replicas);
+    const change = buildPartitionChange(
+      partition,
+      goal,
+      rulesFor(this.#decision, topic.name, this.#acceptable.accepts),
+    );
+    if (change !== null) this.#builder.addChange(change);
+    return null;
+  }
+
+  /** The state during the reassignment: both new and old replicas, the new ones first. */
+  #begun(partition: PartitionRecord, target: readonly number[]): PartitionGoal {
+    const { addingReplicas } = partition;
+    const removing = replicasToRemove(partition, target);
+    const replicas = [...target, ...removing];
+    const isNew = (broker: number): boolean => !partition.replicas.includes(broker) || addingReplicas.includes(broker);
+    return {
+      ...goalOf(partition, 'ONLINE'),
+      replicas,
+      directories: replicas.map((broker) => this.#directoryOf(partition, broker)),
+      removingReplicas: removing,
+      addingReplicas: target.filter(isNew).sort((a, b) => a - b),
+    };
+  }
+
+  #directoryOf({ replicas, directories }: PartitionRecord, broker: number): Uuid {
+    return directories[replicas.indexOf(broker)] ?? this.#newReplicas.of(broker).directory;
+  }
+}
+
+/** Without the replicas that were being added, and with those that were being removed. */
+function cancelled(partition: PartitionRecord): PartitionGoal {
+  const stays = (broker: number): boolean => !partition.addingReplicas.includes(broker);
+  return {
+    ...goalOf(partition, cancelLosesRecords(partition) ? 'UNCLEAN' : 'ONLINE'),
+    replicas: partition.replicas.filter(stays),
+    directories: partition.directories.filter((_, at) => stays(partition.replicas[at] ?? -1)),
+    isr: partition.isr.filter(stays),
+    removingReplicas: [],
+    addingReplicas: [],
+  };
+}

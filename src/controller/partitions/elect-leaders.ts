@@ -1,0 +1,166 @@
+/** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
+import { type Failure, failure } from '../../base/error.ts';
+import { compareText } from '../../base/text-order.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
+import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../schema/commands/commands.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import { canRequestLogEnds } from '../configs/topic-settings.ts';
+import type { Decision } from '../context.ts';
+import { partitionAt } from '../lookups.ts';
+import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { designateLeader, replicaLogs, uncleanLeader } from './log-end-choice.ts';
+import { RowElections } from './row-elections.ts';
+import { lastBatch, leaderless, ledByOthers, visitRows } from './row-scan.ts';
+
+type Election = ElectLeadersReply['partitions'][number];
+
+/** How many partitions one step processes. */
+const PARTITIONS_PER_STEP = 2500;
+/** The cost of an election and its line in the reply, in units of rows scanned. */
+const VISIT_COST = 400;
+
+/** Decides elections. */
+export function electLeaders(decision: Decision, command: ElectLeadersCommand): Outcome {
+  if (command.electionType === 'DESIGNATED' && command.partitions === null) {
+    const problem = failure('INVALID_REQUEST', 'a designated election names its partitions, and who is to lead each');
+    return failed(problem);
+  }
+  const run = new LeaderElections(decision, command.electionType);
+  const steps = command.partitions === null ? run.all() : run.named(command.partitions);
+  return unit('leader elections', steps, () => ({ kind: 'ElectLeaders', partitions: run.results }));
+}
+
+class LeaderElections {
+  readonly results: Election[] = [];
+  readonly #decision: Decision;
+  readonly #type: ElectionType;
+  readonly #builder: BatchBuilder;
+  readonly #elections: RowElections;
+  readonly #acceptable: AcceptableReplicas;
+
+  constructor(decision: Decision, type: ElectionType) {
+    this.#decision = decision;
+    this.#type = type;
+    this.#builder = new BatchBuilder(decision.options);
+    const election = type === 'PREFERRED' ? type : 'UNCLEAN';
+    const plan = { changed: null, leaving: -1, unclean: false, election } as const;
+    this.#elections = new RowElections(decision, plan, this.#builder);
+    this.#acceptable = new AcceptableReplicas(decision.state, null);
+  }
+
+  *named(partitions: NonNullable<ElectLeadersCommand['partitions']>): Steps {
+    const seen = new Set<string>();
+    let worked = 0;
+    const inOrder = [...partitions.entries()].sort(
+      ([, a], [, b]) => compareText(a.topic, b.topic) || a.partition - b.partition,
+    );
+    const outcomes = new Array<Election | undefined>(partitions.length);
+    for (const [index, { topic, partition, leader }] of inOrder) {
+      if (++worked % PARTITIONS_PER_STEP === 0) yield [];
+      if (this.#builder.isFull) yield this.#builder.take();
+      const key = `${topic}/${partition}`;
+      const problem = seen.has(key)
+        ? failure('INVALID_REQUEST', `the request names partition ${topic}-${partition} twice`)
+        : this.#electNamed(topic, partition, leader);
+      seen.add(key);
+      outcomes[index] = { topic, partition, failure: problem };
+    }
+    for (const outcome of outcomes) if (outcome !== undefined) this.results.push(outcome);
+    yield* lastBatch(this.#builder);
+  }
+
+  /** Partitions that need no election are not in the reply. */
+  *all(): Steps {
+    const { partitions, topics } = this.#decision.state;
+    const visit = (rows: Int32Array, count: number): void => {
+      this.#elections.group(rows, count);
+      for (let i = 0; i < count; i++) {
+        const row = rows[i] as number;
+        const topic = topics.byNumber(partitions.topicNumberOf(row));
+        if (topic === undefined) continue;
+        const partition = partitionOf(topic, row);
+        this.results.push({
+          topic: topic.name,
+          partition,
+          failure: this.#elect(topic, row, `${topic.name}-${partition}`),
+        });
+      }
+    };
+    const search = this.#type === 'UNCLEAN' ? leaderless(partitions, VISIT_COST) : ledByOthers(partitions, VISIT_COST);
+    yield* visitRows(this.#decision, this.#builder, search, visit);
+    yield* lastBatch(this.#builder);
+  }
+
+  #electNamed(topicName: string, partition: number, leader: number | undefined): Failure | null {
+    const topic = this.#decision.state.topics.byName(topicName);
+    if (topic === undefined) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${topicName}'`);
+    const row = rowOf(topic, partition);
+    if (row < 0) return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topicName}' has no partition ${partition}`);
+    const name = `${topicName}-${partition}`;
+    if (this.#isNeeded(row)) {
+      return this.#type === 'DESIGNATED' ? this.#designate(topic, row, name, leader) : this.#elect(topic, row, name);
+    }
+    const leads = this.#decision.state.partitions.leaderOf(row);
+    const why = this.#type === 'PREFERRED' ? 'the preferred replica leads already' : `broker ${leads} leads`;
+    return failure('ELECTION_NOT_NEEDED', `partition ${name} needs no election: ${why}`);
+  }
+
+  /** An unclean election in which only the designated broker can lead. */
+  #designate(topic: Topic, row: number, name: string, leader: number | undefined): Failure | null {
+    const { state } = this.#decision;
+    const partition = partitionAt(state, topic, row);
+    const directory = partition.directories[partition.replicas.indexOf(leader ?? -1)];
+    if (leader === undefined || directory === undefined) {
+      const replicas = partition.replicas.join(', ');
+      const message = `partition ${name}: ${leader === undefined ? 'nobody is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
+      return failure('INVALID_REQUEST', message);
+    }
+    const { accepts } = this.#acceptable;
+    if (!accepts(leader, directory)) {
+      const message = `partition ${name}: broker ${leader} is not active, or its directory is not online`;
+      return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', message);
+    }
+    const logs = replicaLogs(this.#decision, partition, accepts);
+    const change = designateLeader(this.#decision, topic.name, partition, leader, logs);
+    if (change !== null) this.#builder.addChange(change);
+    return null;
+  }
+
+  #isNeeded(row: number): boolean {
+    const { partitions } = this.#decision.state;
+    const leader = partitions.leaderOf(row);
+    return this.#type === 'PREFERRED' ? leader !== partitions.replicaAt(row, 0) : leader < 0;
+  }
+
+  #elect(topic: Topic, row: number, name: string): Failure | null {
+    const partition = this.#type === 'UNCLEAN' ? partitionAt(this.#decision.state, topic, row) : null;
+    if (partition !== null && (isRestored(partition) || canRequestLogEnds(this.#decision))) {
+      const leader = uncleanLeader(partition, replicaLogs(this.#decision, partition, this.#acceptable.accepts));
+      return leader === null ? this.#unavailable(row, name) : this.#designate(topic, row, name, leader);
+    }
+    // A change without a new leader may complete a reassignment.
+    const before = this.#builder.elected;
+    this.#elections.decideRow(row);
+    if (this.#builder.elected > before) return null;
+    return this.#unavailable(row, name);
+  }
+
+  #unavailable(row: number, name: string): Failure {
+    const { partitions } = this.#decision.state;
+    if (this.#type === 'PREFERRED') {
+      const isr = partitions.isrOf(row).join(', ');
+      return failure(
+        'PREFERRED_LEADER_NOT_AVAILABLE',
+        `partition ${name}: broker ${partitions.replicaAt(row, 0)}, the first of its replicas, is not active or not in ` +
+          `the ISR (${isr})`,
+      );
+    }
+    const replicas = partitions.replicasOf(row).join(', ');
+    return failure(
+      'ELIGIBLE_LEADERS_NOT_AVAILABLE',
+      `partition ${name}: none of its replicas (${replicas}) is on an active broker with its directory online`,
+    );
+  }
+}

@@ -1,0 +1,270 @@
+/**
+ * Explains why a partition has no leader or too few in-sync replicas, which replicas could lead it, and what an election
+ * would do. The latter comes from the code that decides elections.
+ */
+
+import { counted } from '../../base/sentences.ts';
+import { electionLoss, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import type { PartitionRecord } from '../../metadata/records.ts';
+import type { Topic } from '../../metadata/topics.ts';
+import type {
+  ElectionForecast,
+  Explanation,
+  PartitionExplanation,
+  ReplicaExplanation,
+  ReplicaStanding,
+} from '../../schema/commands/explanations.ts';
+import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
+import { fencingOf } from '../brokers/explain-broker.ts';
+import { canRequestLogEnds, neededInSync, rulesFor } from '../configs/topic-settings.ts';
+import type { Inquiry } from '../context.ts';
+import { partitionAt } from '../lookups.ts';
+import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
+import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
+
+/** Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`: include the cause. */
+type WhyAway = (brokerId: number, inFull?: true) => string | null;
+
+const LOST_DIRECTORY = 'has lost the log directory of this replica';
+
+export function explainPartition(context: Inquiry, topic: Topic, row: number): PartitionExplanation {
+  const partition = partitionAt(context.state, topic, row);
+  const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
+  const needed = neededInSync(context.state.brokers, rules.minIsr, partition.replicas.length);
+  const whyAway: WhyAway = (brokerId, inFull) => {
+    const broker = context.state.brokers.get(brokerId);
+    if (broker === undefined) return 'is not registered';
+    const fencing = fencingOf(context, broker);
+    if (fencing !== null) return inFull === true ? `is fenced (${fencing.why})` : 'is fenced';
+    if (broker.inControlledShutdown) return 'is shutting down';
+    const directory = partition.directories[partition.replicas.indexOf(brokerId)];
+    const isOnline = directory === undefined || rules.isAcceptable(brokerId, directory);
+    return isOnline ? null : LOST_DIRECTORY;
+  };
+  const logs = replicaLogs(context, partition, rules.isAcceptable);
+  const replicas = logs.map((log) => explainReplica(context, partition, log, whyAway(log.brokerId)));
+  const name = `${topic.name}-${partition.partition}`;
+  return {
+    topic: topic.name,
+    partition: partition.partition,
+    ...explainState(name, partition, needed, replicas, whyAway),
+    ...(isRestored(partition) && explainRestored(context, partition, logs)),
+    replicas,
+    preferredElection: preferredElection(partition, rules, whyAway),
+    uncleanElection: uncleanElection(partition, rules, logs),
+  };
+}
+
+function explainReplica(
+  context: Inquiry,
+  partition: PartitionRecord,
+  { brokerId, logEnd }: ReplicaLog,
+  away: string | null,
+): ReplicaExplanation {
+  const standing = standingOf(partition, brokerId);
+  const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
+  const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
+  const report = isUnknown ? ` Its log end is not known: ${whyNoReport(context, partition, brokerId)}.` : '';
+  return { brokerId, standing, isAvailable: away === null, words: role + report, ...(logEnd !== null && { logEnd }) };
+}
+
+function whyNoReport({ state, logEnds, isActive }: Inquiry, partition: PartitionRecord, brokerId: number): string {
+  if (!isActive) return 'only the active controller asks the brokers';
+  const broker = state.brokers.get(brokerId);
+  return (broker && logEnds.get(partition, broker)?.failure?.reason) ?? 'the controller is asking for it';
+}
+
+function restoredText(
+  { lastKnownElr, removingReplicas }: PartitionRecord,
+  brokerId: number,
+  away: string | null,
+): string {
+  const now = away === null ? '.' : `. It ${away}.`;
+  if (lastKnownElr.includes(brokerId)) return `Was in sync in the restored metadata${now}`;
+  if (removingReplicas.includes(brokerId)) return `Listed in case the partition was moved to it${now}`;
+  return `Was out of sync in the restored metadata${now}`;
+}
+
+function explainRestored(
+  context: Inquiry,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+): Pick<Explanation<string>, 'reason' | 'remedy'> {
+  const reason = 'Its metadata was restored, so no replica is known to be in sync.';
+  const decide = 'elect a leader yourself with an unclean election';
+  if (!canRequestLogEnds(context))
+    return {
+      reason: `${reason} These brokers cannot report their logs.`,
+      remedy: `Start all brokers, then ${decide}.`,
+    };
+  const verdict = restoreVerdict(context, partition, logs);
+  if (verdict.kind === 'elect') return { reason, remedy: `Nothing: broker ${verdict.leader} is about to lead.` };
+  if (verdict.kind === 'maybe-moved') {
+    return {
+      reason: `${reason} A replica is empty, so the partition may have been moved to a broker that is not listed here.`,
+      remedy: `Restore from a broker's copy of the metadata. If the partition was not moved, ${decide}.`,
+    };
+  }
+  return {
+    reason: `${reason} The election waits for ${brokers(verdict.brokerIds).toLowerCase()}.`,
+    remedy: `When all replicas serve and have reported their logs, the most complete one leads. If one cannot, ${decide}.`,
+  };
+}
+
+function replicaText(partition: PartitionRecord, brokerId: number, away: string | null): string {
+  const moves = partition.addingReplicas.includes(brokerId)
+    ? ' It is being added.'
+    : partition.removingReplicas.includes(brokerId)
+      ? ' It goes once the new replicas are in sync.'
+      : '';
+  return `${standingText(partition, standingOf(partition, brokerId), away)}.${moves}`;
+}
+
+function standingOf(partition: PartitionRecord, brokerId: number): ReplicaStanding {
+  const { leader, isr, elr, lastKnownElr } = partition;
+  if (isRestored(partition)) return 'out-of-sync';
+  if (leader === brokerId) return 'leader';
+  if (isr.includes(brokerId)) return 'in-sync';
+  if (elr.includes(brokerId)) return 'eligible';
+  return lastKnownElr.includes(brokerId) ? 'last-known-leader' : 'out-of-sync';
+}
+
+function standingText({ leader }: PartitionRecord, standing: ReplicaStanding, away: string | null): string {
+  const but = away === null ? '' : `, but ${away}`;
+  switch (standing) {
+    case 'leader':
+      return `Leads${but}`;
+    case 'in-sync':
+      return `Has every committed record${but}`;
+    case 'eligible':
+      return `Out of the ISR, yet has every committed record${but}`;
+    case 'last-known-leader':
+      return `Led when the last replica in sync went${but}`;
+    case 'out-of-sync':
+      if (away !== null) return `Out of sync, and ${away}`;
+      return leader < 0 ? 'Serves, but may lack committed records' : 'Serves, and has yet to catch up with the leader';
+  }
+}
+
+function explainState(
+  name: string,
+  partition: PartitionRecord,
+  minIsr: number,
+  replicas: readonly ReplicaExplanation[],
+  whyAway: WhyAway,
+): Explanation<PartitionExplanation['state']> {
+  const { leader, isr } = partition;
+  if (leader < 0) {
+    const summary = `Partition ${name} is offline: it has no leader, so nobody can write to it or read from it.`;
+    return { ...explainOffline(partition, whyAway), state: 'offline', summary };
+  }
+  const missing = replicas.filter(({ brokerId }) => !isr.includes(brokerId));
+  if (missing.length === 0 && isr.length >= minIsr) {
+    const summary = `Partition ${name} is led by broker ${leader}, and ${isr.length === 1 ? 'its only replica is' : `all of its ${isr.length} replicas are`} in sync.`;
+    return { state: 'healthy', summary, reason: null, remedy: null };
+  }
+  const why = missing.map(({ brokerId }) => `Broker ${brokerId} ${whyAway(brokerId, true) ?? 'has yet to catch up'}.`);
+  const [back, away] = [true, false].map((serves) =>
+    missing.filter(({ isAvailable }) => isAvailable === serves).map(({ brokerId }) => brokerId),
+  ) as [number[], number[]];
+  const lost = away.filter((id) => whyAway(id) === LOST_DIRECTORY);
+  const stopped = away.filter((id) => !lost.includes(id));
+  const remedies = [
+    ...(back.length === 0 ? [] : [`${brokers(back)} will join the ISR once caught up.`]),
+    ...(lost.length === 0 ? [] : [repairText(lost)]),
+    ...(stopped.length === 0
+      ? []
+      : [`Get ${brokers(stopped).toLowerCase()} to serve again, or give the partition to other brokers.`]),
+    ...(missing.length === 0 ? ['Give it more replicas, or lower min.insync.replicas.'] : []),
+  ];
+  const isUnderMin = isr.length < minIsr;
+  const summary = isUnderMin
+    ? `Partition ${name} is led by broker ${leader}, and brokers may refuse writes with acks=all: ${counted(isr.length, 'replica')} in sync, and min.insync.replicas is ${minIsr}.`
+    : `Partition ${name} is led by broker ${leader}, and ${missing.length} of its ${replicas.length} replicas ${missing.length === 1 ? 'is' : 'are'} not in sync.`;
+  return {
+    state: isUnderMin ? 'under-min-isr' : 'under-replicated',
+    summary,
+    reason: why.join(' ') || `It has ${counted(replicas.length, 'replica')} in all.`,
+    remedy: remedies.join(' '),
+  };
+}
+
+function repairText(ids: readonly number[]): string {
+  return `For ${brokers(ids).toLowerCase()}: ${DIRECTORY_REPAIR}.`;
+}
+
+function explainOffline(
+  { isr, elr, lastKnownElr }: PartitionRecord,
+  whyAway: WhyAway,
+): Pick<Explanation<string>, 'reason' | 'remedy'> {
+  const complete = isr.length > 0 ? isr : elr;
+  const list = complete.length > 0 ? complete : lastKnownElr;
+  const away = list.map((id) => `Broker ${id} ${whyAway(id, true) ?? 'serves, and is about to lead'}.`).join(' ');
+  if (complete.length > 0) {
+    const reason = `Only ${brokers(complete).toLowerCase()} is known to have every committed record. ${away}`;
+    const several = `Of its replicas, ${brokers(complete).toLowerCase()} are known to have every committed record. ${away}`;
+    const lost = complete.filter((id) => whyAway(id) === LOST_DIRECTORY);
+    const remedy =
+      lost.length === complete.length
+        ? `Repair the disk of ${brokers(lost, 'or').toLowerCase()} and restart the broker, and nothing is lost. If the disk is gone, use an unclean election before you replace it.`
+        : `It gets a leader, and loses nothing, as soon as ${brokers(complete, 'or').toLowerCase()} serves again.`;
+    return { reason: complete.length > 1 ? several : reason, remedy };
+  }
+  const reason = `No replica is known to have every committed record. ${away}`.trim();
+  if (list.length === 0) return { reason, remedy: 'Only an unclean election can give it a leader.' };
+  const remedy = `It gets a leader as soon as ${brokers(list, 'or').toLowerCase()}, which led last, serves again; some records may be lost.`;
+  return { reason, remedy };
+}
+
+function preferredElection(partition: PartitionRecord, rules: ElectionRules, whyAway: WhyAway): ElectionForecast {
+  const preferred = partition.replicas[0] ?? -1;
+  const nothing = (why: string): ElectionForecast => noChange(`broker ${preferred}, the preferred leader, ${why}`);
+  if (partition.leader === preferred) return nothing('leads');
+  const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
+  if (change?.leader !== preferred) return nothing(whyAway(preferred) ?? 'is not in sync');
+  const from = partition.leader < 0 ? '' : ` in place of broker ${partition.leader}`;
+  const words = `Broker ${preferred} would lead${from}. Nothing is lost; clients find the new leader by themselves.`;
+  return { leader: preferred, mayLoseRecords: false, words };
+}
+
+function uncleanElection(
+  partition: PartitionRecord,
+  rules: ElectionRules,
+  replicas: readonly ReplicaLog[],
+): ElectionForecast {
+  if (partition.leader >= 0) return noChange(`broker ${partition.leader} leads`);
+  const change = buildPartitionChange(partition, goalOf(partition, 'UNCLEAN'), rules);
+  const clean = change?.leader ?? -1;
+  if (clean >= 0 && change?.leaderRecoveryState !== 'RECOVERING' && partition.leaderRecoveryState !== 'RECOVERING') {
+    return {
+      leader: clean,
+      mayLoseRecords: false,
+      words: `Broker ${clean} would lead. It has every committed record.`,
+    };
+  }
+  const leader = uncleanLeader(partition, replicas);
+  if (leader === null) return noChange('no replica is on a broker that serves');
+  const loss = electionLoss(leader, replicas);
+  if (loss !== null) return loss;
+  const others = replicas.flatMap(({ brokerId, isAvailable }) =>
+    isAvailable && brokerId !== leader ? [brokerId] : [],
+  );
+  const choice =
+    others.length === 0
+      ? ''
+      : ` ${brokers(others, 'or')} could be designated instead: take the one whose log goes furthest.`;
+  const cost = `Committed records that it lacks would be lost for good, on all replicas; controllers do not know how many.`;
+  return { leader, mayLoseRecords: true, words: `Broker ${leader} would lead. ${cost}${choice}` };
+}
+
+function noChange(why: string): ElectionForecast {
+  return { leader: null, mayLoseRecords: false, words: `It would change nothing: ${why}.` };
+}
+
+/** For example "Broker 1", "Brokers 1 and 2" or "Broker 1, 2 or 3". */
+function brokers(ids: readonly number[], word: 'and' | 'or' = 'and'): string {
+  const list = ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} ${word} ${ids.at(-1)}`;
+  return `${ids.length > 1 && word === 'and' ? 'Brokers' : 'Broker'} ${list}`;
+}

@@ -1,0 +1,85 @@
+/** ListPartitionReassignments: partitions whose replicas are being changed. Unknown names are ignored, as in KRaft. */
+import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
+import type {
+  ListPartitionReassignmentsCommand,
+  ListPartitionReassignmentsReply,
+} from '../../schema/commands/commands.ts';
+import { AnswerRoom } from '../answer-room.ts';
+import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from '../answer-steps.ts';
+import { valuesInOrder } from '../values-in-order.ts';
+
+type Reassigned = ListPartitionReassignmentsReply['topics'][number];
+
+/** The work to find a partition, and to describe it. */
+const FIND = 500;
+const DESCRIBE = 1_000;
+
+/** Lists reassignments of the named partitions, or of all. */
+export function listPartitionReassignments(asked: Asked, command: ListPartitionReassignmentsCommand): AnswerSteps {
+  return inParts(reassigned(asked, command), (topics) => ({ kind: 'ListPartitionReassignments', topics }));
+}
+
+function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignmentsCommand): Items<Reassigned> {
+  const { partitions } = asked.state;
+  const work = new StepWork(asked.options);
+  const room = new AnswerRoom(asked.options.maxAnswerBytes);
+  /** By topic id. The rows of a topic are in partition order. */
+  const found = new Map<string, { readonly topic: Topic; readonly rows: Set<number> }>();
+  for (const [topic, row] of named === null ? allRows(asked) : namedRows(asked, named)) {
+    if (work.spend(FIND)) yield null;
+    if (partitions.addingOf(row).length + partitions.removingOf(row).length === 0) continue;
+    let ofTopic = found.get(topic.id);
+    if (ofTopic?.rows.has(row) === true) continue;
+    const tooMuch =
+      (ofTopic === undefined ? room.refusesTexts([topic.name]) : null) ??
+      room.refusesReassignment(partitions.replicaCountOf(row));
+    if (tooMuch !== null) return tooMuch;
+    if (ofTopic === undefined) {
+      ofTopic = { topic, rows: new Set() };
+      found.set(topic.id, ofTopic);
+    }
+    ofTopic.rows.add(row);
+  }
+  const inOrder = yield* valuesInOrder(
+    found.values(),
+    ({ topic }) => topic.name,
+    () => true,
+    work,
+  );
+  if ('code' in inOrder) return inOrder;
+  for (const { topic, rows } of inOrder) {
+    const ongoing: Reassigned['partitions'][number][] = [];
+    for (const row of rows) {
+      if (work.spend(DESCRIBE)) yield null;
+      ongoing.push({
+        partition: partitionOf(topic, row),
+        replicas: partitions.replicasOf(row),
+        addingReplicas: partitions.addingOf(row),
+        removingReplicas: partitions.removingOf(row),
+      });
+    }
+    yield { name: topic.name, partitions: ongoing.sort((a, b) => a.partition - b.partition) };
+  }
+  return null;
+}
+
+function* allRows({ state }: Asked): Generator<readonly [Topic, number]> {
+  for (const row of state.partitions.rowsWithExtras()) {
+    const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
+    if (topic !== undefined && state.partitions.isLive(row)) yield [topic, row];
+  }
+}
+
+function* namedRows(
+  { state }: Asked,
+  named: NonNullable<ListPartitionReassignmentsCommand['topics']>,
+): Generator<readonly [Topic, number]> {
+  for (const { name, partitions } of named) {
+    const topic = state.topics.byName(name);
+    if (topic === undefined) continue;
+    for (const partition of partitions) {
+      const row = rowOf(topic, partition);
+      if (row >= 0) yield [topic, row];
+    }
+  }
+}

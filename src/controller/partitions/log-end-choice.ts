@@ -1,0 +1,108 @@
+/**
+ * Chooses the leader of a partition whose in-sync replicas are gone or not known, by the log ends of its replicas.
+ *
+ * Invariant: without an operator, a restored partition gets a leader only when every broker that may have its newest
+ * messages has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
+ * returns only when no member of the old ISR has seen newer metadata.
+ */
+import { bestCandidate, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
+import { rulesFor } from '../configs/topic-settings.ts';
+import type { ControllerContext } from '../context.ts';
+import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
+
+/** What the active controller knows about each replica, in the order of the replicas. */
+export function replicaLogs(
+  { state, logEnds }: ControllerContext,
+  partition: PartitionRecord,
+  isAcceptable: ElectionRules['isAcceptable'],
+): readonly ReplicaLog[] {
+  return partition.replicas.map((brokerId, at) => {
+    const broker = state.brokers.get(brokerId);
+    const directory = partition.directories[at];
+    return {
+      brokerId,
+      isAvailable: directory !== undefined && isAcceptable(brokerId, directory),
+      logEnd: broker === undefined ? null : (logEnds.get(partition, broker)?.logEnd ?? null),
+    };
+  });
+}
+
+/**
+ * The leader of an unclean election: the most complete available replica. Without reports it is the first available
+ * one; after a restore, members of the old ISR come first. null: there is none.
+ */
+export function uncleanLeader(partition: PartitionRecord, logs: readonly ReplicaLog[]): number | null {
+  const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);
+  if (!isRestored(partition)) return bestCandidate(logs, []) ?? available[0] ?? null;
+  const { removingReplicas, lastKnownElr } = partition;
+  return (
+    bestCandidate(logs, removingReplicas) ??
+    lastKnownElr.find((brokerId) => available.includes(brokerId)) ??
+    available.find((brokerId) => !removingReplicas.includes(brokerId)) ??
+    null
+  );
+}
+
+/** What a restored partition waits for, or its leader. */
+export type RestoreVerdict =
+  | { readonly kind: 'elect'; readonly leader: number }
+  /** These brokers have not reported, or the one with the most complete log is not available. */
+  | { readonly kind: 'wait'; readonly brokerIds: readonly number[] }
+  /** A replica is empty, so the partition may have been moved to a broker that is not among its replicas. */
+  | { readonly kind: 'maybe-moved' };
+
+export function restoreVerdict(
+  { state, logEnds }: ControllerContext,
+  partition: PartitionRecord,
+  logs: readonly ReplicaLog[],
+): RestoreVerdict {
+  const { removingReplicas, lastKnownElr } = partition;
+  const isUnchanged = lastKnownElr.every((brokerId) => {
+    const broker = state.brokers.get(brokerId);
+    return broker !== undefined && logEnds.get(partition, broker)?.failure?.knowsNothingNewer === true;
+  });
+  const oldLeader = logs.find(({ brokerId }) => brokerId === lastKnownElr[0]);
+  if (isUnchanged && oldLeader?.isAvailable === true) return { kind: 'elect', leader: oldLeader.brokerId };
+  const isRemoving = (brokerId: number): boolean => removingReplicas.includes(brokerId);
+  // By unregistering a broker, the operator says that nothing was moved to it.
+  const missing = logs
+    .filter(({ brokerId, logEnd }) => logEnd === null && !(isRemoving(brokerId) && !state.brokers.get(brokerId)))
+    .map(({ brokerId }) => brokerId);
+  const best = mostComplete(logs);
+  if (missing.length > 0 || best === null) return { kind: 'wait', brokerIds: missing };
+  const registered = logs.filter(({ brokerId }) => state.brokers.get(brokerId) !== undefined).length;
+  const hasEmpty = logs.some(({ brokerId, logEnd }) => logEnd?.offset === 0 && !isRemoving(brokerId));
+  if (hasEmpty && registered < state.brokers.size) return { kind: 'maybe-moved' };
+  return best.isAvailable ? { kind: 'elect', leader: best.brokerId } : { kind: 'wait', brokerIds: [best.brokerId] };
+}
+
+/**
+ * The change that makes `leader`, an available replica, lead. A restored partition drops the replicas to remove that
+ * are empty, or silent and outside the old ISR. The others go as in any move, when the remaining replicas are in sync.
+ */
+export function designateLeader(
+  context: ControllerContext,
+  topic: string,
+  partition: PartitionRecord,
+  leader: number,
+  logs: readonly ReplicaLog[],
+): PartitionChangeRecord | null {
+  const stays = logs.map(
+    ({ brokerId, logEnd }) =>
+      !isRestored(partition) ||
+      brokerId === leader ||
+      !partition.removingReplicas.includes(brokerId) ||
+      (logEnd === null ? partition.lastKnownElr.includes(brokerId) : logEnd.offset > 0),
+  );
+  const replicas = partition.replicas.filter((_, at) => stays[at]);
+  const goal = {
+    ...goalOf(partition, 'DESIGNATED'),
+    replicas,
+    directories: partition.directories.filter((_, at) => stays[at]),
+    removingReplicas: partition.removingReplicas.filter((brokerId) => replicas.includes(brokerId)),
+  };
+  const rules = rulesFor(context, topic, (brokerId) => brokerId === leader);
+  return buildPartitionChange(partition, goal, rules);
+}

@@ -1,0 +1,127 @@
+/**
+ * Scans the partitions without a leader, requests the log ends of their replicas, and elects the most complete replica:
+ * after a restore, and in topics that allow unclean elections. A scan runs in units, and only after something changed.
+ */
+import { sometimes } from '../../base/coverage.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import { canRequestLogEnds, electsUncleanly } from '../configs/topic-settings.ts';
+import type { ControllerContext, Decision } from '../context.ts';
+import { partitionAt } from '../lookups.ts';
+import type { TickOutcome } from '../outcome.ts';
+import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
+
+/** How long an unclean election waits for a replica that does not report. A restored partition waits without a limit. */
+export const LOG_END_TIMEOUT_MS = 3_000;
+const ROWS_PER_UNIT = 500;
+/** The pause between two units of a scan. */
+const PAUSE_MS = 10;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class LogEndElections {
+  readonly #context: ControllerContext;
+  #dueMs = NEVER;
+  /** The earliest time for the next unit. */
+  #earliestMs = 0;
+  /** The scan that has begun; null: none. */
+  #scan: { nextRow: number; readonly number: number; nextScanMs: number; isWaiting: boolean } | null = null;
+  #scans = 0;
+  #lastCompleteScan = 0;
+
+  constructor(context: ControllerContext, nowMs: number) {
+    this.#context = context;
+    this.noteChange(nowMs);
+  }
+
+  get nextDeadlineMs(): number {
+    return Math.max(this.#dueMs, this.#earliestMs);
+  }
+
+  /** The metadata has changed, or reports have arrived. */
+  noteChange(nowMs: number): void {
+    const { state, logEnds } = this.#context;
+    if ((state.partitions.leaderless > 0 || !logEnds.isEmpty) && canRequestLogEnds(this.#context)) this.#scanAt(nowMs);
+  }
+
+  /** Starts a scan. The result tells whether a later scan has found that no election has to wait for a report. */
+  refresh(nowMs: number): () => boolean {
+    const before = this.#scans;
+    this.#scanAt(nowMs);
+    return () => this.#lastCompleteScan > before;
+  }
+
+  #scanAt(atMs: number): void {
+    if (this.#scan === null) this.#dueMs = Math.min(this.#dueMs, atMs);
+    else this.#scan.nextScanMs = Math.min(this.#scan.nextScanMs, atMs);
+  }
+
+  /** Does one unit of the scan. */
+  tick(decision: Decision): TickOutcome | null {
+    const { partitions, topics } = decision.state;
+    this.#scan ??= { nextRow: 0, number: ++this.#scans, nextScanMs: NEVER, isWaiting: false };
+    const scan = this.#scan;
+    const rows = new Int32Array(ROWS_PER_UNIT);
+    const step = partitions.scanLeaderless(scan.nextRow, decision.options.maxScanRowsPerStep, rows);
+    const acceptable = new AcceptableReplicas(decision.state, null);
+    const builder = new BatchBuilder(decision.options);
+    scan.nextRow = step.nextRow;
+    for (const row of rows.subarray(0, step.found)) {
+      if (builder.isFull) {
+        scan.nextRow = row;
+        break;
+      }
+      const topic = topics.byNumber(partitions.topicNumberOf(row));
+      const change = topic && this.#decide(decision, topic.name, partitionAt(decision.state, topic, row), acceptable);
+      if (change) builder.addChange(change);
+    }
+    this.#earliestMs = decision.now.monotonicMs + PAUSE_MS;
+    if (scan.nextRow >= partitions.rowEnd) {
+      decision.logEnds.prune();
+      if (!scan.isWaiting) this.#lastCompleteScan = scan.number;
+      this.#dueMs = scan.nextScanMs;
+      this.#scan = null;
+    }
+    return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
+  }
+
+  #decide(
+    decision: Decision,
+    topic: string,
+    partition: PartitionRecord,
+    acceptable: AcceptableReplicas,
+  ): PartitionChangeRecord | null {
+    decision.logEnds.keep(partition);
+    const logs = replicaLogs(decision, partition, acceptable.accepts);
+    const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);
+    const waitUntilMs = this.#request(decision, topic, partition, available);
+    const isWaiting = waitUntilMs > decision.now.monotonicMs && (available.length > 1 || isRestored(partition));
+    if (isWaiting && this.#scan !== null) {
+      this.#scan.isWaiting = true;
+      this.#scanAt(waitUntilMs);
+    }
+    let leader: number | null = null;
+    if (isRestored(partition)) {
+      const verdict = restoreVerdict(decision, partition, logs);
+      if (verdict.kind === 'elect') leader = verdict.leader;
+    } else if (!isWaiting && electsUncleanly(decision, topic)) leader = uncleanLeader(partition, logs);
+    if (leader === null) return null;
+    sometimes('controller: election by log ends');
+    return designateLeader(decision, topic, partition, leader, logs);
+  }
+
+  /** Requests the missing log ends of these replicas. Returns until when an unclean election waits for them. */
+  #request(decision: Decision, topic: string, partition: PartitionRecord, brokerIds: readonly number[]): number {
+    let waitUntilMs = Number.NEGATIVE_INFINITY;
+    for (const brokerId of brokerIds) {
+      const broker = decision.state.brokers.get(brokerId);
+      if (broker === undefined) continue;
+      const report = decision.logEnds.request(topic, partition, broker, decision.now.monotonicMs);
+      this.#scanAt(report.retryAtMs);
+      if (report.logEnd === null && report.failure?.isPermanent !== true)
+        waitUntilMs = Math.max(waitUntilMs, report.sinceMs + LOG_END_TIMEOUT_MS);
+    }
+    return waitUntilMs;
+  }
+}

@@ -1,0 +1,174 @@
+/**
+ * The log ends that brokers have reported for partitions without a leader, and the requests for more. This is soft
+ * state of the active controller.
+ *
+ * Invariants:
+ * 1. A report counts only for the leader epoch and the broker epoch at which it was requested. Without a leader a log
+ *    does not change, unless its broker restarts.
+ * 2. A broker has at most one request in flight.
+ */
+import type { Uuid } from '../../base/uuid.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { LogEnd } from '../../metadata/partitions/log-end.ts';
+import type { PartitionRecord } from '../../metadata/records.ts';
+
+const MAX_PARTITIONS_PER_REQUEST = 1_000;
+const MAX_REQUESTS_IN_FLIGHT = 8;
+const FIRST_BACKOFF_MS = 100;
+const MAX_BACKOFF_MS = 5_000;
+
+/** A partition whose log end is wanted. The broker reports it only when it knows this leader epoch. */
+export interface RequestedPartition {
+  readonly topic: string;
+  readonly topicId: Uuid;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+}
+
+export interface LogEndRequest {
+  readonly broker: BrokerRegistration;
+  readonly partitions: readonly RequestedPartition[];
+}
+
+/** Why a broker has not reported a log end. */
+export interface LogEndFailure {
+  readonly reason: string;
+  /** It does not pass by itself, like a missing login. */
+  readonly isPermanent: boolean;
+  /** The broker came to the restored quorum with a copy of the metadata that had nothing newer. */
+  readonly knowsNothingNewer?: true;
+}
+
+export type LogEndResult = LogEnd | LogEndFailure;
+
+/** What is known of one replica. */
+export interface Report {
+  readonly brokerEpoch: number;
+  /** When it was first requested. */
+  readonly sinceMs: number;
+  logEnd: LogEnd | null;
+  failure: LogEndFailure | null;
+  failures: number;
+  /** When to request it again; Infinity: it is requested, or known. */
+  retryAtMs: number;
+}
+
+interface PartitionReports {
+  readonly leaderEpoch: number;
+  readonly byBroker: Map<number, Report>;
+  isInUse: boolean;
+}
+
+interface Wanted {
+  readonly partition: RequestedPartition;
+  readonly report: Report;
+}
+
+interface BrokerQueue {
+  readonly broker: BrokerRegistration;
+  readonly wanted: Wanted[];
+}
+
+export class LogEndReports {
+  readonly #partitions = new Map<string, PartitionReports>();
+  readonly #queues = new Map<number, BrokerQueue>();
+  readonly #inFlight = new Map<number, { readonly request: LogEndRequest; readonly wanted: readonly Wanted[] }>();
+
+  get isEmpty(): boolean {
+    return this.#partitions.size === 0;
+  }
+
+  /** null: this replica was not requested in the present epochs. */
+  get(partition: PartitionRecord, broker: BrokerRegistration): Readonly<Report> | null {
+    const reports = this.#partitions.get(keyOf(partition));
+    const report = reports?.leaderEpoch === partition.leaderEpoch ? reports.byBroker.get(broker.brokerId) : undefined;
+    return report?.brokerEpoch === broker.brokerEpoch ? report : null;
+  }
+
+  /** Queues a request for this replica, unless its log end is known, requested, or has failed a moment ago. */
+  request(topic: string, partition: PartitionRecord, broker: BrokerRegistration, nowMs: number): Readonly<Report> {
+    const { byBroker } = this.#reportsOf(partition);
+    const { brokerId, brokerEpoch } = broker;
+    let report = byBroker.get(brokerId);
+    if (report?.brokerEpoch !== brokerEpoch) {
+      report = { brokerEpoch, sinceMs: nowMs, logEnd: null, failure: null, failures: 0, retryAtMs: nowMs };
+      byBroker.set(brokerId, report);
+    }
+    if (report.retryAtMs > nowMs) return report;
+    report.retryAtMs = Number.POSITIVE_INFINITY;
+    let queue = this.#queues.get(brokerId);
+    if (queue?.broker.brokerEpoch !== brokerEpoch) {
+      queue = { broker, wanted: [] };
+      this.#queues.set(brokerId, queue);
+    }
+    const { topicId, leaderEpoch } = partition;
+    queue.wanted.push({ partition: { topic, topicId, partition: partition.partition, leaderEpoch }, report });
+    return report;
+  }
+
+  /** The requests to send now. Each must end with a call of {@link complete}. */
+  takeRequests(): readonly LogEndRequest[] {
+    const requests: LogEndRequest[] = [];
+    for (const [brokerId, { broker, wanted: queued }] of this.#queues) {
+      if (this.#inFlight.size >= MAX_REQUESTS_IN_FLIGHT) break;
+      if (this.#inFlight.has(brokerId)) continue;
+      const wanted = queued.splice(0, MAX_PARTITIONS_PER_REQUEST);
+      if (queued.length === 0) this.#queues.delete(brokerId);
+      const request = { broker, partitions: wanted.map(({ partition }) => partition) };
+      this.#inFlight.set(brokerId, { request, wanted });
+      requests.push(request);
+    }
+    return requests;
+  }
+
+  /** `results`: one for each partition of the request. Those of a request from before {@link clear} are ignored. */
+  complete(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
+    const sent = this.#inFlight.get(request.broker.brokerId);
+    if (sent?.request !== request) return;
+    this.#inFlight.delete(request.broker.brokerId);
+    for (const [index, { report }] of sent.wanted.entries()) {
+      const result = results[index] ?? { reason: 'the broker left it out of its response', isPermanent: false };
+      report.failure = 'reason' in result ? result : null;
+      if (!('reason' in result)) report.logEnd = result;
+      else {
+        const backoffMs = result.isPermanent ? MAX_BACKOFF_MS : FIRST_BACKOFF_MS * 2 ** report.failures++;
+        report.retryAtMs = nowMs + Math.min(backoffMs, MAX_BACKOFF_MS);
+      }
+    }
+  }
+
+  /** Keeps the reports of this partition at the next {@link prune}. */
+  keep(partition: PartitionRecord): void {
+    const reports = this.#partitions.get(keyOf(partition));
+    if (reports !== undefined) reports.isInUse = true;
+  }
+
+  /** Forgets the partitions that were neither kept nor requested since the last call. */
+  prune(): void {
+    for (const [key, reports] of this.#partitions) {
+      if (!reports.isInUse) this.#partitions.delete(key);
+      reports.isInUse = false;
+    }
+  }
+
+  clear(): void {
+    this.#partitions.clear();
+    this.#queues.clear();
+    this.#inFlight.clear();
+  }
+
+  #reportsOf(partition: PartitionRecord): PartitionReports {
+    const key = keyOf(partition);
+    let reports = this.#partitions.get(key);
+    if (reports?.leaderEpoch !== partition.leaderEpoch) {
+      reports = { leaderEpoch: partition.leaderEpoch, byBroker: new Map(), isInUse: true };
+      this.#partitions.set(key, reports);
+    }
+    reports.isInUse = true;
+    return reports;
+  }
+}
+
+function keyOf({ topicId, partition }: PartitionRecord): string {
+  return `${topicId}/${partition}`;
+}

@@ -1,0 +1,226 @@
+/**
+ * Computes the change record for a partition when its ISR, its replicas or the usable brokers change. Pure functions over values;
+ * {@link ./row-elections.ts} has the same rules in columns, for many partitions.
+ *
+ * Invariants: (1) The leader is −1 or in the ISR. (2) Without ELR, the ISR never becomes empty: the last member stays, with leader −1.
+ * (3) If nothing changes, there is no record. (4) Only an unclean election leads to RECOVERING, with the leader alone in the ISR. (5)
+ * ISR and ELR are disjoint. An ISR of the minimum size empties the ELR. (6) A restored partition has an empty ISR, also
+ * without ELR, and only a DESIGNATED election gives it a leader.
+ *
+ * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this never happens.
+ */
+import { sometimes } from '../../base/coverage.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
+
+/**
+ * ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR if
+ * there is no other. DESIGNATED is an unclean election whose rules accept only the replica that the caller has chosen.
+ */
+export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
+
+/** The state and settings of the cluster that elections depend on. */
+export interface ElectionRules {
+  /** Whether partitions have eligible leader replicas (feature eligible.leader.replicas.version). */
+  readonly elrEnabled: boolean;
+  /** The topic's min.insync.replicas. */
+  readonly minIsr: number;
+  /** Whether the broker is active and the directory of its replica is online. */
+  readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
+}
+
+/** The wanted state of the partition. The election may change ISR and recovery state further. */
+export interface PartitionGoal {
+  readonly replicas: readonly number[];
+  /** One per replica. */
+  readonly directories: readonly Uuid[];
+  readonly addingReplicas: readonly number[];
+  readonly removingReplicas: readonly number[];
+  readonly isr: readonly number[];
+  readonly leaderRecoveryState: LeaderRecoveryState;
+  readonly election: Election;
+  /** Brokers whose last stop may have lost records. They leave the ELR. */
+  readonly uncleanShutdown: readonly number[];
+}
+
+/** The present state as a goal, for callers to change. */
+export function goalOf(partition: PartitionRecord, election: Election): PartitionGoal {
+  return {
+    replicas: partition.replicas,
+    directories: partition.directories,
+    addingReplicas: partition.addingReplicas,
+    removingReplicas: partition.removingReplicas,
+    isr: partition.isr,
+    leaderRecoveryState: partition.leaderRecoveryState,
+    election,
+    uncleanShutdown: [],
+  };
+}
+
+/** The record that changes the partition to the goal, or null if nothing changes. */
+export function buildPartitionChange(
+  partition: PartitionRecord,
+  wanted: PartitionGoal,
+  rules: ElectionRules,
+): PartitionChangeRecord | null {
+  if (wanted.election !== 'DESIGNATED' && isRestored(partition))
+    return changeBetween(partition, { ...partition, directories: wanted.directories });
+  const goal = completeReassignment(wanted);
+  const elr = eligibleAfter(partition, goal, rules);
+  const elected = electLeader(partition, goal, elr, rules);
+  const outside = elected.leader >= 0 && !goal.isr.includes(elected.leader);
+  if (outside) sometimes(elected.unclean ? 'controller: leader from outside' : 'controller: leader from the ELR');
+  const isr = outside ? [elected.leader] : isrAfter(partition, goal, rules);
+  // If a leader from the ELR is the only remaining replica, no later ISR change might complete the reassignment. So complete it now.
+  const reached = outside && !elected.unclean ? completeReassignment({ ...goal, isr }) : goal;
+  const enough = isr.length >= Math.min(rules.minIsr, reached.replicas.length);
+  return changeBetween(partition, {
+    ...reached,
+    isr,
+    leaderRecoveryState: elected.unclean ? 'RECOVERING' : goal.leaderRecoveryState,
+    leader: elected.leader,
+    // After an unclean election, the records of other replicas no longer count.
+    elr: enough || elected.unclean ? [] : elr.filter((broker) => broker !== elected.leader),
+    lastKnownElr: lastKnownAfter(partition, isr, elected.leader, enough, rules),
+  });
+}
+
+/** The partition after the change, with the epochs that applying the record gives it. */
+export function changedPartition(partition: PartitionRecord, change: PartitionChangeRecord): PartitionRecord {
+  const replicas = change.replicas ?? partition.replicas;
+  return {
+    ...partition,
+    replicas,
+    isr: inReplicaOrder(change.isr ?? partition.isr, replicas),
+    leader: change.leader ?? partition.leader,
+    leaderEpoch: partition.leaderEpoch + (change.leader === null ? 0 : 1),
+    partitionEpoch: partition.partitionEpoch + 1,
+    removingReplicas: change.removingReplicas ?? partition.removingReplicas,
+    addingReplicas: change.addingReplicas ?? partition.addingReplicas,
+    leaderRecoveryState: change.leaderRecoveryState ?? partition.leaderRecoveryState,
+    directories: change.directories ?? partition.directories,
+    elr: change.elr ?? partition.elr,
+    lastKnownElr: change.lastKnownElr ?? partition.lastKnownElr,
+  };
+}
+
+/**
+ * Completes a reassignment when all remaining replicas are in the ISR. The replicas to remove then leave the replica list and
+ * the ISR together.
+ */
+export function completeReassignment(goal: PartitionGoal): PartitionGoal {
+  if (goal.addingReplicas.length === 0 && goal.removingReplicas.length === 0) return goal;
+  const stays = (broker: number): boolean => !goal.removingReplicas.includes(broker);
+  const isr = goal.isr.filter(stays);
+  const replicas = goal.replicas.filter(stays);
+  if (isr.length === 0 || !replicas.every((broker) => isr.includes(broker))) return goal;
+  const directories = goal.directories.filter((_, i) => stays(goal.replicas[i] ?? -1));
+  return { ...goal, replicas, isr, directories, addingReplicas: [], removingReplicas: [] };
+}
+
+interface Elected {
+  readonly leader: number;
+  readonly unclean: boolean;
+}
+
+function electLeader(
+  partition: PartitionRecord,
+  goal: PartitionGoal,
+  elr: readonly number[],
+  rules: ElectionRules,
+): Elected {
+  const acceptable = (broker: number): boolean => {
+    const at = goal.replicas.indexOf(broker);
+    const directory = goal.directories[at];
+    return directory !== undefined && rules.isAcceptable(broker, directory);
+  };
+  const candidates = goal.isr.length > 0 ? goal.isr : elr;
+  const valid = (broker: number): boolean => candidates.includes(broker) && acceptable(broker);
+
+  const preferred = goal.replicas[0] ?? -1;
+  if (goal.election === 'PREFERRED' && valid(preferred)) return { leader: preferred, unclean: false };
+  if (valid(partition.leader)) return { leader: partition.leader, unclean: false };
+  const online = goal.replicas.find(valid);
+  if (online !== undefined) return { leader: online, unclean: false };
+
+  const lastKnown = partition.lastKnownElr[0];
+  const lastKnownCounts = rules.elrEnabled && candidates.length === 0 && partition.lastKnownElr.length === 1;
+  if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
+
+  const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
+  const anyone = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
+  return anyone === undefined ? { leader: -1, unclean: false } : { leader: anyone, unclean: true };
+}
+
+/** Invariant 2: without ELR, an ISR that would become empty stays as it was. */
+function isrAfter(partition: PartitionRecord, goal: PartitionGoal, rules: ElectionRules): readonly number[] {
+  return goal.isr.length === 0 && !rules.elrEnabled ? partition.isr : goal.isr;
+}
+
+/** The replicas outside the ISR that are known to have every committed record. They are kept while the ISR is below its minimum. */
+function eligibleAfter(partition: PartitionRecord, goal: PartitionGoal, rules: ElectionRules): readonly number[] {
+  if (!rules.elrEnabled) return [];
+  if (goal.isr.length >= Math.min(rules.minIsr, goal.replicas.length)) return [];
+  return goal.replicas.filter(
+    (broker) =>
+      (partition.elr.includes(broker) || partition.isr.includes(broker)) &&
+      !goal.isr.includes(broker) &&
+      !goal.uncleanShutdown.includes(broker),
+  );
+}
+
+/** The last leader is remembered when the ISR becomes empty, and forgotten when there is a leader again. */
+function lastKnownAfter(
+  partition: PartitionRecord,
+  isr: readonly number[],
+  leader: number,
+  enough: boolean,
+  rules: ElectionRules,
+): readonly number[] {
+  if (!rules.elrEnabled || enough || leader >= 0) return [];
+  if (isr.length === 0 && partition.isr.length > 0 && partition.leader >= 0) return [partition.leader];
+  return partition.lastKnownElr;
+}
+
+type PartitionAfter = Omit<PartitionRecord, 'kind' | 'topicId' | 'partition' | 'leaderEpoch' | 'partitionEpoch'>;
+
+/** The record that changes `before` to `after` without an election, or null if they are the same. */
+export function changeBetween(before: PartitionRecord, after: PartitionAfter): PartitionChangeRecord | null {
+  const replicaLeft = before.replicas.some((broker) => !after.replicas.includes(broker));
+  const isr = inReplicaOrder(after.isr, after.replicas);
+  const change: PartitionChangeRecord = {
+    kind: 'PartitionChange',
+    topicId: before.topicId,
+    partition: before.partition,
+    isr: sameMembers(before.isr, isr) ? null : isr,
+    // A removed replica must notice that it no longer counts, so the leader epoch increases even if the leader stays.
+    leader: after.leader !== before.leader || replicaLeft ? after.leader : null,
+    replicas: whenChanged(before.replicas, after.replicas),
+    removingReplicas: whenChanged(before.removingReplicas, after.removingReplicas),
+    addingReplicas: whenChanged(before.addingReplicas, after.addingReplicas),
+    leaderRecoveryState: before.leaderRecoveryState === after.leaderRecoveryState ? null : after.leaderRecoveryState,
+    directories: whenChanged(before.directories, after.directories),
+    elr: sameMembers(before.elr, after.elr) ? null : inReplicaOrder(after.elr, after.replicas),
+    lastKnownElr: whenChanged(before.lastKnownElr, after.lastKnownElr),
+  };
+  return isNoChange(change) ? null : change;
+}
+
+function isNoChange(change: PartitionChangeRecord): boolean {
+  const { kind: _, topicId: _topicId, partition: _partition, ...fields } = change;
+  return Object.values(fields).every((field) => field === null);
+}
+
+function inReplicaOrder(members: readonly number[], replicas: readonly number[]): readonly number[] {
+  return replicas.filter((broker) => members.includes(broker));
+}
+
+function sameMembers(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((member) => b.includes(member));
+}
+
+function whenChanged<T>(before: readonly T[], after: readonly T[]): readonly T[] | null {
+  const same = before.length === after.length && before.every((value, i) => value === after[i]);
+  return same ? null : after;
+}

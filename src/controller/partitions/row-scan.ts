@@ -1,0 +1,90 @@
+/** Visits rows of the partition table in steps, so that batches and steps stay within their limits (decision D8). */
+import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
+import type { ScanStep } from '../../metadata/partitions/partition-rows.ts';
+import type { PartitionTable } from '../../metadata/partitions/partition-table.ts';
+import type { BatchBuilder } from '../batch-builder.ts';
+import type { ControllerContext } from '../context.ts';
+import { leaderAndIsrBytes } from '../kafka-size.ts';
+import type { Steps } from '../outcome.ts';
+
+/** A scan of the partition table that starts at a row. */
+export type Scan = (fromRow: number, maxRows: number, out: Int32Array) => ScanStep;
+
+/** Which rows to find, and the costs. */
+export interface RowSearch {
+  readonly scan: Scan;
+  /** The cost of reading a row, compared to the table's own scans. */
+  readonly rowCost: number;
+  /** The cost of visiting a found row, in the same unit. */
+  readonly visitCost: number;
+  /** The maximum number of rows to find. Once they are found, the search ends early. */
+  readonly expected: number;
+}
+
+/** The partitions without a leader. */
+export function leaderless(partitions: PartitionTable, visitCost: number): RowSearch {
+  const scan: Scan = (from, max, out) => partitions.scanLeaderless(from, max, out);
+  return { scan, rowCost: 1, visitCost, expected: partitions.leaderless };
+}
+
+/** The {@link RowSearch.rowCost} of {@link ledByOthers}. */
+export const LED_BY_OTHERS_COST = 4;
+
+/** The partitions whose leader is not their first replica, or that have no leader. */
+export function ledByOthers(partitions: PartitionTable, visitCost: number): RowSearch {
+  const scan: Scan = (fromRow, maxRows, out) => {
+    const end = Math.min(partitions.rowEnd, fromRow + maxRows);
+    let found = 0;
+    let row = fromRow;
+    for (; row < end && found < out.length; row++) {
+      if (partitions.leaderOf(row) !== partitions.replicaAt(row, 0) && partitions.isLive(row)) out[found++] = row;
+    }
+    return { found, nextRow: row };
+  };
+  return { scan, rowCost: LED_BY_OTHERS_COST, visitCost, expected: partitions.liveRows };
+}
+
+/**
+ * Visits the rows that are found. Each visit may add one change to the builder. Yields full batches, and empty ones as
+ * pauses. The rest stays in the builder.
+ */
+export function* visitRows(
+  context: ControllerContext,
+  builder: BatchBuilder,
+  search: RowSearch,
+  visit: (rows: Int32Array, count: number) => void,
+): Steps {
+  const { partitions } = context.state;
+  const { maxBatchOffsets, maxScanRowsPerStep } = context.options;
+  const rows = new Int32Array(Math.max(1, Math.min(maxBatchOffsets, search.expected)));
+  let row = 0;
+  let found = 0;
+  let spent = 0;
+  while (row < partitions.rowEnd && found < search.expected) {
+    const room = Math.min(builder.roomFor(leaderAndIsrBytes(MAX_REPLICAS)), rows.length);
+    if (room === 0) {
+      yield builder.take();
+      spent = 0;
+      continue;
+    }
+    const budget = maxScanRowsPerStep - spent;
+    const mostVisits = Math.min(room, Math.ceil(budget / search.visitCost));
+    const step = search.scan(row, Math.ceil(budget / search.rowCost), rows.subarray(0, mostVisits));
+    visit(rows, step.found);
+    found += step.found;
+    spent += (step.nextRow - row) * search.rowCost + step.found * search.visitCost;
+    row = step.nextRow;
+    if (builder.isFull) {
+      yield builder.take();
+      spent = 0;
+    } else if (spent >= maxScanRowsPerStep) {
+      yield [];
+      spent = 0;
+    }
+  }
+}
+
+/** The last batch of a unit, if it is not empty. */
+export function* lastBatch(builder: BatchBuilder): Steps {
+  if (!builder.isEmpty) yield builder.take();
+}

@@ -1,0 +1,109 @@
+/** AlterClientQuotas: changes quotas of clients, by Kafka's rules. An error in one entity does not affect the others. */
+import { type Failure, failure } from '../../base/error.ts';
+import { entityKey } from '../../metadata/entity-tables.ts';
+import { bytesOfAddress } from '../../metadata/security/host-pattern.ts';
+import { QUOTA_ENTITY_TYPES, type QuotaEntity } from '../../metadata/security/security-records.ts';
+import type { AlterClientQuotasCommand, AlterClientQuotasReply } from '../../schema/commands/commands.ts';
+import type { Decision } from '../context.ts';
+import { inBatches, type Outcome, type Records, unit } from '../outcome.ts';
+import { repeatedIn } from '../repeated.ts';
+
+interface Limit {
+  /** The maximum of a whole number; null: fractions are allowed. */
+  readonly most: number | null;
+  readonly ofAddresses: boolean;
+}
+
+/** The available quotas. Addresses have only the one for new connections. */
+export const QUOTA_KEYS: ReadonlyMap<string, Limit> = new Map([
+  // The number closest to Java's largest long, which means no limit.
+  ['producer_byte_rate', { most: 2 ** 63, ofAddresses: false }],
+  ['consumer_byte_rate', { most: 2 ** 63, ofAddresses: false }],
+  ['request_percentage', { most: null, ofAddresses: false }],
+  ['controller_mutation_rate', { most: null, ofAddresses: false }],
+  ['connection_creation_rate', { most: 2 ** 31 - 1, ofAddresses: true }],
+]);
+
+type Changes = AlterClientQuotasCommand['entries'][number]['changes'];
+
+const MAX_LETTERS = 10_000;
+const ENTITIES_PER_STEP = 500;
+
+export function alterClientQuotas({ state, options }: Decision, command: AlterClientQuotasCommand): Outcome {
+  const { entries, validateOnly, unknownHosts = [] } = command;
+  const results: AlterClientQuotasReply['results'][number][] = [];
+  function* records(): Records {
+    const ordered = entries.map(({ entity, changes }) => ({ entity: inOrder(entity), changes }));
+    const repeated = repeatedIn(ordered.map(({ entity }) => entityKey(entity)));
+    for (const [at, { entity, changes }] of ordered.entries()) {
+      if ((at + 1) % ENTITIES_PER_STEP === 0) yield null;
+      const problem = repeated.has(entityKey(entity))
+        ? invalid('the request names it twice')
+        : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
+      results.push({ failure: problem });
+      if (problem !== null || validateOnly) continue;
+      const before = state.clientQuotas.valuesOf(entity);
+      for (const { key, value } of changes) {
+        if ((before.get(key) ?? null) !== value) yield { kind: 'ClientQuota', entity, key, value };
+      }
+    }
+  }
+  return unit('quotas', inBatches(options, records()), () => ({ kind: 'AlterClientQuotas', results }));
+}
+
+function invalid(message: string): Failure {
+  return failure('INVALID_REQUEST', message);
+}
+
+function inOrder(entity: QuotaEntity): QuotaEntity {
+  const place = (type: QuotaEntity[number]['type']): number => QUOTA_ENTITY_TYPES.indexOf(type);
+  return [...entity].sort((a, b) => place(a.type) - place(b.type));
+}
+
+function entityProblem(entity: QuotaEntity): Failure | null {
+  const types = entity.map(({ type }) => type);
+  if (types.length === 0) return invalid('whose quota? Name a user, a client id or an address');
+  if (new Set(types).size < types.length) return invalid(`it names ${types.join(' and ')}; each type once is allowed`);
+  if (types.length > 1 && types.includes('ip'))
+    return invalid('the quota of an address is for all users and client ids');
+  for (const { type, name } of entity) {
+    if (name === '') return invalid(`the ${type} is empty; the default of all is without a name`);
+    if (name !== null && name.length > MAX_LETTERS)
+      return invalid(`the ${type} has ${name.length} letters; ${MAX_LETTERS} are the most`);
+  }
+  return null;
+}
+
+/** Kafka's brokers resolve host names themselves. One that they cannot resolve prevents them from applying other quotas. */
+function hostProblem(entity: QuotaEntity, changes: Changes, unknownHosts: readonly string[]): Failure | null {
+  const host = entity[0]?.type === 'ip' ? entity[0].name : null;
+  if (host === null || bytesOfAddress(host) !== null || changes.every(({ value }) => value === null)) return null;
+  if (!isHostName(host)) return invalid(`'${host}' is neither an address nor the name of a host`);
+  return unknownHosts.includes(host) ? invalid(`no address was found for the host '${host}'`) : null;
+}
+
+/** Whether the text is a valid host name. */
+export function isHostName(text: string): boolean {
+  return /^(?![\d.]+$)[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?(\.[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?)*\.?$/i.test(text);
+}
+
+function limitProblem(entity: QuotaEntity, changes: Changes): Failure | null {
+  const ofAddresses = entity[0]?.type === 'ip';
+  const allowed = [...QUOTA_KEYS].flatMap(([key, limit]) => (limit.ofAddresses === ofAddresses ? [key] : []));
+  const seen = new Set<string>();
+  for (const { key, value } of changes) {
+    if (seen.has(key)) return invalid(`it names ${key} twice`);
+    seen.add(key);
+    // Deleting a missing quota is allowed.
+    if (value === null) continue;
+    const limit = QUOTA_KEYS.get(key);
+    if (limit === undefined || limit.ofAddresses !== ofAddresses) {
+      return invalid(`there is no quota '${key}' of it; there are ${allowed.join(', ')}`);
+    }
+    if (!(value > 0) || value === Number.POSITIVE_INFINITY) return invalid(`${key} must be above 0, not ${value}`);
+    if (limit.most !== null && !(Number.isInteger(value) && value <= limit.most)) {
+      return invalid(`${key} must be a whole number of at most ${limit.most}, not ${value}`);
+    }
+  }
+  return null;
+}

@@ -1,0 +1,83 @@
+/** Answers questions about quotas and SCRAM credentials, in steps. */
+import { failure } from '../../base/error.ts';
+import { sortedByKey } from '../../base/text-order.ts';
+import { credentialKey, entityKey } from '../../metadata/entity-tables.ts';
+import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
+import type {
+  DescribeClientQuotasCommand,
+  DescribeUserScramCredentialsCommand,
+  DescribeUserScramCredentialsReply,
+  QuotaFilter,
+} from '../../schema/commands/commands.ts';
+import { AnswerRoom } from '../answer-room.ts';
+import { type AnswerSteps, type Asked, type Items, inOnePart, inParts, StepWork } from '../answer-steps.ts';
+import { repeatedIn } from '../repeated.ts';
+import { listed, valuesInOrder } from '../values-in-order.ts';
+
+const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
+/** The work to describe and send an entity or a user. */
+const DESCRIBE = 2_000;
+
+export function describeClientQuotas(asked: Asked, { filter }: DescribeClientQuotasCommand): AnswerSteps {
+  if (repeatedIn(filter.parts.map(({ type }) => type)).size > 0) {
+    return inOnePart(failure('INVALID_REQUEST', 'the filter names a type twice'));
+  }
+  const items = listed(asked, {
+    values: asked.state.clientQuotas.values(),
+    isWanted: ({ entity }) => isMeant(filter, entity),
+    keyOf: ({ entity }) => entityKey(entity),
+    textsOf: ({ entity, values }) => [...entity.map(({ name }) => name ?? ''), ...values.keys()],
+    itemOf: ({ entity, values }) => ({ entity, values: sortedByKey(values).map(([key, value]) => ({ key, value })) }),
+    cost: DESCRIBE,
+  });
+  return inParts(items, (entries) => ({ kind: 'DescribeClientQuotas', entries }));
+}
+
+function isMeant({ parts, strict }: QuotaFilter, entity: QuotaEntity): boolean {
+  if (strict && entity.length !== parts.length) return false;
+  return parts.every(({ type, name }) => {
+    const part = entity.find((each) => each.type === type);
+    if (part === undefined) return false;
+    return name === 'any' || (name === 'default' ? part.name === null : part.name === name.is);
+  });
+}
+
+export function describeScramCredentials(asked: Asked, command: DescribeUserScramCredentialsCommand): AnswerSteps {
+  return inParts(describedUsers(asked, command), (users) => ({ kind: 'DescribeUserScramCredentials', users }));
+}
+
+function* describedUsers(
+  { state, options }: Asked,
+  command: DescribeUserScramCredentialsCommand,
+): Items<DescribeUserScramCredentialsReply['users'][number]> {
+  const room = new AnswerRoom(options.maxAnswerBytes);
+  const work = new StepWork(options);
+  let names = command.users;
+  if (names === null) {
+    const credentials = yield* valuesInOrder(
+      state.scramCredentials.values(),
+      ({ name }) => name,
+      () => true,
+      work,
+    );
+    if ('code' in credentials) return credentials;
+    names = [...new Set(credentials.map(({ name }) => name))];
+  }
+  const repeated = repeatedIn(names);
+  for (const user of names) {
+    const problem = room.refusesTexts([user]);
+    if (problem !== null) return problem;
+    const credentials = MECHANISMS.flatMap((mechanism) => {
+      const credential = state.scramCredentials.get(credentialKey({ name: user, mechanism }));
+      return credential === undefined ? [] : { mechanism, iterations: credential.iterations };
+    });
+    const result = repeated.has(user)
+      ? failure('DUPLICATE_RESOURCE', `the request names ${user} twice`)
+      : credentials.length === 0
+        ? failure('RESOURCE_NOT_FOUND', `there is no user '${user}' with a SCRAM password`)
+        : { credentials };
+    yield { user, result };
+    if (work.spend(DESCRIBE)) yield null;
+  }
+  return null;
+}

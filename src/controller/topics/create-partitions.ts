@@ -1,0 +1,119 @@
+/** CreatePartitions: adds partitions to topics. Existing partitions do not change. */
+import { type Failure, failure } from '../../base/error.ts';
+import { rowOf, type Topic } from '../../metadata/topics.ts';
+import type { CreatePartitionsCommand } from '../../schema/commands/commands.ts';
+import { BatchBuilder } from '../batch-builder.ts';
+import type { Decision } from '../context.ts';
+import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { lastBatch } from '../partitions/row-scan.ts';
+import { repeatedIn } from '../repeated.ts';
+import { assignmentProblem } from './manual-assignment.ts';
+import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
+import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partitions.ts';
+import { partitionsPolicy } from './policies.ts';
+import { requestSizeProblem } from './request-size.ts';
+import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+
+type Growth = CreatePartitionsCommand['topics'][number];
+
+/** How many topics one step checks and places. */
+const TOPICS_PER_STEP = 500;
+
+/** Decides the creation of partitions. A validate-only request writes no records, except for an empty transaction if it is very long. */
+export function createPartitions(decision: Decision, command: CreatePartitionsCommand): Outcome {
+  const { topics } = decision.state;
+  const requested = command.topics.map(({ name, count }) => count - (topics.byName(name)?.partitionCount ?? count));
+  const tooMany = requestSizeProblem(decision, requested);
+  if (tooMany !== null) return failed(tooMany);
+  const growth = new TopicGrowth(decision, command);
+  return unit('creation of partitions', growth.steps(), () => ({
+    kind: 'CreatePartitions',
+    topics: growth.results,
+    ...throttled(growth.allowance),
+  }));
+}
+
+class TopicGrowth {
+  readonly results: { name: string; failure: Failure | null }[] = [];
+  readonly allowance: Allowance;
+  readonly #decision: Decision;
+  readonly #command: CreatePartitionsCommand;
+  readonly #layout: BrokerLayout;
+  readonly #repeated: ReadonlySet<string>;
+
+  constructor(decision: Decision, command: CreatePartitionsCommand) {
+    this.#decision = decision;
+    this.#command = command;
+    this.#layout = layoutOf(decision.state.brokers.usable());
+    this.allowance = allowanceOf(decision, command);
+    this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
+  }
+
+  *steps(): Steps {
+    const builder = new BatchBuilder(this.#decision.options);
+    const replicas = new NewReplicas(this.#decision.state);
+    let checked = 0;
+    for (const growth of this.#command.topics) {
+      if (++checked % TOPICS_PER_STEP === 0) yield [];
+      const run = this.#plan(growth);
+      this.results.push({ name: growth.name, failure: 'code' in run ? run : null });
+      if (!('code' in run) && !this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
+    }
+    yield* lastBatch(builder);
+  }
+
+  #plan(growth: Growth): PartitionRun | Failure {
+    const { name, count } = growth;
+    if (this.#repeated.has(name)) return failure('INVALID_REQUEST', `the request names topic '${name}' twice`);
+    const topic = this.#decision.state.topics.byName(name);
+    if (topic === undefined) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
+    if (!Number.isInteger(count) || count <= topic.partitionCount) {
+      return failure(
+        'INVALID_PARTITIONS',
+        `topic '${name}' has ${topic.partitionCount} partition(s); the new total must be larger, not ${count}`,
+      );
+    }
+    const added = count - topic.partitionCount;
+    const tooMany = partitionsPolicy(this.#decision.options.policies, count);
+    if (tooMany !== null) return tooMany;
+    const run =
+      growth.assignments === null ? this.#placed(topic, added) : this.#assigned(topic, added, growth.assignments);
+    return 'code' in run ? run : (this.allowance.take(added) ?? run);
+  }
+
+  #placed(topic: Topic, count: number): PartitionRun | Failure {
+    const replicationFactor = this.#replicationFactorOf(topic);
+    const problem = placementProblem(this.#decision.state.brokers.usable(), replicationFactor);
+    if (problem !== null) return problem;
+    const placer = new StripedReplicaPlacer(this.#layout, this.#decision.random);
+    return {
+      topicId: topic.id,
+      firstPartition: topic.partitionCount,
+      count,
+      replicationFactor,
+      replicasOf: (_, out, at) => placer.place(replicationFactor, out, at),
+    };
+  }
+
+  #assigned(topic: Topic, count: number, lists: readonly (readonly number[])[]): PartitionRun | Failure {
+    if (lists.length !== count) {
+      return failure(
+        'INVALID_REPLICA_ASSIGNMENT',
+        `topic '${topic.name}' gets ${count} new partition(s), but ${lists.length} are assigned`,
+      );
+    }
+    const replicationFactor = this.#replicationFactorOf(topic);
+    const firstPartition = topic.partitionCount;
+    const problem = assignmentProblem(this.#decision.state, lists, firstPartition, replicationFactor);
+    if (problem !== null) return problem;
+    const replicasOf: PartitionRun['replicasOf'] = (index, out, at) => out.set(lists[index] ?? [], at);
+    return { topicId: topic.id, firstPartition, count, replicationFactor, replicasOf };
+  }
+
+  /** The replication factor of partition 0, after its reassignment if there is one. */
+  #replicationFactorOf(topic: Topic): number {
+    const { partitions } = this.#decision.state;
+    const row = rowOf(topic, 0);
+    return partitions.replicaCountOf(row) - partitions.removingOf(row).length;
+  }
+}

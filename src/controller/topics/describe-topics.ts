@@ -1,0 +1,123 @@
+/** ListTopics and DescribeTopics, in steps. The size of an answer is counted before anything is collected for it. */
+import type { Failure } from '../../base/error.ts';
+import { sortedByKey } from '../../base/text-order.ts';
+import { partitionView } from '../../metadata/image-readers.ts';
+import { Topic } from '../../metadata/topics.ts';
+import type {
+  DescribeTopicsCommand,
+  DescribeTopicsReply,
+  ListTopicsReply,
+  PartitionDescription,
+  TopicSelector,
+} from '../../schema/commands/commands.ts';
+import { AnswerRoom } from '../answer-room.ts';
+import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from '../answer-steps.ts';
+import { findTopic } from '../lookups.ts';
+import { valuesInOrder } from '../values-in-order.ts';
+
+/** The work to look up a topic, and to describe and send a topic or a partition. */
+const LOOK_UP = 1_000;
+const DESCRIBE = 2_000;
+const COUNT_PARTITION = 10;
+/** How many partitions of a topic one part of an answer contains. */
+const PIECE = 200;
+
+type Described = DescribeTopicsReply['topics'][number];
+type Refused = Failure & { readonly topic: TopicSelector };
+
+/** All topics, by name. */
+export function listTopics(asked: Asked): AnswerSteps {
+  return inParts(listed(asked), (topics) => ({ kind: 'ListTopics', topics }));
+}
+
+function* listed(asked: Asked): Items<ListTopicsReply['topics'][number]> {
+  const work = new StepWork(asked.options);
+  const topics = yield* allByName(asked, work);
+  if ('code' in topics) return topics;
+  for (const { name, id: topicId, partitionCount: partitions } of topics) {
+    yield { name, topicId, partitions };
+    if (work.spend(DESCRIBE)) yield null;
+  }
+  return null;
+}
+
+/** Topics with all their partitions. */
+export function describeTopics(asked: Asked, command: DescribeTopicsCommand): AnswerSteps {
+  return inParts(described(asked, command), (topics) => ({ kind: 'DescribeTopics', topics }));
+}
+
+function* described(asked: Asked, command: DescribeTopicsCommand): Items<Described> {
+  const { state, options } = asked;
+  const work = new StepWork(options);
+  const room = new AnswerRoom(options.maxAnswerBytes);
+  const found: (Topic | Refused)[] = [];
+  const wanted = command.topics ?? (yield* allByName(asked, work));
+  if ('code' in wanted) return wanted;
+  for (const each of wanted) {
+    if (work.spend(LOOK_UP)) yield null;
+    const topic = each instanceof Topic ? each : findTopic(state, each);
+    const problem =
+      'code' in topic ? room.refusesTexts([topic.message]) : yield* refusesTopic(asked, room, topic, work);
+    if (problem !== null) return problem;
+    found.push('code' in topic ? { ...topic, topic: each as TopicSelector } : topic);
+  }
+  for (const topic of found) {
+    if ('code' in topic) yield topic;
+    else yield* describeTopic(asked, topic);
+    if (work.spend(DESCRIBE * (1 + ('code' in topic ? 0 : topic.partitionCount)))) yield null;
+  }
+  return null;
+}
+
+/** Returns a failure if the topics alone are too large for an answer. */
+function allByName({ state, options }: Asked, work: StepWork): Generator<null, readonly Topic[] | Failure, void> {
+  const room = new AnswerRoom(options.maxAnswerBytes);
+  return valuesInOrder(
+    state.topics.all(),
+    ({ name }) => name,
+    (topic) => room.refusesTopic(topic, []) ?? true,
+    work,
+  );
+}
+
+/** Reserves room for a topic with its partitions, or returns why there is none. */
+function* refusesTopic(
+  { state }: Asked,
+  room: AnswerRoom,
+  topic: Topic,
+  work: StepWork,
+): Generator<null, Failure | null, void> {
+  const problem = room.refusesTopic(topic, state.configs.configsOf('TOPIC', topic.name));
+  if (problem !== null) return problem;
+  for (const { firstRow, count } of topic.extents) {
+    for (let row = firstRow; row < firstRow + count; row++) {
+      const tooMuch = room.refusesPartition(state.partitions.replicaCountOf(row));
+      if (tooMuch !== null) return tooMuch;
+      if (work.spend(COUNT_PARTITION)) yield null;
+    }
+  }
+  return null;
+}
+
+/** Pieces of a large topic are separate parts of the answer; see {@link isContinued}. */
+function* describeTopic({ state }: Asked, topic: Topic): Items<Described> {
+  const { name, id: topicId } = topic;
+  let configs = sortedByKey(state.configs.configsOf('TOPIC', name)).map(([key, value]) => ({ name: key, value }));
+  const isLarge = topic.partitionCount > PIECE;
+  let partitions: PartitionDescription[] = [];
+  if (isLarge) yield null;
+  for (const { firstPartition, firstRow, count } of topic.extents) {
+    for (let n = 0; n < count; n++) {
+      if (partitions.length === PIECE) {
+        yield { name, topicId, partitions, configs };
+        yield null;
+        partitions = [];
+        configs = [];
+      }
+      partitions.push(partitionView(state.partitions, firstRow + n, firstPartition + n));
+    }
+  }
+  yield { name, topicId, partitions, configs };
+  if (isLarge) yield null;
+  return null;
+}

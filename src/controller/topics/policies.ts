@@ -1,0 +1,75 @@
+/**
+ * An operator's rules for topics and settings. The controller enforces them for every client. They replace Kafka's
+ * `create.topic.policy.class.name` and `alter.config.policy.class.name`.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+
+export interface Policies {
+  /** The fewest replicas that a partition of a new topic may have. */
+  readonly minReplicationFactor: number;
+  /** The most partitions that a topic may have. */
+  readonly maxPartitionsPerTopic: number;
+  /** A regular expression that the whole name of a new topic must match; null: any name. */
+  readonly topicNamePattern: string | null;
+  /** Names of settings that no client may change. */
+  readonly fixedSettings: readonly string[];
+}
+
+export const NO_POLICIES: Policies = {
+  minReplicationFactor: 1,
+  maxPartitionsPerTopic: Number.POSITIVE_INFINITY,
+  topicNamePattern: null,
+  fixedSettings: [],
+};
+
+/** Topics that Kafka's brokers create for themselves. Brokers need them, so the rules for new topics do not apply. */
+const TOPICS_OF_BROKERS: readonly string[] = [
+  '__consumer_offsets',
+  '__remote_log_metadata',
+  '__share_group_state',
+  '__transaction_state',
+];
+
+export function isTopicOfBrokers(name: string): boolean {
+  return TOPICS_OF_BROKERS.includes(name);
+}
+
+/** Returns why a topic must not be created with this name, or null. Compiles the pattern once for many names. */
+export function topicNamePolicy({ topicNamePattern: pattern }: Policies): (name: string) => Failure | null {
+  if (pattern === null) return () => null;
+  const whole = new RegExp(`^(?:${pattern})$`);
+  return (name) =>
+    whole.test(name)
+      ? null
+      : violation(`the name '${name}' does not match ${pattern}`, 'topicNamePattern', 'choose another name');
+}
+
+/** Returns why a topic must not have this many partitions, or null. */
+export function partitionsPolicy({ maxPartitionsPerTopic: most }: Policies, partitions: number): Failure | null {
+  if (partitions <= most) return null;
+  return violation(
+    `a topic has at most ${most} partitions, not ${partitions}`,
+    'maxPartitionsPerTopic',
+    'ask for fewer',
+  );
+}
+
+/** Returns why partitions must not have this few replicas, or null. */
+export function replicationPolicy(
+  { minReplicationFactor: least }: Policies,
+  replicationFactor: number,
+): Failure | null {
+  if (replicationFactor >= least) return null;
+  const what = `each partition has at least ${least} replicas, not ${replicationFactor}`;
+  return violation(what, 'minReplicationFactor', 'ask for more');
+}
+
+/** Returns why a client must not change this setting, or null. */
+export function settingPolicy({ fixedSettings }: Policies, name: string): Failure | null {
+  if (!fixedSettings.includes(name)) return null;
+  return violation(`'${name}' cannot be changed`, 'fixedSettings', 'leave it as it is');
+}
+
+function violation(what: string, rule: keyof Policies, wayOut: string): Failure {
+  return failure('POLICY_VIOLATION', `${what} (policies.${rule} of the controllers); ${wayOut}`);
+}

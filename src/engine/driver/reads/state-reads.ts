@@ -1,0 +1,230 @@
+/**
+ * Answers questions from this node's own state: those with consistency `local` at once, in any role; the others as a
+ * follower, once it has applied as much as the leader requires (decision D11).
+ *
+ * Invariants
+ *   Q1  an answer shows committed records only: an answer that the active controller made from newer ones waits for
+ *       their commit, and is made again if they are undone
+ *   Q2  an answer shows transactions as a whole or not at all
+ *   Q3  each question is answered exactly once
+ *   Q4  the leader is asked after the question has arrived: a question does not join a request that is already under way
+ */
+import { Bound, type BoundUse } from '../../../base/bound.ts';
+import { sometimes } from '../../../base/coverage.ts';
+import { type Failure, failure } from '../../../base/error.ts';
+import { type Offset, offset, ZERO_OFFSET } from '../../../base/ids.ts';
+import type { Answer } from '../../../controller/answer-steps.ts';
+import type { ReadCommand } from '../../../schema/commands/commands.ts';
+import type { CommandResult } from '../../../schema/descriptions.ts';
+import { notController } from '../command-queue.ts';
+import type { DriverContext } from '../context.ts';
+import { type Done, failed, lost } from '../pending-replies.ts';
+import type { AnswerParts } from '../ports.ts';
+import { LongAnswer, shortAnswer } from './long-answer.ts';
+
+/** Only the active controller knows why a broker is fenced and when it last heard from it. */
+export function isForFollowers({ kind }: ReadCommand): boolean {
+  return kind !== 'DescribeBrokers' && kind !== 'Explain';
+}
+
+interface WaitingRead {
+  readonly command: ReadCommand;
+  readonly deadlineMs: number;
+  readonly done: Done;
+  readonly parts: AnswerParts | null;
+  /** The answer takes more than one step. */
+  isLong: boolean;
+  /** The offset up to which this node must have applied the log. 'unknown': the leader must be asked; 'asked': it has been. */
+  from: Offset | 'unknown' | 'asked';
+  /** null: there is no answer yet. */
+  answer: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
+}
+
+type ReadFrom = NonNullable<Answer['readFrom']>;
+
+interface LongRead {
+  readonly read: WaitingRead;
+  readonly answer: LongAnswer;
+  readonly readFrom: ReadFrom;
+}
+
+export class StateReads {
+  readonly #context: DriverContext;
+  /** The leader is being asked on behalf of the questions with `from` 'asked'. */
+  #isAsking = false;
+  #waiting: WaitingRead[] = [];
+  /** The long answer that is being made; other long ones wait. */
+  #long: LongRead | null = null;
+  readonly #bound: Bound;
+
+  constructor(context: DriverContext) {
+    this.#context = context;
+    this.#bound = new Bound('waiting_reads', context.options.limits.maxWaitingCommands);
+  }
+
+  get size(): number {
+    return this.#waiting.length;
+  }
+
+  bound(): BoundUse {
+    return this.#bound.use(this.size);
+  }
+
+  /** When the oldest question times out. */
+  get nextDeadlineMs(): number {
+    return this.#waiting[0]?.deadlineMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Takes a question. It is answered at once only if too many are waiting. */
+  submit(command: ReadCommand, done: Done, parts: AnswerParts | null = null): void {
+    const { options, now } = this.#context;
+    if (!this.#bound.admits(this.size)) {
+      const message = `${this.#bound.limit} questions are waiting at this controller already; try again in a moment`;
+      done(failed(failure('OVERLOADED', message)));
+      return;
+    }
+    const from = command.consistency === 'local' ? ZERO_OFFSET : 'unknown';
+    const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
+    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, answer: null });
+  }
+
+  /** Asks the leader if need be, then makes answers until `untilMs`, at least one. Returns whether there may be more to make now. */
+  run(untilMs: number): boolean {
+    if (this.#waiting.length === 0) return false;
+    this.#ask();
+    const { state } = this.#context.machine();
+    if (state.openTransactionOffset !== null) return false;
+    const appliedThrough = this.#appliedThrough();
+    for (const read of this.#waiting) {
+      if (read.answer !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
+      this.#answer(read, appliedThrough);
+      if (this.#context.now().monotonicMs >= untilMs) return true;
+    }
+    while (this.#longStep(appliedThrough)) if (this.#context.now().monotonicMs >= untilMs) return true;
+    return false;
+  }
+
+  /** False: there is no long answer to make. */
+  #longStep(appliedThrough: Offset): boolean {
+    this.#long ??= this.#beginLong(appliedThrough);
+    if (this.#long === null) return false;
+    const { read, answer, readFrom } = this.#long;
+    const reply = answer.step();
+    if (reply === null) return true;
+    read.answer = { stateEndOffset: answer.stateEndOffset, result: resultOf(reply, readFrom) };
+    this.#endLong();
+    return true;
+  }
+
+  #beginLong(appliedThrough: Offset): LongRead | null {
+    const read = this.#waiting.find((each) => each.isLong && each.answer === null && hasReached(each, appliedThrough));
+    if (read === undefined) return null;
+    const { state, controller } = this.#context.machine();
+    const answer = new LongAnswer(controller, state, read.command, this.#context.now(), read.parts);
+    return { read, answer, readFrom: this.#readFrom(appliedThrough) };
+  }
+
+  #endLong(): void {
+    this.#long?.answer.end();
+    this.#long = null;
+  }
+
+  /** The leader has said how far this node must have applied the log; null: no leader can say. */
+  told(readOffset: Offset | null): void {
+    this.#isAsking = false;
+    if (readOffset === null) {
+      const { leader } = this.#context;
+      this.#fail('asked', lost(false, 'the leader did not confirm it', leader()));
+      return;
+    }
+    for (const read of this.#waiting) if (read.from === 'asked') read.from = readOffset;
+  }
+
+  /** Sends the answers that are based on committed records, and fails the questions that have timed out. */
+  release(): void {
+    if (this.#waiting.length === 0) return;
+    const stableOffset = this.#context.stableOffset();
+    const nowMs = this.#context.now().monotonicMs;
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const read of waiting) {
+      if (read.answer !== null && read.answer.stateEndOffset <= stableOffset) read.done(read.answer.result);
+      else if (read.deadlineMs <= nowMs) read.done(TOO_LATE);
+      else this.#waiting.push(read);
+    }
+    if (this.#long !== null && !this.#waiting.includes(this.#long.read)) this.#endLong();
+  }
+
+  /** The state was rolled back or replaced: answers from records that are gone are void (Q1). */
+  rolledBack(): void {
+    this.#endLong();
+    for (const read of this.#waiting) {
+      if (read.answer !== null) sometimes('driver: local answer made anew after a roll back');
+      read.answer = null;
+    }
+  }
+
+  /** Fails all questions, because the node stops. */
+  failAll(result: CommandResult): void {
+    this.#endLong();
+    for (const read of this.#waiting.splice(0)) read.done(result);
+  }
+
+  /** Asks the leader once for all waiting questions (Q4). */
+  #ask(): void {
+    if (this.#isAsking || !this.#waiting.some(({ from }) => from === 'unknown')) return;
+    const { raft, clock, runEffects, leader } = this.#context;
+    const isAsked = raft.askReadOffset(clock.monotonicMs());
+    runEffects();
+    if (!isAsked) {
+      this.#fail('unknown', failed(notController(leader()), leader()));
+      return;
+    }
+    this.#isAsking = true;
+    sometimes('driver: read offset asked for');
+    for (const read of this.#waiting) if (read.from === 'unknown') read.from = 'asked';
+  }
+
+  #fail(which: 'unknown' | 'asked', result: CommandResult): void {
+    const reads = this.#waiting.filter(({ from }) => from === which);
+    this.#waiting = this.#waiting.filter(({ from }) => from !== which);
+    for (const { done } of reads) done(result);
+  }
+
+  #appliedThrough(): Offset {
+    const { state, standby, active } = this.#context.machine();
+    return active.active ? offset(state.appliedEndOffset) : standby.appliedThrough;
+  }
+
+  #answer(read: WaitingRead, appliedThrough: Offset): void {
+    const { state, controller } = this.#context.machine();
+    const reply = shortAnswer(controller, read.command, this.#context.now());
+    if (reply === null) read.isLong = true;
+    else
+      read.answer = {
+        stateEndOffset: state.appliedEndOffset,
+        result: resultOf(reply, this.#readFrom(appliedThrough)),
+      };
+  }
+
+  #readFrom(endOffset: Offset): ReadFrom {
+    const { options, raft, clock } = this.#context;
+    return { nodeId: options.nodeId, endOffset, msSinceLeader: raft.msSinceLeader(clock.monotonicMs()) };
+  }
+}
+
+function resultOf(reply: Answer | Failure, readFrom: ReadFrom): CommandResult {
+  if ('code' in reply) return failed(reply);
+  return { kind: 'reply', reply: { ...reply, readFrom } };
+}
+
+function hasReached({ from }: WaitingRead, appliedThrough: Offset): boolean {
+  return typeof from === 'number' && from <= appliedThrough;
+}
+
+const TOO_LATE = failed(
+  failure(
+    'REQUEST_TIMED_OUT',
+    'this controller could not answer in time: what it needs for that is not committed, or has not reached it',
+  ),
+);

@@ -1,0 +1,144 @@
+/**
+ * The complete snapshots on this node's disk: lists them, reads them for others, and removes old ones together with the
+ * log before them.
+ *
+ * Invariants
+ *   P1  the newest snapshot stays, and the log from its end on
+ *   P2  while a snapshot is being sent, and for a while after, it stays, and the log from its end on: the receiver
+ *       needs the log that follows
+ *   P3  only what is in a durable snapshot is removed from the log
+ *   P4  what this node's own state has yet to read stays: the log from there on, and the snapshot that ends there,
+ *       which may be being loaded. A snapshot from the leader may be far ahead of the state
+ */
+import { sometimes } from '../../../base/coverage.ts';
+import { type Failure, failure } from '../../../base/error.ts';
+import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
+import { snapshotPath } from '../../storage/layout.ts';
+import { removeSnapshots } from '../../storage/snapshot-files.ts';
+import type { DriverContext } from '../context.ts';
+
+/** A complete snapshot on disk. */
+export interface SnapshotFile {
+  readonly id: OffsetAndEpoch;
+  readonly sizeBytes: number;
+}
+
+interface Stored extends SnapshotFile {
+  /** Number of its pieces that are being read. */
+  reads: number;
+  /** When a piece was read last. */
+  lastUsedMs: number;
+}
+
+/** How long after the last read of a piece a snapshot still counts as being sent, in fetch timeouts. */
+const GRACE_TIMEOUTS = 25;
+
+const UNUSED = { reads: 0, lastUsedMs: Number.NEGATIVE_INFINITY } as const;
+
+export class SnapshotStore {
+  readonly #context: DriverContext;
+  /** Oldest first. */
+  #files: Stored[];
+  /** When to check again what can be removed. */
+  #tidyMs = Number.POSITIVE_INFINITY;
+  #latestIsBad = false;
+
+  constructor(context: DriverContext, files: readonly SnapshotFile[]) {
+    this.#context = context;
+    this.#files = files.map((file) => ({ ...file, ...UNUSED }));
+    if (this.#files.length > 1) this.#tidyMs = Number.NEGATIVE_INFINITY;
+  }
+
+  get latest(): SnapshotFile | null {
+    return this.#files.at(-1) ?? null;
+  }
+
+  get nextDeadlineMs(): number {
+    return this.#tidyMs;
+  }
+
+  /** Reading the newest snapshot has failed. Until there is another one, no follower can start from it. */
+  get latestIsBad(): boolean {
+    return this.#latestIsBad;
+  }
+
+  /** Adds a snapshot that is durable under its name. */
+  add(file: SnapshotFile): void {
+    const others = this.#files.filter(({ id }) => compareOffsetAndEpoch(id, file.id) !== 0);
+    this.#files = [...others, { ...file, ...UNUSED }];
+    this.#files.sort((a, b) => compareOffsetAndEpoch(a.id, b.id));
+    this.#latestIsBad = false;
+    this.#tidyMs = this.#context.clock.monotonicMs();
+  }
+
+  /** Reads a piece for a node that is being sent the snapshot. The piece is short or empty only at the end. */
+  read(
+    id: OffsetAndEpoch,
+    position: number,
+    length: number,
+    done: (result: { readonly sizeBytes: number; readonly bytes: Uint8Array } | Failure) => void,
+  ): void {
+    const file = this.#files.find((other) => compareOffsetAndEpoch(other.id, id) === 0);
+    const name = `the snapshot ${id.offset}-${id.epoch}`;
+    if (file === undefined) {
+      done(failure('SNAPSHOT_NOT_FOUND', `${name} is not here (any more)`));
+      return;
+    }
+    const { sizeBytes } = file;
+    if (position > sizeBytes) {
+      done(failure('POSITION_OUT_OF_RANGE', `${name} has ${sizeBytes} bytes, not ${position}`));
+      return;
+    }
+    file.reads++;
+    this.#context.disk.read(snapshotPath(id), position, Math.min(length, sizeBytes - position), (result) => {
+      file.reads--;
+      // The disk may be slow, and the receiver gets its piece only now.
+      file.lastUsedMs = this.#context.clock.monotonicMs();
+      if (result instanceof Uint8Array && (result.length > 0 || position === sizeBytes)) {
+        done({ sizeBytes, bytes: result });
+        return;
+      }
+      const why = result instanceof Uint8Array ? `ends before byte ${position}` : result.message;
+      this.#context.report('warn', 'snapshot-unreadable', { ...id, reason: why });
+      if (id.offset === this.latest?.id.offset) this.#latestIsBad = true;
+      done(failure('SNAPSHOT_NOT_FOUND', `${name} cannot be read: ${why}`));
+    });
+  }
+
+  /** Removes what is no longer needed (P1 to P4), if it is time to check. `neededFrom`: the offset of this node's state. */
+  tidy(neededFrom: Offset): void {
+    const { latest } = this;
+    const { clock, options } = this.#context;
+    const graceMs = GRACE_TIMEOUTS * options.timers.fetchTimeoutMs;
+    const nowMs = clock.monotonicMs();
+    if (nowMs < this.#tidyMs || latest === null) return;
+    const stays = (file: Stored): boolean =>
+      file.id === latest.id || file.id.offset === neededFrom || file.reads > 0 || nowMs - file.lastUsedMs < graceMs;
+    const old = this.#files.filter((file) => !stays(file));
+    this.#files = this.#files.filter(stays);
+    const isAllDone = this.#files.length === 1 && neededFrom >= latest.id.offset;
+    this.#tidyMs = isAllDone ? Number.POSITIVE_INFINITY : nowMs + graceMs;
+    this.#trimLog(latest.id, neededFrom);
+    this.#remove(old.map(({ id }) => id));
+  }
+
+  #trimLog(latest: OffsetAndEpoch, neededFrom: Offset): void {
+    const { log, raft, options, report } = this.#context;
+    const before = log.startOffset;
+    // P2: the oldest snapshot that stays.
+    const lowest = offset(Math.min(this.#files[0]?.id.offset ?? latest.offset, neededFrom));
+    const logStartOffset = log.removeBefore(lowest, options.log.retentionBytes);
+    // Followers that need earlier records get the snapshot.
+    if (logStartOffset > 0) raft.snapshotWritten(latest, logStartOffset);
+    if (logStartOffset === before) return;
+    sometimes('driver: log trimmed');
+    report('info', 'log-trimmed', { from: before, logStartOffset, snapshot: latest.offset });
+  }
+
+  #remove(ids: readonly OffsetAndEpoch[]): void {
+    if (ids.length === 0) return;
+    removeSnapshots(this.#context.disk, ids, (error) => {
+      if (error !== null) this.#context.report('warn', 'snapshot-not-removed', { reason: error.message });
+    });
+  }
+}

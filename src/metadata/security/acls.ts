@@ -1,0 +1,28 @@
+/**
+ * ACLs by id, and by principal and resource.
+ *
+ * Invariants: 1. No two ACLs have the same content. 2. The index contains exactly the ACLs in the map.
+ */
+import type { Uuid } from '../../base/uuid.ts';
+import { CowMap } from '../cow-map.ts';
+import { AclIndex } from './acl-index.ts';
+import type { Acl } from './security-records.ts';
+
+/** An ACL with the id that is used to remove it. */
+export interface StoredAcl extends Acl {
+  readonly id: Uuid;
+}
+
+export class AclTable extends CowMap<StoredAcl> {
+  readonly index: AclIndex = new AclIndex();
+
+  add(acl: StoredAcl): void {
+    this.set(acl.id, acl);
+    this.index.add(acl);
+  }
+
+  remove(acl: StoredAcl): void {
+    this.delete(acl.id);
+    this.index.remove(acl);
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Grants votes.
+ *
+ * Invariants:
+ * 1. A node grants at most one vote per epoch, after writing it down (outbox 1). No other process of the same replica gets that vote.
+ * 2. It does not vote for a node whose log is behind its own.
+ * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no ballot, except that a higher epoch is adopted.
+ *    Another process of the living leader is told that it is one.
+ */
+
+import { sometimes } from '../../base/coverage.ts';
+import { compareOffsetAndEpoch, type NodeId } from '../../base/ids.ts';
+import type { Core } from '../core.ts';
+import type { ReplyTo } from '../events.ts';
+import { refusesVoterRequest } from '../gates.ts';
+import { wouldForget } from '../identity/first-leader.ts';
+import type { VoteRequest } from '../messages.ts';
+import { because } from '../role-change-reason.ts';
+import type { Follower } from '../roles.ts';
+import { blankBallot, enterUnattached } from '../transitions.ts';
+
+export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): void {
+  const { preVote, replica, epoch, lastOffsetEpoch } = request;
+  if (preVote ? lastOffsetEpoch > epoch : lastOffsetEpoch >= epoch) {
+    core.refuse(replyTo, request, 'INVALID_REQUEST');
+    return;
+  }
+  if (refusesVoterRequest(core, replyTo, request, request.voter)) return;
+  if (epoch > core.epoch) {
+    sometimes('raft: epoch raised by a vote request');
+    enterUnattached(core, blankBallot(epoch), because('higher-epoch', `node ${replica.id} stands in a newer epoch`));
+  }
+  if (preVote && isSecondLeader(core, replica.id)) {
+    sometimes('raft: second process of the leader refused');
+    core.refuse(replyTo, request, 'DUPLICATE_INCARNATION');
+    return;
+  }
+  const voteGranted = preVote ? wouldVote(core, request) : vote(core, request);
+  core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'Vote', preVote, voteGranted });
+  if (preVote && !voteGranted && core.role.kind === 'follower') notePreVoteDenied(core, core.role, replica.id);
+}
+
+/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
+function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
+  if (role.standReason?.cause === 'connection-lost' && candidate === onlyRival(core, role)) role.standAtMs = core.nowMs;
+}
+
+/** The only other voter that could succeed the leader; null: there are several, or none. */
+export function onlyRival(core: Core, role: Follower): NodeId | null {
+  const [first, second] = core.otherVoters.filter(({ id }) => id !== role.leaderId);
+  return first !== undefined && second === undefined ? first.id : null;
+}
+
+function vote(core: Core, request: VoteRequest): boolean {
+  const { ballot } = core;
+  const { incarnationId } = request;
+  const { id, directoryId } = request.replica;
+  if (ballot.votedId !== null) {
+    const isSame = ballot.votedId === id && (ballot.votedDirectoryId ?? directoryId) === directoryId;
+    // A restarted process begins a new epoch. So in this epoch, a second process must have a copied directory.
+    const isRepeated = isSame && (incarnationId ?? core.votedIncarnationId) === core.votedIncarnationId;
+    if (isSame && !isRepeated) sometimes('raft: vote denied, given to another process of the same replica');
+    sometimes(isRepeated ? 'raft: vote given again' : 'raft: vote denied, given to another');
+    return isRepeated;
+  }
+  if (ballot.leaderId !== null) {
+    sometimes('raft: vote denied, the epoch has a leader');
+    return false;
+  }
+  if (!isUpToDate(core, request)) {
+    sometimes('raft: vote denied, log behind');
+    return false;
+  }
+  core.votedIncarnationId = incarnationId;
+  core.changeBallot({ ...ballot, votedId: id, votedDirectoryId: directoryId });
+  // Give the candidate time to win.
+  enterUnattached(core, core.ballot, because('vote-granted', `voted for ${id}`), core.randomElectionTimeoutMs());
+  return true;
+}
+
+function wouldVote(core: Core, request: VoteRequest): boolean {
+  const role = core.role;
+  if (role.kind === 'leader') {
+    sometimes('raft: pre-vote denied by the leader');
+    return false;
+  }
+  if (role.kind === 'follower' && hasLivingLeader(core, role)) {
+    sometimes('raft: pre-vote denied, the leader lives');
+    return false;
+  }
+  const isBehind = !isUpToDate(core, request);
+  if (isBehind) sometimes('raft: pre-vote denied, log behind');
+  return !isBehind;
+}
+
+/** Whether the sender has the id of the living leader. A leader would not ask, so this is another process on a copy of its directory. */
+function isSecondLeader(core: Core, id: NodeId): boolean {
+  const role = core.role;
+  return role.kind === 'follower' && role.leaderId === id && hasLivingLeader(core, role);
+}
+
+/** Whether the leader is alive, as far as this follower can tell. */
+export function hasLivingLeader(core: Core, role: Follower): boolean {
+  return role.hasFetched && !role.leaderLost && core.nowMs < role.fetchDeadlineMs;
+}
+
+function isUpToDate(core: Core, request: VoteRequest): boolean {
+  if (wouldForget(core, request)) return false;
+  const theirs = { offset: request.lastOffset, epoch: request.lastOffsetEpoch };
+  return compareOffsetAndEpoch(theirs, core.log.last) >= 0;
+}

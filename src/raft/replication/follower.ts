@@ -1,0 +1,208 @@
+/**
+ * A follower sends one fetch after the other, each from its durable end.
+ *
+ * Invariants:
+ * 1. Everything before the offset of a fetch is on disk here, because the leader counts it.
+ * 2. A follower appends only batches that follow its log end, with epochs that do not decrease and are not above its own. It
+ *    appends either all batches of an answer or none.
+ * 3. Nothing below the high watermark is ever truncated.
+ * 4. A follower adopts the leader's high watermark only from an answer that confirms its log up to the offset of the fetch.
+ */
+
+import { assertNever, must } from '../../base/assert.ts';
+import { sometimes } from '../../base/coverage.ts';
+import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
+import type { Core } from '../core.ts';
+import { fetchRequest } from '../elections/discovery.ts';
+import { onlyRival } from '../elections/voting.ts';
+import { acceptsHead } from '../gates.ts';
+import { tellOfAnswer } from '../identity/claims.ts';
+import { leaveForeignLeader } from '../identity/formed-apart.ts';
+import { noteServedAnother } from '../identity/incarnations.ts';
+import type { FetchResponse, ResponseHead, StoredBatch } from '../messages.ts';
+import { because, type RoleChangeReason } from '../role-change-reason.ts';
+import type { Follower } from '../roles.ts';
+import { enterProspective, enterUnattached } from '../transitions.ts';
+import { noteFetched } from './slow-links.ts';
+
+const FETCH_TIMEOUT: RoleChangeReason = because('fetch-timeout', 'the leader did not answer in time');
+
+export function pollFollower(core: Core, role: Follower): void {
+  if (standsAtMs(role) <= core.nowMs) {
+    const isTold = role.standAtMs <= core.nowMs;
+    const reason = isTold ? must(role.standReason, 'follower: a time to stand has a reason') : FETCH_TIMEOUT;
+    sometimes(isTold ? 'raft: leader seems gone' : 'raft: leader silent for too long');
+    if (core.mayStand) enterProspective(core, reason);
+    else enterUnattached(core, core.ballot, reason);
+    return;
+  }
+  if (isReadyToFetch(core, role) && role.retryAtMs <= core.nowMs) {
+    // While the leader is in doubt, it has to answer a fetch at once. A parked fetch would prove nothing in time.
+    const maxWaitMs = role.hasFetched && !role.leaderLost ? core.options.fetchMaxWaitMs : 0;
+    core.fetchSize.noteSent(core.nowMs);
+    core.send(role.leaderId, fetchRequest(core, maxWaitMs));
+  }
+}
+
+function standsAtMs(role: Follower): number {
+  return Math.min(role.fetchDeadlineMs + role.standJitterMs, role.standAtMs);
+}
+
+export function deadlineOfFollower(core: Core, role: Follower): number {
+  const asks = isReadyToFetch(core, role) || (!core.pending.isFetching && role.receiving?.nextPosition != null);
+  const retryAtMs = asks ? role.retryAtMs : core.pending.earliestDeadlineMs();
+  return Math.min(standsAtMs(role), retryAtMs);
+}
+
+/** One fetch at a time, and none while a part of the log is not on disk yet. */
+function isReadyToFetch(core: Core, role: Follower): boolean {
+  return !core.pending.isFetching && core.log.durableEnd === core.log.end && role.receiving === null;
+}
+
+/** The connection to the leader broke: cancels the requests sent over it, so that a new fetch goes out at once. */
+export function onConnectionLost(core: Core, role: Follower): void {
+  core.voidRequests();
+  const { self, lostLeaderDelayMs } = core.options;
+  const rival = onlyRival(core, role);
+  // Two candidates need no luck to stay apart. The first one only leaves the other time to notice the loss as well.
+  const share = rival !== null && self.id < rival ? 0.1 : 1;
+  const delayMs = rival === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
+  doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
+}
+
+/** Notes a sign that the leader is gone. A second sign does not postpone the election. */
+function doubtLeader(core: Core, role: Follower, reason: RoleChangeReason, delayMs: number): void {
+  role.leaderLost = true;
+  if (role.standAtMs === Number.POSITIVE_INFINITY) {
+    role.standAtMs = core.nowMs + delayMs;
+    role.standReason = reason;
+  }
+}
+
+/** Notes that the leader is alive, and accepts this process as the replica. */
+export function noteServed(core: Core, role: Follower): void {
+  core.refusals.end();
+  noteLeaderAnswered(core, role);
+}
+
+function noteLeaderAnswered(core: Core, role: Follower): void {
+  core.leaderAnsweredMs = core.nowMs;
+  core.patience.noteLeader();
+  role.fetchDeadlineMs = core.nowMs + core.options.fetchTimeoutMs;
+  role.hasFetched = true;
+  if (role.epochEnded) return;
+  role.leaderLost = false;
+  role.standAtMs = Number.POSITIVE_INFINITY;
+  role.standReason = null;
+}
+
+export function onFetchFailed(core: Core, role: Follower): void {
+  role.retryAtMs = core.nowMs + core.options.retryBackoffMs;
+}
+
+export function onFetchResponse(core: Core, role: Follower, response: FetchResponse): void {
+  const isOfEpoch = acceptsHead(core, response);
+  if (core.role !== role) return;
+  if (!isOfEpoch || response.error !== 'NONE') {
+    refusedByLeader(core, role, response);
+    return;
+  }
+  if (!takeContent(core, role, response)) {
+    if (core.role === role) tellOfAnswer(core, role.leaderId, 'what it holds does not follow what is here');
+    onFetchFailed(core, role);
+    return;
+  }
+  noteServed(core, role);
+  const { content, highWatermark, readRound } = response;
+  role.readRound = readRound;
+  if (content.kind === 'batches') noteFetched(core, role.leaderId, sizeOf(content.batches));
+  // Only an answer to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
+  const isOnLeadersLog = content.kind === 'none' || content.kind === 'batches';
+  if (highWatermark !== null && isOnLeadersLog)
+    core.raiseHighWatermark(Math.min(highWatermark, core.log.end) as Offset);
+}
+
+function sizeOf(batches: readonly StoredBatch[]): number {
+  let size = 0;
+  for (const { bytes } of batches) size += bytes.length;
+  return size;
+}
+
+/** Handles an error from the leader. It is asked again after a pause, and is in doubt if it no longer leads. */
+export function refusedByLeader(core: Core, role: Follower, response: ResponseHead): void {
+  if (response.error === 'INVALID_VOTER_KEY') {
+    leaveForeignLeader(core, role);
+    return;
+  }
+  onFetchFailed(core, role);
+  if (response.epoch !== core.epoch) return;
+  if (response.error === 'DUPLICATE_INCARNATION') {
+    // It leads, so there is no need for an election. Most likely it has not noticed yet that our previous process is gone.
+    noteLeaderAnswered(core, role);
+    noteServedAnother(core, role.leaderId);
+  }
+  if (response.error !== 'NOT_LEADER_OR_FOLLOWER') return;
+  sometimes('raft: leader says that it leads no more');
+  // The leader is about to say which voter should stand first. Leave time for that message to arrive.
+  const { lostLeaderDelayMs } = core.options;
+  doubtLeader(
+    core,
+    role,
+    because('leader-resigned', `leader ${role.leaderId} says that it leads no more`),
+    core.randomMs(lostLeaderDelayMs, 2 * lostLeaderDelayMs),
+  );
+}
+
+/** Returns false if the answer makes no sense and nothing was taken from it. */
+function takeContent(core: Core, role: Follower, response: FetchResponse): boolean {
+  const { content } = response;
+  switch (content.kind) {
+    case 'none':
+      return true;
+    case 'batches':
+      return appendBatches(core, content.batches);
+    case 'diverging':
+      return cutDivergence(core, role, content.endOffset);
+    case 'snapshot':
+      if (content.snapshotId.offset < (core.highWatermark ?? 0)) return false;
+      role.receiving = { id: content.snapshotId, nextPosition: null };
+      core.outbox.emit({ kind: 'receiveSnapshot', snapshotId: content.snapshotId });
+      return true;
+    case 'records':
+      return false;
+    default:
+      return assertNever(content);
+  }
+}
+
+function appendBatches(core: Core, batches: readonly StoredBatch[]): boolean {
+  let end = core.log.end;
+  let last = core.log.lastEpoch;
+  for (const batch of batches) {
+    const follows = batch.baseOffset === end && batch.endOffset > batch.baseOffset;
+    if (!follows || batch.epoch < last || batch.epoch > core.epoch) return false;
+    if (batch.control !== null && batch.control.length !== batch.endOffset - batch.baseOffset) return false;
+    end = batch.endOffset;
+    last = batch.epoch;
+  }
+  for (const batch of batches) {
+    const { baseOffset, endOffset, epoch } = batch;
+    const append = { kind: 'stored', baseOffset, endOffset, epoch, batch } as const;
+    core.log.append(append);
+    core.outbox.emit({ kind: 'append', batch: append });
+  }
+  return true;
+}
+
+function cutDivergence(core: Core, role: Follower, leaderEnd: OffsetAndEpoch): boolean {
+  const cut = core.log.cutFor(leaderEnd);
+  if (cut === null || cut < Math.max(core.highWatermark ?? 0, core.log.leastCommitted)) {
+    leaveForeignLeader(core, role);
+    return false;
+  }
+  if (cut >= core.log.end) return false;
+  sometimes('raft: divergence cut');
+  core.log.truncate(cut);
+  core.outbox.emit({ kind: 'truncate', endOffset: cut, generation: core.log.generation });
+  return true;
+}

@@ -1,0 +1,28 @@
+/** What is told of min.insync.replicas before eligible leader replicas are turned on is what all brokers then get. */
+
+import { expect, test } from 'vitest';
+import type { DescribeConfigsReply } from '../../../src/schema/commands/commands.ts';
+import { activeWorld } from '../world.ts';
+
+const ALL = { resourceType: 'BROKER', resourceName: '' } as const;
+const NAME = 'min.insync.replicas';
+
+test.each([1, 2])('controllers with minInsyncReplicas %d: the default of all brokers', (minInsyncReplicas) => {
+  const world = activeWorld({
+    minInsyncReplicas,
+    bootstrapRecords: [{ kind: 'FeatureLevel', name: 'metadata.version', level: 25 }],
+  });
+  const described = () => {
+    const { reply } = world.run({ kind: 'DescribeConfigs', resources: [{ ...ALL, names: [NAME] }] });
+    const result = (reply as DescribeConfigsReply).resources[0]?.result ?? { configs: [] };
+    return 'code' in result ? null : (result.configs[0]?.value ?? '1');
+  };
+  expect(described()).toBe(String(minInsyncReplicas));
+  world.run({
+    kind: 'UpdateFeatures',
+    updates: [{ feature: 'eligible.leader.replicas.version', maxVersionLevel: 1, upgradeType: 'UPGRADE' }],
+    validateOnly: false,
+  });
+  expect(world.state.configs.valueOf('BROKER', '', NAME)).toBe(String(minInsyncReplicas));
+  expect(described()).toBe(String(minInsyncReplicas));
+});

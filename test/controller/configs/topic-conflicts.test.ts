@@ -1,0 +1,40 @@
+/** Settings of a topic that do not go together, where test/kafka/vectors has none: at creation, and stored by an earlier release. */
+
+import { expect, test } from 'vitest';
+import type { CreateTopicsReply } from '../../../src/schema/commands/commands.ts';
+import { changeSettings, topic, worldOf } from '../requests.ts';
+import type { World } from '../world.ts';
+
+function created(world: World, settings: Readonly<Record<string, string>>): string {
+  const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+  const { reply } = world.run({ kind: 'CreateTopics', topics: [topic('t', { configs })], validateOnly: false });
+  const { result } = (reply as CreateTopicsReply).topics[0] ?? {};
+  return result !== undefined && 'code' in result ? `${result.code}: ${result.message}` : 'done';
+}
+
+const LAGS = { 'min.compaction.lag.ms': '10', 'max.compaction.lag.ms': '5' };
+const REMOTE = { 'remote.storage.enable': 'true' };
+
+test.each([
+  ['kafka', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10, but must be at most max/],
+  ['native', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10/],
+  ['kafka', false, REMOTE, /^INVALID_CONFIG: .*set defaults.remoteStorageEnable/],
+  ['kafka', true, REMOTE, /^done$/],
+  ['native', false, REMOTE, /^done$/],
+  ['kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
+] as const)('%s brokers, tiered storage %s: a topic created with %j: %s', (kind, hasTiers, settings, expected) => {
+  expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
+});
+
+test('a topic has tiered storage, which the brokers lack: one change puts it right, and others wait for that', () => {
+  const world = worldOf('kafka', { remoteStorageEnable: false });
+  created(world, {});
+  const [name, value] = ['remote.storage.enable', 'true'];
+  world.write([{ kind: 'Config', resourceType: 'TOPIC', resourceName: 't', name, value }]);
+  const set = (settings: Readonly<Record<string, string>>): string | null =>
+    changeSettings(world, { resourceType: 'TOPIC', resourceName: 't' }, settings)?.message ?? null;
+  expect(set({ 'max.message.bytes': '100' })).toMatch(/cannot have remote.storage.enable=true/);
+  expect(set({ 'remote.storage.enable': 'false' })).toMatch(/set remote.log.delete.on.disable=true/);
+  expect(set({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' })).toBeNull();
+  expect(set({ 'max.message.bytes': '100' })).toBeNull();
+});

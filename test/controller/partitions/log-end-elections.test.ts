@@ -1,0 +1,222 @@
+/** Elections by log ends: after a restore, and in topics that allow unclean elections. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { offset } from '../../../src/base/ids.ts';
+import { refuseRestoredPartitions } from '../../../src/cli/restored-partitions.ts';
+import { partitionAt } from '../../../src/controller/lookups.ts';
+import type { ControllerOptions } from '../../../src/controller/options.ts';
+import { LOG_END_TIMEOUT_MS } from '../../../src/controller/partitions/log-end-elections.ts';
+import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
+import type { PartitionRecord } from '../../../src/metadata/records.ts';
+import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
+import { rowOf } from '../../../src/metadata/topics.ts';
+import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
+import { heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
+import { activeWorld, World } from '../world.ts';
+
+const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: 1_000_000 };
+const UNCLEAN = [{ name: 'unclean.leader.election.enable', value: 'true' }];
+const EMPTY = { offset: 0, epoch: -1 };
+const AWAY = { reason: 'connection refused', isPermanent: false };
+
+function clusterWith(replicas: readonly number[], configs: typeof UNCLEAN = [], start = startKafkaBroker): World {
+  const world = activeWorld(OPTIONS);
+  for (const id of [1, 2, 3]) start(world, id);
+  const assignments = [{ partition: 0, replicas }];
+  world.run({ kind: 'CreateTopics', topics: [topic('t', { assignments, configs })], validateOnly: false });
+  return world;
+}
+
+function restore(old: World, trustIsr = false, options: Partial<ControllerOptions> = OPTIONS): World {
+  const world = new World(options);
+  const restored = restoredState(old.state, { epochIncrease: MIN_EPOCH_INCREASE, trustIsr });
+  world.endOffset = old.endOffset + 1_000;
+  world.state.disableUndo();
+  for (const slice of snapshotContent(restored.freeze()))
+    for (const record of slice) world.state.applySnapshotRecord(record, offset(world.endOffset));
+  world.state.advanceTo(offset(world.endOffset));
+  world.state.enableUndo();
+  for (const slice of snapshotContent(restored.freeze())) world.watch.afterBatch(slice, world.state);
+  world.activate();
+  return world;
+}
+
+/** Lets time pass, while brokers respond with these results. */
+function pass(world: World, results: Readonly<Record<number, LogEndResult>>, ms = 1_000): void {
+  for (const endMs = world.nowMs + ms; world.nowMs < endMs; world.nowMs += 10) {
+    while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
+    for (const request of world.controller.takeLogEndRequests()) {
+      const responses = request.partitions.map(() => results[request.broker.brokerId] ?? AWAY);
+      world.controller.noteLogEnds(request, responses, world.nowMs);
+    }
+  }
+}
+
+function partitionOf({ state }: World): PartitionRecord {
+  const found = state.topics.byName('t');
+  if (found === undefined) throw new Error('there is no topic t');
+  return partitionAt(state, found, rowOf(found, 0));
+}
+
+function explanationOf(world: World): PartitionExplanation {
+  const { reply } = world.run({ kind: 'Explain', brokerIds: [], partitions: [{ topic: 't', partition: 0 }] });
+  return (reply as ExplainReply).partitions[0] as PartitionExplanation;
+}
+
+function electUncleanly(world: World): void {
+  world.run({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: null });
+}
+
+describe('after a restore', () => {
+  test('a partition has no leader until all replicas have reported, also if its topic allows unclean elections', () => {
+    const world = restore(clusterWith([2, 1], UNCLEAN));
+    pass(world, { 2: { offset: 100, epoch: 0 }, 3: EMPTY }, 10 * LOG_END_TIMEOUT_MS);
+    expect(partitionOf(world)).toMatchObject({ leader: -1, isr: [] });
+    expect(explanationOf(world).reason).toContain('The election waits for broker 1.');
+    expect(explanationOf(world).replicas[1]?.words).toContain('Its log end is not known: connection refused');
+    pass(world, { 1: { offset: 500, epoch: 1 } }, 6_000);
+    expect(partitionOf(world)).toMatchObject({ leader: 1, isr: [1], replicas: [2, 1], removingReplicas: [] });
+  });
+
+  test('the replica with the latest epoch leads, and of several the one with the longest log', () => {
+    const logEnd = fc.record({ offset: fc.integer({ min: 1, max: 4 }), epoch: fc.nat(2) });
+    fc.assert(
+      fc.property(fc.tuple(logEnd, logEnd, logEnd), (ends) => {
+        const world = restore(clusterWith([1, 2, 3]));
+        pass(world, { 1: ends[0], 2: ends[1], 3: ends[2] }, 100);
+        const [best] = ends.toSorted((a, b) => b.epoch - a.epoch || b.offset - a.offset);
+        expect(ends[partitionOf(world).leader - 1]).toEqual(best);
+      }),
+    );
+  });
+
+  test('a broker to which the partition was moved after the backup leads, until the old replica is in sync', () => {
+    const world = restore(clusterWith([1]));
+    pass(world, { 1: EMPTY, 2: EMPTY, 3: { offset: 500, epoch: 2 } });
+    expect(partitionOf(world)).toMatchObject({ leader: 3, replicas: [1, 3], removingReplicas: [3] });
+    world.run(newIsr(world, 3, 't', 0, { isr: [{ brokerId: 3, brokerEpoch: -1 }] }));
+    world.run(newIsr(world, 3, 't', 0, { isr: [1, 3].map((brokerId) => ({ brokerId, brokerEpoch: -1 })) }));
+    expect(partitionOf(world)).toMatchObject({ leader: 1, replicas: [1], removingReplicas: [] });
+  });
+
+  test('a broker that the backup does not know becomes a replica when it registers', () => {
+    const world = restore(clusterWith([1]));
+    startKafkaBroker(world, 4);
+    pass(world, { 1: EMPTY, 2: EMPTY, 3: EMPTY, 4: { offset: 500, epoch: 2 } });
+    expect(partitionOf(world)).toMatchObject({ leader: 4, replicas: [1, 4] });
+  });
+
+  test('the operator sees what an election would lose, and elects the most complete replica that has reported', () => {
+    const world = restore(clusterWith([1, 2, 3]));
+    world.run(heartbeat(world, 3, { wantFence: true }));
+    pass(world, { 1: { offset: 100, epoch: 0 }, 2: { offset: 300, epoch: 0 } });
+    expect(explanationOf(world).replicas.map(({ logEnd }) => logEnd?.offset)).toEqual([100, 300, undefined]);
+    expect(explanationOf(world).uncleanElection).toEqual({
+      leader: 2,
+      mayLoseRecords: true,
+      words:
+        'Broker 2 would lead. Its log ends at offset 300 (epoch 0). Broker 3 has not reported; messages that only it has would be lost.',
+    });
+    electUncleanly(world);
+    expect(partitionOf(world).leader).toBe(2);
+  });
+
+  test('an unclean election does not take a broker that was only listed in case of a move', () => {
+    const world = restore(clusterWith([1]));
+    world.run(heartbeat(world, 1, { wantFence: true }));
+    pass(world, { 2: EMPTY, 3: EMPTY });
+    electUncleanly(world);
+    expect(partitionOf(world).leader).toBe(-1);
+  });
+
+  test('if brokers cannot be asked, the old leader returns only when no member of the old ISR has newer metadata', () => {
+    const old = clusterWith([1, 2]);
+    old.run(heartbeat(old, 1, { wantFence: true }));
+    old.run(heartbeat(old, 1));
+    old.run(newIsr(old, 2, 't', 0, { isr: [1, 2].map((brokerId) => ({ brokerId, brokerEpoch: -1 })) }));
+    const world = restore(old);
+    const noLogin = { reason: 'no login', isPermanent: true };
+    const unchanged = { ...noLogin, knowsNothingNewer: true } as const;
+    pass(world, { 1: noLogin, 2: unchanged, 3: unchanged });
+    expect(partitionOf(world).leader).toBe(-1);
+    pass(world, { 1: unchanged, 2: unchanged, 3: noLogin }, 6_000);
+    expect(partitionOf(world)).toMatchObject({ leader: 2, replicas: [1, 2] });
+  });
+
+  test('with native brokers the operator decides, and a member of the old ISR leads', () => {
+    const old = clusterWith([1, 2], UNCLEAN, (world, id) => startBroker(world, id));
+    old.run(heartbeat(old, 1, { wantFence: true }));
+    const world = restore(old);
+    world.run(heartbeat(world, 1));
+    pass(world, {});
+    expect(partitionOf(world)).toMatchObject({ leader: -1, replicas: [1, 2] });
+    expect(explanationOf(world).reason).toContain('These brokers cannot report their logs.');
+    electUncleanly(world);
+    expect(partitionOf(world).leader).toBe(2);
+  });
+
+  test('leader and partition epochs are raised, also if the ISRs are trusted', () => {
+    const epochs = { leaderEpoch: MIN_EPOCH_INCREASE, partitionEpoch: MIN_EPOCH_INCREASE };
+    expect(partitionOf(restore(clusterWith([1, 2])))).toMatchObject(epochs);
+    expect(partitionOf(restore(clusterWith([1, 2]), true))).toMatchObject({ ...epochs, leader: 1, isr: [1, 2] });
+  });
+
+  test("the metadata does not go to Kafka's controllers before all partitions have leaders", () => {
+    const world = restore(clusterWith([1]));
+    expect(() => refuseRestoredPartitions(world.state)).toThrow('partition t-0 has had no leader since a restore');
+    pass(world, { 1: EMPTY, 2: EMPTY, 3: EMPTY });
+    expect(() => refuseRestoredPartitions(world.state)).not.toThrow();
+  });
+
+  test('a partition cannot be reassigned before it has a leader', () => {
+    const world = restore(clusterWith([1]));
+    const topics = [{ name: 't', partitions: [{ partition: 0, replicas: null }] }];
+    const { batches, reply } = world.run({
+      kind: 'AlterPartitionReassignments',
+      topics,
+      allowReplicationFactorChange: true,
+    });
+    expect(batches).toEqual([]);
+    expect(JSON.stringify(reply)).toContain('has had no leader since a restore');
+  });
+});
+
+describe('an unclean election', () => {
+  function withoutIsr(configs: typeof UNCLEAN): World {
+    const world = clusterWith([1, 2, 3], configs);
+    world.run(newIsr(world, 1, 't', 0, { isr: [{ brokerId: 1, brokerEpoch: -1 }] }));
+    world.run(heartbeat(world, 1, { wantFence: true }));
+    return world;
+  }
+  const ENDS = { 2: { offset: 100, epoch: 0 }, 3: { offset: 300, epoch: 0 } };
+
+  test('takes the most complete replica if the topic allows it', () => {
+    const world = withoutIsr(UNCLEAN);
+    pass(world, ENDS, 100);
+    expect(partitionOf(world)).toMatchObject({ leader: 3, isr: [3], leaderRecoveryState: 'RECOVERING' });
+  });
+
+  test('takes the most complete replica on request, and does not happen without one', () => {
+    const world = withoutIsr([]);
+    pass(world, ENDS, 2 * LOG_END_TIMEOUT_MS);
+    expect(partitionOf(world).leader).toBe(-1);
+    electUncleanly(world);
+    expect(partitionOf(world).leader).toBe(3);
+  });
+
+  test('waits only for a limited time for a replica that does not report', () => {
+    const world = withoutIsr(UNCLEAN);
+    pass(world, { 3: ENDS[3] }, LOG_END_TIMEOUT_MS - 100);
+    expect(partitionOf(world).leader).toBe(-1);
+    pass(world, { 3: ENDS[3] }, 200);
+    expect(partitionOf(world).leader).toBe(3);
+  });
+
+  test('takes the first available replica at once if the controller has no login for the brokers', () => {
+    const world = withoutIsr(UNCLEAN);
+    const noLogin = { reason: 'no login', isPermanent: true };
+    pass(world, { 2: noLogin, 3: noLogin }, 100);
+    expect(partitionOf(world).leader).toBe(2);
+  });
+});

@@ -1,0 +1,48 @@
+/** A partition whose epochs come to their end. */
+
+import { expect, test } from 'vitest';
+import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/partitions/directory-table.ts';
+import type { PartitionRecord } from '../../../src/metadata/records.ts';
+import { partitionRecord } from '../../fixtures/records.ts';
+import { brokerEpochOf, named, newIsr, startBroker } from '../requests.ts';
+import { activeWorld } from '../world.ts';
+
+const TOPIC = named('topic');
+
+/** Brokers 1 and 2 hold the only partition, which has been changed so often; the leader asks for an ISR. */
+function askForIsr(partitionEpoch: number, members: readonly number[]): unknown {
+  const world = activeWorld();
+  for (const brokerId of [1, 2]) startBroker(world, brokerId);
+  const partition: PartitionRecord = partitionRecord({
+    topicId: TOPIC,
+    replicas: [1, 2],
+    leader: 1,
+    leaderEpoch: 3,
+    partitionEpoch,
+    directories: [DIRECTORY_UNASSIGNED, DIRECTORY_UNASSIGNED],
+  });
+  const topic = { kind: 'Topic', name: 't', topicId: TOPIC } as const;
+  for (const record of [topic, partition]) world.state.apply(record, world.endOffset++);
+  world.watch.afterBatch([topic, partition], world.state);
+  const isr = members.map((brokerId) => ({
+    brokerId,
+    brokerEpoch: brokerEpochOf(world, brokerId),
+  }));
+  const { reply } = world.run(newIsr(world, 1, 't', 0, { isr }));
+  return (reply as { topics: { partitions: { result: unknown }[] }[] }).topics[0]?.partitions[0]?.result;
+}
+
+test('a change more: refused by name, before a change by the controller itself could find none', () => {
+  expect(askForIsr(2 ** 31 - 2 ** 24, [1])).toMatchObject({
+    code: 'OPERATION_NOT_ATTEMPTED',
+    message: expect.stringContaining('t-0: it was changed so often'),
+  });
+});
+
+test('the last change that may be asked for: made', () => {
+  expect(askForIsr(2 ** 31 - 2 ** 24 - 1, [1])).toMatchObject({ isr: [1], partitionEpoch: 2 ** 31 - 2 ** 24 });
+});
+
+test('no change: answered with what is there', () => {
+  expect(askForIsr(2 ** 31 - 2 ** 24, [1, 2])).toMatchObject({ isr: [1, 2], partitionEpoch: 2 ** 31 - 2 ** 24 });
+});

@@ -1,0 +1,81 @@
+/** How many partitions a client may create and delete: against a bucket that remembers everything. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
+import { ClientQuotaTable } from '../../../src/metadata/entity-tables.ts';
+
+const KEY = 'controller_mutation_rate';
+const BURST_SECONDS = 11;
+
+/** As the rule says it, step by step. */
+class NaiveBucket {
+  #tokens: number;
+  #atMs = 0;
+  readonly #rate: number;
+
+  constructor(rate: number) {
+    this.#rate = rate;
+    this.#tokens = rate * BURST_SECONDS;
+  }
+
+  /** Whether it is given, and how long the client is to wait. */
+  take(partitions: number, isStrict: boolean, nowMs: number): readonly [given: boolean, waitMs: number] {
+    const most = this.#rate * BURST_SECONDS;
+    for (; this.#atMs < nowMs; this.#atMs++) this.#tokens = Math.min(most, this.#tokens + this.#rate / 1000);
+    if (isStrict && this.#waitMs >= 0.5) return [false, this.#waitMs];
+    this.#tokens -= partitions;
+    return [true, isStrict ? 0 : this.#waitMs];
+  }
+
+  get #waitMs(): number {
+    return Math.max(0, (-this.#tokens / this.#rate) * 1000);
+  }
+}
+
+test('a rate next to nothing: the wait that a client is told fits into the answer', () => {
+  const table = new ClientQuotaTable();
+  table.change([{ type: 'user', name: 'alice' }], KEY, 1e-6);
+  const client = { user: 'alice', clientId: 'app', isStrict: false };
+  const allowance = new MutationQuotas(BURST_SECONDS).allowanceOf(table, client, 0);
+  expect(allowance.take(50)).toBeNull();
+  expect(allowance.throttleMs).toBe(2 ** 31 - 1);
+});
+
+test('any requests at any time: a client gets what a bucket of its own has', () => {
+  const request = fc.record({
+    afterMs: fc.integer({ min: 0, max: 20_000 }),
+    partitions: fc.integer({ min: 1, max: 60 }),
+    isStrict: fc.boolean(),
+  });
+  const given = fc.record({ rate: fc.constantFrom(0.5, 1, 5), requests: fc.array(request, { maxLength: 20 }) });
+  fc.assert(
+    fc.property(given, ({ rate, requests }) => {
+      const table = new ClientQuotaTable();
+      table.change([{ type: 'user', name: 'alice' }], KEY, rate);
+      const quotas = new MutationQuotas(BURST_SECONDS);
+      const naive = new NaiveBucket(rate);
+      let nowMs = 0;
+      for (const { afterMs, partitions, isStrict } of requests) {
+        nowMs += afterMs;
+        const allowance = quotas.allowanceOf(table, { user: 'alice', clientId: 'app', isStrict }, nowMs);
+        const refused = allowance.take(partitions);
+        const [isGiven, waitMs] = naive.take(partitions, isStrict, nowMs);
+        expect(refused?.code).toBe(isGiven ? undefined : 'THROTTLING_QUOTA_EXCEEDED');
+        expect(Math.abs(allowance.throttleMs - waitMs)).toBeLessThanOrEqual(1);
+      }
+    }),
+  );
+});
+
+test('many clients: those whose quota is whole again are forgotten, others are not', () => {
+  const table = new ClientQuotaTable();
+  table.change([{ type: 'user', name: null }], KEY, 1);
+  const quotas = new MutationQuotas(BURST_SECONDS);
+  const take = (user: string, nowMs: number) =>
+    quotas.allowanceOf(table, { user, clientId: '', isStrict: true }, nowMs).take(100);
+  expect(take('greedy', 0)).toBeNull();
+  for (let at = 0; at < 5000; at++) take(`user ${at}`, 1000);
+  expect(take('greedy', 1000)?.code).toBe('THROTTLING_QUOTA_EXCEEDED');
+  for (let at = 0; at < 20_000; at++) take(`later ${at}`, 1_000_000);
+  expect(quotas.size).toBeLessThanOrEqual(21_000);
+});

@@ -1,0 +1,65 @@
+/** Voters whose votes take about as long as an election may: a machine without enough processor time. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ElectionPatience } from '../../../src/raft/elections/election-patience.ts';
+import { Cluster } from '../cluster.ts';
+import { runSlowly } from '../slow-cluster.ts';
+
+function started(seed: number): { readonly cluster: Cluster; readonly standstills: string[] } {
+  const standstills: string[] = [];
+  const cluster = new Cluster({
+    voters: 3,
+    seed,
+    onEffect: (_, effect) => {
+      if (effect.kind === 'standstill') standstills.push(effect.why);
+    },
+  });
+  for (const id of cluster.nodes.keys()) cluster.start(id);
+  return { cluster, standstills };
+}
+
+function epochOf(cluster: Cluster): number {
+  return Math.max(...cluster.running.map((node) => node.up.status().epoch));
+}
+
+test('votes that take longer than an election: a leader all the same, after few epochs', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 1_000 }), (seed) => {
+      const { cluster } = started(seed);
+      const isLed = runSlowly(cluster, { messageMs: 70, writeMs: 150 }, 30_000);
+      expect([isLed, epochOf(cluster)]).toEqual([true, expect.toSatisfy((epoch: number) => epoch <= 8)]);
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('no election can end in time: the controllers say why', () => {
+  const { cluster, standstills } = started(1);
+  const [leader] = runSlowly(cluster, { messageMs: 1, writeMs: 1 }, 1_000) ? cluster.leaders : [];
+  if (leader === undefined) throw new Error('nobody leads');
+  cluster.crash(leader.id);
+  expect(runSlowly(cluster, { messageMs: 100, writeMs: 3_000 }, 60_000)).toBe(false);
+  expect(new Set(standstills)).toEqual(new Set([expect.stringContaining('too slow for the time-outs')]));
+});
+
+test('patience: as usual for two elections, then twice as long each time, with a bound, until there is a leader', () => {
+  const patience = new ElectionPatience();
+  const factors = [1, 2, 3, 4, 5, 6, 7, 100].map(() => {
+    patience.noteEpoch();
+    return patience.factor;
+  });
+  expect(factors).toEqual([1, 1, 2, 4, 8, 8, 8, 8]);
+  patience.noteLeader();
+  expect(patience.factor).toBe(1);
+});
+
+test('patience: three lost elections within a minute are no accident', () => {
+  const patience = new ElectionPatience();
+  expect([0, 50_000, 70_000, 100_000, 200_000].map((nowMs) => patience.noteLost(nowMs))).toEqual([
+    false,
+    false,
+    false,
+    true,
+    false,
+  ]);
+});

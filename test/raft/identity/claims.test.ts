@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest';
+import { type Epoch, MAX_EPOCH, type NodeId, offset } from '../../../src/base/ids.ts';
+import { isCredibleEpoch } from '../../../src/raft/identity/claims.ts';
+import type { RaftRequest } from '../../../src/raft/messages.ts';
+import type { Raft } from '../../../src/raft/raft.ts';
+import { endpointsOf } from '../cluster.ts';
+import { ask, directoryOf, errorsOf, fetchRequest, follower, soleLeader, voteRequest } from '../one-raft.ts';
+
+const credible = (own: number, epoch: number): boolean => isCredibleEpoch(own as Epoch, epoch as Epoch);
+
+function begin(from: NodeId, epoch: number): RaftRequest {
+  const { clusterId, replica, incarnationId, voter } = voteRequest(from, epoch);
+  const head = { clusterId, replica, incarnationId, epoch: epoch as Epoch };
+  return { kind: 'BeginQuorumEpoch', ...head, voter, leaderEndpoints: endpointsOf(from) };
+}
+
+function end(from: NodeId, epoch: number): RaftRequest {
+  const { clusterId, replica, incarnationId } = voteRequest(from, epoch);
+  return { kind: 'EndQuorumEpoch', clusterId, replica, incarnationId, epoch: epoch as Epoch, preferredCandidates: [] };
+}
+
+/** Node 1 follows node 2, which has just answered. */
+function wellLed(): Raft {
+  const { raft, answer } = follower();
+  answer({});
+  return raft;
+}
+
+test('epochs of others: however far ahead: taken', () => {
+  expect(credible(0, 2 ** 30)).toBe(true);
+});
+
+test('epochs of others: 2^32 - 1, 2^31, the last one: not taken by who is far behind', () => {
+  for (const epoch of [2 ** 32 - 1, 2 ** 31, MAX_EPOCH]) expect(credible(5, epoch)).toBe(false);
+});
+
+test('epochs of others: among the last ones: taken by who is as far, up to the last', () => {
+  expect(credible(MAX_EPOCH - 2, MAX_EPOCH - 1)).toBe(true);
+  expect(credible(MAX_EPOCH, MAX_EPOCH + 1)).toBe(false);
+});
+
+test('epochs of others: a request of an impossible one: refused, told of, and nothing has changed', () => {
+  for (const request of [voteRequest(2, 2 ** 32 - 1), begin(2, 2 ** 32 - 1), end(2, 2 ** 32 - 1)]) {
+    const { raft } = follower();
+    ask(raft, request);
+    const effects = raft.takeEffects();
+    expect(effects).toMatchObject([
+      { kind: 'respond', response: { error: 'INVALID_REQUEST', epoch: 3 } },
+      { kind: 'refusedReplica', replica: { id: 2 }, why: expect.stringContaining('epoch 4294967295') },
+    ]);
+    expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3 });
+  }
+});
+
+test('epochs of others: an answer of an impossible one: told of and ignored, and asked again after a pause', () => {
+  const { raft, answer } = follower();
+  expect(answer({ epoch: (2 ** 32 - 1) as Epoch })).toMatchObject([{ kind: 'refusedReplica', replica: { id: 2 } }]);
+  expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3 });
+  raft.step({ kind: 'tick' }, 50);
+  expect(raft.takeEffects()).toMatchObject([{ kind: 'request', request: { kind: 'Fetch', epoch: 3 } }]);
+});
+
+test('epochs of others: a snapshot of an epoch that the leader has not got to: not fetched', () => {
+  const { answer } = follower();
+  const snapshotId = { offset: offset(90), epoch: 4 as Epoch };
+  expect(answer({ content: { kind: 'snapshot', snapshotId } })).toMatchObject([{ kind: 'refusedReplica' }]);
+});
+
+describe('who is no voter', () => {
+  test('who is no voter: a newer epoch while the leader lives: not taken', () => {
+    for (const request of [voteRequest(4, 9), begin(4, 9), end(4, 9)]) {
+      const raft = wellLed();
+      ask(raft, request, 2);
+      expect(errorsOf(raft)).toEqual(['VOTER_NOT_FOUND']);
+      expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3 });
+    }
+  });
+
+  test("who is no voter: another disk under a voter's id: not taken either", () => {
+    const raft = wellLed();
+    ask(raft, voteRequest(3, 9, { replica: { id: 3, directoryId: directoryOf(4) } }), 2);
+    expect(errorsOf(raft)).toEqual(['VOTER_NOT_FOUND']);
+  });
+
+  test('who is no voter: a newer epoch at the leader: it leads on', () => {
+    const raft = soleLeader();
+    ask(raft, voteRequest(4, 9));
+    expect(errorsOf(raft)).toEqual(['VOTER_NOT_FOUND']);
+    expect(raft.status()).toMatchObject({ role: 'leader', epoch: 1 });
+  });
+
+  test('who is no voter as far as this one knows: it has its vote once the leader has fallen silent', () => {
+    const raft = wellLed();
+    const standing = { lastOffset: offset(9), lastOffsetEpoch: 3 as Epoch };
+    ask(raft, voteRequest(4, 9, standing), 402);
+    raft.step({ kind: 'statePersisted', version: 2 }, 402);
+    expect(raft.status().epoch).toBe(9);
+    expect(errorsOf(raft)).toEqual(['NONE']);
+  });
+
+  test('who is no voter, and cannot come back from a newer epoch: the leader goes beyond that after 10 s', () => {
+    const raft = soleLeader();
+    for (let ms = 0; ms <= 10_000; ms += 500) {
+      ask(raft, fetchRequest(4, { epoch: 9 as Epoch, lastFetchedEpoch: 1 as Epoch }), ms);
+      expect(raft.status()).toMatchObject({ role: 'leader', epoch: 1 });
+    }
+    raft.step({ kind: 'tick' }, 10_001);
+    expect(raft.status().epoch).toBeGreaterThanOrEqual(9);
+    for (let version = 3; version < 6; version++) raft.step({ kind: 'statePersisted', version }, 10_400 * version);
+    expect(raft.status()).toMatchObject({ role: 'leader', epoch: 10 });
+  });
+
+  test('who is a voter: a newer epoch while the leader lives: taken, for a majority would vote for it', () => {
+    const raft = wellLed();
+    ask(raft, voteRequest(3, 9), 2);
+    expect(raft.status().epoch).toBe(9);
+  });
+});
+
+test('lists and addresses: a log that says that nobody votes: not followed', () => {
+  const { raft, answer } = follower();
+  const control = [{ kind: 'Voters', voters: [], removed: [] }] as const;
+  const batch = { baseOffset: offset(5), endOffset: offset(6), epoch: 3 as Epoch, control, bytes: new Uint8Array(1) };
+  expect(answer({ content: { kind: 'batches', batches: [batch] } })).toMatchObject([{ kind: 'refusedReplica' }]);
+  expect(raft.status().voters.length).toBe(3);
+});
+
+test('lists and addresses: a replica that wants a vote and has no port: gets none', () => {
+  const raft = soleLeader();
+  const endpoints = [{ name: 'QUORATE', host: 'node2', port: 0 }];
+  ask(raft, fetchRequest(2, { joins: true, endpoints }));
+  expect(raft.status().voters.length).toBe(1);
+  ask(raft, fetchRequest(2, { joins: true }));
+  expect(raft.status().voters.length).toBe(2);
+});
