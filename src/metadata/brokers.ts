@@ -5,12 +5,13 @@
  * are cached between changes, because placement needs them for every new topic).
  */
 import type { Uuid } from '../base/uuid.ts';
-import type { RegisterBrokerRecord } from './records.ts';
+import type { RegisteredBroker } from './records.ts';
 
 /** The feature that native brokers register with. Kafka brokers do not have it (decision D14). */
 export const NATIVE_BROKER_FEATURE = 'quorate.native';
 
-export interface BrokerRegistration extends Omit<RegisterBrokerRecord, 'kind'> {
+/** A registered broker, as the metadata has it now. */
+export interface BrokerRegistration extends RegisteredBroker {
   /** The offset of the RegisterBroker record itself. A broker is unfenced only once it has applied this record. */
   readonly registrationOffset: number;
 }

@@ -58,18 +58,3 @@ type Single = keyof Values | `[]${keyof Values}`;
 /** A kind of value, or a list of objects with these fields. */
 export type FieldType = Single | `${Single}?` | readonly [Fields];
 export type Fields = { readonly [name: string]: readonly [number: number, type: FieldType] };
-
-type ValueOf<Type> = Type extends keyof Values
-  ? Values[Type]
-  : Type extends `${infer Given}?`
-    ? ValueOf<Given> | null
-    : Type extends `[]${infer Item}`
-      ? readonly ValueOf<Item>[]
-      : Type extends readonly [infer Item]
-        ? readonly Content<Item>[]
-        : never;
-
-/** An object with these fields. */
-export type Content<Declared> = {
-  readonly [Name in keyof Declared]: Declared[Name] extends readonly [number, infer Type] ? ValueOf<Type> : never;
-};

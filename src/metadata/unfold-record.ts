@@ -10,10 +10,8 @@ import {
   type PartitionChangesRecord,
   type PartitionRecord,
   type PartitionsRecord,
+  type SingleRecord,
 } from './records.ts';
-
-/** A record that is not a bulk record. */
-export type SingleRecord = Exclude<MetadataRecord, PartitionsRecord | PartitionChangesRecord>;
 
 /** The single records that `record` is equivalent to: one for each offset it spans. */
 export function unfoldRecord(record: MetadataRecord): SingleRecord[] {

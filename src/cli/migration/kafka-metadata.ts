@@ -9,8 +9,8 @@ import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '..
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { SingleRecord } from '../../metadata/records.ts';
 import { StateFold } from '../../metadata/state-fold.ts';
-import type { SingleRecord } from '../../metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';

@@ -1,12 +1,11 @@
 /** The state of one partition in the metadata, as plain values. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { PartitionRows } from '../../metadata/partitions/partition-rows.ts';
-import type { PartitionRecord } from '../../metadata/records.ts';
+import type { PartitionState } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
 
-type StateField = 'leader' | 'leaderEpoch' | 'partitionEpoch' | 'leaderRecoveryState' | 'isr' | 'replicas';
-export interface PartitionState extends Pick<PartitionRecord, StateField> {}
+export type { PartitionState };
 
 /** The partition of a topic, or null if it does not exist. */
 export function partitionStateOf(state: StateView, topicId: Uuid, partition: number): PartitionState | null {

@@ -1,5 +1,7 @@
 /** ACLs, quotas, credentials and delegation tokens, as the log contains them. Names and numbers are Kafka's. */
-import type { RecordOf } from '../records.ts';
+
+/** The types of resources that ACLs protect. */
+export type AclResourceType = 'TOPIC' | 'GROUP' | 'CLUSTER' | 'TRANSACTIONAL_ID' | 'DELEGATION_TOKEN' | 'USER';
 
 /** Kafka's numbers for the types of resources. */
 export const ACL_RESOURCE_TYPES = {
@@ -9,12 +11,30 @@ export const ACL_RESOURCE_TYPES = {
   TRANSACTIONAL_ID: 5,
   DELEGATION_TOKEN: 6,
   USER: 7,
-} as const;
-export type AclResourceType = keyof typeof ACL_RESOURCE_TYPES;
+} as const satisfies Record<AclResourceType, number>;
+
+/** LITERAL: the resource with this name. PREFIXED: all resources whose names begin with it. */
+export type AclPatternType = 'LITERAL' | 'PREFIXED';
 
 /** Kafka's numbers: an exact name, or all names with a prefix. */
-export const ACL_PATTERN_TYPES = { LITERAL: 3, PREFIXED: 4 } as const;
-export type AclPatternType = keyof typeof ACL_PATTERN_TYPES;
+export const ACL_PATTERN_TYPES = { LITERAL: 3, PREFIXED: 4 } as const satisfies Record<AclPatternType, number>;
+
+/** The operations that ACLs allow or deny. */
+export type AclOperation =
+  | 'ALL'
+  | 'READ'
+  | 'WRITE'
+  | 'CREATE'
+  | 'DELETE'
+  | 'ALTER'
+  | 'DESCRIBE'
+  | 'CLUSTER_ACTION'
+  | 'DESCRIBE_CONFIGS'
+  | 'ALTER_CONFIGS'
+  | 'IDEMPOTENT_WRITE'
+  | 'CREATE_TOKENS'
+  | 'DESCRIBE_TOKENS'
+  | 'TWO_PHASE_COMMIT';
 
 /** Kafka's numbers for the operations on a resource. */
 export const ACL_OPERATIONS = {
@@ -32,12 +52,13 @@ export const ACL_OPERATIONS = {
   CREATE_TOKENS: 13,
   DESCRIBE_TOKENS: 14,
   TWO_PHASE_COMMIT: 15,
-} as const;
-export type AclOperation = keyof typeof ACL_OPERATIONS;
+} as const satisfies Record<AclOperation, number>;
+
+/** If both apply to an operation, DENY wins. */
+export type AclPermissionType = 'DENY' | 'ALLOW';
 
 /** Kafka's numbers for the permission types. */
-export const ACL_PERMISSION_TYPES = { DENY: 2, ALLOW: 3 } as const;
-export type AclPermissionType = keyof typeof ACL_PERMISSION_TYPES;
+export const ACL_PERMISSION_TYPES = { DENY: 2, ALLOW: 3 } as const satisfies Record<AclPermissionType, number>;
 
 /** As the literal name of a resource: all resources of its type. As a host: all hosts. */
 export const ACL_WILDCARD = '*';
@@ -46,24 +67,73 @@ export const EVERYBODY = 'User:*';
 /** The only resource of type CLUSTER. */
 export const CLUSTER_RESOURCE = 'kafka-cluster';
 
-/** Allows or denies an operation. */
-export type Acl = Omit<RecordOf<'AccessControlEntry'>, 'kind' | 'id'>;
+/** Allows or denies an operation on resources, for a principal and a host. */
+export interface Acl {
+  readonly resourceType: AclResourceType;
+  /** With LITERAL, `*` means every resource of the type. The only CLUSTER is called `kafka-cluster`. */
+  readonly resourceName: string;
+  readonly patternType: AclPatternType;
+  /** For example `User:alice`; `User:*` means all users. */
+  readonly principal: string;
+  /** The client's address, a range of addresses, or `*`. */
+  readonly host: string;
+  readonly operation: AclOperation;
+  readonly permissionType: AclPermissionType;
+}
 
 /** What identifies a client: its user, its client id, both, or its address. */
-export const QUOTA_ENTITY_TYPES = ['user', 'client-id', 'ip'] as const;
-export type QuotaEntityType = (typeof QUOTA_ENTITY_TYPES)[number];
+export type QuotaEntityType = 'user' | 'client-id' | 'ip';
+export const QUOTA_ENTITY_TYPES: readonly QuotaEntityType[] = ['user', 'client-id', 'ip'];
 
-export type QuotaEntity = RecordOf<'ClientQuota'>['entity'];
+/** The clients to which a quota applies, for example `[{ type: 'user', name: 'alice' }]`. */
+export type QuotaEntity = readonly QuotaEntityPart[];
+
+/** The user, the client id or the address in a {@link QuotaEntity}. */
+export interface QuotaEntityPart {
+  readonly type: QuotaEntityType;
+  /** null: all clients without a quota of their own. */
+  readonly name: string | null;
+}
+
+/** The mechanisms for which the cluster stores passwords. */
+export type ScramMechanism = 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
 
 /** Kafka's numbers for the mechanisms with which users prove that they know their passwords. */
-export const SCRAM_MECHANISMS = { 'SCRAM-SHA-256': 1, 'SCRAM-SHA-512': 2 } as const;
-export type ScramMechanism = keyof typeof SCRAM_MECHANISMS;
+export const SCRAM_MECHANISMS = { 'SCRAM-SHA-256': 1, 'SCRAM-SHA-512': 2 } as const satisfies Record<
+  ScramMechanism,
+  number
+>;
 
 /** The data to check a password. The three byte arrays are secrets, because they allow guessing passwords offline. */
-export type ScramCredential = Omit<RecordOf<'UserScramCredential'>, 'kind'>;
+export interface ScramCredential {
+  /** The user's name, without `User:`. */
+  readonly name: string;
+  readonly mechanism: ScramMechanism;
+  readonly salt: Uint8Array;
+  /** StoredKey of RFC 5802. */
+  readonly storedKey: Uint8Array;
+  /** ServerKey of RFC 5802. */
+  readonly serverKey: Uint8Array;
+  /** The number of iterations with which the keys were derived from the password. */
+  readonly iterations: number;
+}
 
 /**
  * A token with which a client can act as its owner until it expires. Its secret is an HMAC of its id, with a key that brokers
  * and controllers have in their configuration. No record contains it.
  */
-export type DelegationToken = Omit<RecordOf<'DelegationToken'>, 'kind'>;
+export interface DelegationToken {
+  readonly tokenId: string;
+  /** A principal, for example `User:alice`. */
+  readonly owner: string;
+  /** The principal that requested the token. */
+  readonly requester: string;
+  /** The principals that may renew it, besides its owner. */
+  readonly renewers: readonly string[];
+  /** When the token was created, in milliseconds since 1970. */
+  readonly issueTimestampMs: number;
+  /** When the token expires, unless it is renewed. */
+  readonly expiryTimestampMs: number;
+  /** When the token expires, even if it is renewed. */
+  readonly maxTimestampMs: number;
+}

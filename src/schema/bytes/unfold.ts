@@ -1,7 +1,7 @@
 /** Expands the bulk records of a batch to single records, each with its own offset. */
 import type { Offset } from '../../base/ids.ts';
-import type { RecordBatch } from '../../metadata/records.ts';
-import { type SingleRecord, singlesOf } from '../../metadata/unfold-record.ts';
+import type { RecordBatch, SingleRecord } from '../../metadata/records.ts';
+import { singlesOf } from '../../metadata/unfold-record.ts';
 
 export { unfoldRecord } from '../../metadata/unfold-record.ts';
 

@@ -10,7 +10,7 @@ import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { loadQuorumState } from '../../../src/engine/storage/quorum-state-file.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
-import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
+import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';

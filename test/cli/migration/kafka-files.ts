@@ -1,5 +1,5 @@
 import { uuidFromBytes } from '../../../src/base/uuid.ts';
-import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
+import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 
 export const META = 'version=1\ncluster.id=the-cluster\nnode.id=3\ndirectory.id=zF_8HUlJSUKpO2C1fWeO_g\n';

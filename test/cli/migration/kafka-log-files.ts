@@ -6,7 +6,7 @@ import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, segmentPath } from '../../../src/engine/storage/layout.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
+import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addControlRecord } from '../../../src/net/kafka/log/control-records.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';

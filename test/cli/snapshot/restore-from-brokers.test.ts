@@ -7,7 +7,7 @@ import type { Uuid } from '../../../src/base/uuid.ts';
 import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { markUnfinished } from '../../../src/engine/storage/unfinished-directory.ts';
-import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
+import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addControlRecord } from '../../../src/net/kafka/log/control-records.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';

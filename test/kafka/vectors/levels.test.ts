@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { uuidFromBytes } from '../../../src/base/uuid.ts';
 import { NEWEST_METADATA_VERSION, OLDEST_METADATA_VERSION } from '../../../src/metadata/features.ts';
-import type { SingleRecord } from '../../../src/metadata/unfold-record.ts';
+import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import { WireWriter } from '../../../src/net/kafka/wire/writer.ts';
 

@@ -2,12 +2,14 @@
  * Converts metadata records to Kafka's and back. Kafka has a record for each kind, such as `TopicRecord` for Topic. Kinds
  * whose fields have the same names and types there need no entry in the table; the compiler demands one for all others.
  */
+
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import {
   CONFIG_RESOURCE_TYPES,
   type RecordOf,
   SECURITY_PROTOCOLS,
   type SingleKind,
+  type SingleRecord,
 } from '../../../metadata/records.ts';
 import {
   ACL_OPERATIONS,
@@ -18,7 +20,6 @@ import {
   type QuotaEntity,
   SCRAM_MECHANISMS,
 } from '../../../metadata/security/security-records.ts';
-import type { SingleRecord } from '../../../metadata/unfold-record.ts';
 import type { KafkaRecord, RecordFields } from '../wire/records.ts';
 import { nameOfNumber } from '../wire/schema.ts';
 import { WireError } from '../wire/wire-error.ts';

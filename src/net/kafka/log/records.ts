@@ -2,9 +2,14 @@
  * Writes metadata records as the values of Kafka's records, in the versions that belong to a metadata.version. A Kafka broker
  * that reads another version crashes, and cannot start again. From level 17 on, Kafka has every kind of record that this log has.
  */
+
 import { must } from '../../../base/assert.ts';
-import { type BrokerRegistrationChangeRecord, RECORDS, type SingleKind } from '../../../metadata/records.ts';
-import type { SingleRecord } from '../../../metadata/unfold-record.ts';
+import {
+  type BrokerRegistrationChangeRecord,
+  RECORDS,
+  type SingleKind,
+  type SingleRecord,
+} from '../../../metadata/records.ts';
 import { METADATA_RECORDS, recordWriter } from '../wire/records.ts';
 import { FieldError } from '../wire/wire-error.ts';
 import type { WireWriter } from '../wire/writer.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
-import type { MetadataRecord, PartitionsRecord } from '../../../../src/metadata/records.ts';
+import type { MetadataRecord, PartitionsRecord, SingleRecord } from '../../../../src/metadata/records.ts';
 import { QUOTA_ENTITY_TYPES } from '../../../../src/metadata/security/security-records.ts';
-import { type SingleRecord, unfoldRecord } from '../../../../src/metadata/unfold-record.ts';
+import { unfoldRecord } from '../../../../src/metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../../../src/net/kafka/log/convert-records.ts';
 import { readBatches } from '../../../../src/net/kafka/log/read-batches.ts';
 import { convertBatch, convertWholeBatch } from '../../../../src/net/kafka/log/stored-batch.ts';
