@@ -10,7 +10,7 @@ import { COMMANDS, type Command, declarationOf, type Reply } from './commands/co
 import type { Declaration } from './commands/declared.ts';
 import type { CommandResult } from './descriptions.ts';
 import { toFailure, toWireError } from './fields.ts';
-import { type Item, LENGTH, type Reader, skip, VARINT } from './message.ts';
+import { type ValueCodec, LENGTH, type Reader, skip, VARINT } from './message.ts';
 import { failureOf, readAnswer, readBytes, refuse } from './refuse.ts';
 import { errorWithLeader } from './shared.ts';
 
@@ -105,16 +105,16 @@ export function decodeAnswerFrame(stream: CommandStreamName, bytes: Uint8Array):
   );
 }
 
-function frameOf<T>(number: number, field: number, item: Item<T>, value: T): Uint8Array {
+function frameOf<T>(number: number, field: number, codec: ValueCodec<T>, value: T): Uint8Array {
   const writer = protobuf.Writer.create();
   writer.uint32((FIRST << 3) | LENGTH).fork();
   if (number !== 0) writer.uint32((FIRST << 3) | VARINT).uint32(number);
-  item.put(writer.uint32((field << 3) | LENGTH), value, 'command');
+  codec.writeValue(writer.uint32((field << 3) | LENGTH), value, 'command');
   return writer.ldelim().finish();
 }
 
 /** `read` decodes the content of an item, which is in `field`; 0: it has none. */
-type ReadItem<T> = (number: number, field: number, read: <V>(item: Item<V>) => V) => T;
+type ReadItem<T> = (number: number, field: number, read: <V>(codec: ValueCodec<V>) => V) => T;
 
 function itemsOf<T>(reader: Reader, readItem: ReadItem<T>): T[] {
   return readBytes('frame', () => {
@@ -145,9 +145,9 @@ function readWhole<T>(reader: Reader, readItem: ReadItem<T>): T {
     }
   }
   if (reader.pos > end) throw new RangeError('a field ends beyond its item');
-  const read = <V>(item: Item<V>): V => {
+  const read = <V>(codec: ValueCodec<V>): V => {
     reader.pos = at;
-    return item.take(reader, 'command');
+    return codec.readValue(reader, 'command');
   };
   const value = readItem(number, field, read);
   reader.pos = end;

@@ -4,22 +4,7 @@ import type { Failure } from '../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { RoleName } from '../raft/events.ts';
 import type { Command, Replies } from './commands/commands.ts';
-import {
-  double,
-  epoch,
-  flag,
-  int32,
-  list,
-  listOf,
-  mark,
-  nodeId,
-  offset,
-  optional,
-  safe,
-  text,
-  uuid,
-  word,
-} from './fields.ts';
+import { double, epoch, bool, int32, repeated, repeatedMessage, absentAs, onlyTrue, nodeId, offset, optional, uint64, string, uuid, stringEnum } from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints, leaderAddress } from './shared.ts';
@@ -58,10 +43,10 @@ export const leadershipTransfer = message({ to: [1, nodeId] });
 /** The new leader. */
 export interface LeadershipTransfer extends ValueOf<typeof leadershipTransfer> {}
 
-const role = word<RoleName>(['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned']);
+const role = stringEnum<RoleName>(['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned']);
 
 export const controllerDescription = message({
-  clusterId: [1, text],
+  clusterId: [1, string],
   nodeId: [2, nodeId],
   directoryId: [3, uuid],
   role: [4, role],
@@ -69,20 +54,20 @@ export const controllerDescription = message({
   /** The leader that this node knows, which may be itself. */
   leader: [6, optional(leaderAddress)],
   /** This node is the active controller: it leads, and has applied everything before its epoch. */
-  active: [7, flag],
+  active: [7, bool],
   highWatermark: [8, optional(offset)],
   logEndOffset: [9, offset],
   /** The end of the committed records outside of an open transaction, which brokers may see. */
   stableOffset: [10, offset],
   appliedOffset: [11, offset],
   /** All its limits; empty: its release does not report them. */
-  bounds: [12, list(message<BoundUse>({ name: [1, text], inUse: [2, safe], limit: [3, safe], refused: [4, safe] }))],
+  bounds: [12, repeated(message<BoundUse>({ name: [1, string], inUse: [2, uint64], limit: [3, uint64], refused: [4, uint64] }))],
   /** 99th percentile of the duration of the last flushes of the log, milliseconds; null: not reported. */
   flushP99Ms: [13, optional(double)],
   /** It can neither write nor vote until there is free space. */
-  diskIsFull: [14, mark],
+  diskIsFull: [14, absentAs(undefined, onlyTrue)],
   /** After a restore: the brokers that came to this process with metadata that is newer than the restored one. */
-  brokersWithNewerMetadata: [15, list(nodeId)],
+  brokersWithNewerMetadata: [15, repeated(nodeId)],
 });
 /** A controller's description of itself. */
 export interface ControllerDescription extends ValueOf<typeof controllerDescription> {}
@@ -90,7 +75,7 @@ export interface NodeStatus extends Omit<ControllerDescription, 'bounds' | 'flus
 
 const roleChange = message({
   /** Wall clock of that node, milliseconds. */
-  wallMs: [1, safe],
+  wallMs: [1, uint64],
   /** The epoch after the change; `to` and `leaderId` are also those after it. */
   epoch: [2, epoch],
   /** null: the process started. */
@@ -98,9 +83,9 @@ const roleChange = message({
   to: [4, role],
   leaderId: [5, optional(nodeId)],
   /** One of {@link ROLE_CHANGE_CAUSES}; a node of a later release may know others. */
-  cause: [6, text],
+  cause: [6, string],
   /** An explanation of the cause for operators, with details. */
-  reason: [7, text],
+  reason: [7, string],
 });
 /** A change of role, epoch or known leader on a node. */
 export interface RoleChange extends ValueOf<typeof roleChange> {}
@@ -108,9 +93,9 @@ export interface RoleChange extends ValueOf<typeof roleChange> {}
 export const electionHistory = message({
   nodeId: [1, nodeId],
   /** Its wall clock when it answered, milliseconds: used to compare the clocks of nodes. */
-  wallMs: [2, safe],
+  wallMs: [2, uint64],
   /** Oldest first. The number is limited, and the oldest are dropped. A change that is repeated within an epoch is listed once. */
-  changes: [3, list(roleChange)],
+  changes: [3, repeated(roleChange)],
 });
 /** The roles and leaders that a node remembers, also from before restarts. */
 export interface ElectionHistory extends ValueOf<typeof electionHistory> {}
@@ -122,8 +107,8 @@ const replica = message({
   /** null: it has not fetched yet in this epoch, or the node that answers is not the leader. */
   logEndOffset: [4, optional(offset)],
   /** Wall clock, milliseconds; the leader's own are "now". null: unknown. */
-  lastFetchTimestampMs: [5, optional(safe)],
-  lastCaughtUpTimestampMs: [6, optional(safe)],
+  lastFetchTimestampMs: [5, optional(uint64)],
+  lastCaughtUpTimestampMs: [6, optional(uint64)],
 });
 export interface ReplicaDescription extends ValueOf<typeof replica> {}
 
@@ -131,21 +116,21 @@ export interface ReplicaDescription extends ValueOf<typeof replica> {}
 export const stateAlarm = message({
   offset: [1, offset],
   /** One group for each different state, the one with most voters first. */
-  groups: [2, listOf({ hash: [1, text], members: [2, listOf({ id: [1, nodeId], directoryId: [2, uuid] })] })],
+  groups: [2, repeatedMessage({ hash: [1, string], members: [2, repeatedMessage({ id: [1, nodeId], directoryId: [2, uuid] })] })],
   /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
-  hasMajority: [3, flag],
+  hasMajority: [3, bool],
   /** Controllers with another state than the majority; without a majority, all that were compared. */
-  suspects: [4, list(nodeId)],
+  suspects: [4, repeated(nodeId)],
 });
 
 export const quorumDescription = message({
-  clusterId: [1, text],
+  clusterId: [1, string],
   /** −1: the node knows no leader; only with consistency `local`. */
   leaderId: [2, int32],
   leaderEpoch: [3, epoch],
   highWatermark: [4, optional(offset)],
-  voters: [5, list(replica)],
-  observers: [6, list(replica)],
+  voters: [5, repeated(replica)],
+  observers: [6, repeated(replica)],
   /** Controllers have different states, which must never happen; null: they agree, as far as they have been compared. */
   stateAlarm: [7, optional(stateAlarm)],
 });

@@ -1,4 +1,4 @@
-/** The kinds of fields in messages (`message.ts` explains the notation). */
+/** The types of fields in messages (`message.ts` explains the notation). */
 import { ERROR_NUMBERS, type ErrorCode, errorCodeOf, type Failure, failure as failureOf } from '../base/error.ts';
 import { type Epoch, epoch as epochOf, type Offset, offset as offsetOf } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
@@ -7,14 +7,14 @@ import { MAX_ITEMS } from './bounded-reader.ts';
 import {
   creatorOf,
   type Fields,
-  type Item,
+  type ValueCodec,
   inWords,
-  item,
+  valueCodec,
   joined,
-  type Kind,
+  type FieldType,
   LENGTH,
   message,
-  type Place,
+  type FieldCodec,
   Properties,
   type Reader,
   skip,
@@ -22,58 +22,58 @@ import {
   type Writer,
 } from './message.ts';
 import { refuse } from './refuse.ts';
-import type { AnyFields, Shape, Unsent } from './shape.ts';
+import type { AnyFields, Shape, LocalOnly } from './shape.ts';
 
 // --- values --------------------------------------------------------------------------------------------------------
 
-const WORDS = ['', 'a', 'orders', 'Straße', '日本', 'a b', '😀', '-'];
+const SAMPLE_STRINGS = ['', 'a', 'orders', 'Straße', '日本', 'a b', '😀', '-'];
 
-export const text: Item<string> = item(
+export const string: ValueCodec<string> = valueCodec(
   {
     wireType: LENGTH,
-    put: (writer, value) => writer.string(value),
-    take: (reader) => reader.stringVerify(),
-    sample: (random) => oneOfThese(WORDS, random),
+    writeValue: (writer, value) => writer.string(value),
+    readValue: (reader) => reader.stringVerify(),
+    sample: (random) => pick(SAMPLE_STRINGS, random),
   },
   '',
 );
 
-export const flag: Item<boolean> = item(
+export const bool: ValueCodec<boolean> = valueCodec(
   {
     wireType: VARINT,
-    put: (writer, value) => writer.bool(value),
-    take: (reader) => reader.bool(),
+    writeValue: (writer, value) => writer.bool(value),
+    readValue: (reader) => reader.bool(),
     sample: (random) => random.nextInt(2) === 1,
   },
   false,
 );
 
-export const double: Item<number> = item(
+export const double: ValueCodec<number> = valueCodec(
   {
     wireType: 1,
-    put: (writer, value) => writer.double(value),
-    take: (reader) => reader.double(),
+    writeValue: (writer, value) => writer.double(value),
+    readValue: (reader) => reader.double(),
     sample: (random) => random.nextUint32() / 8,
   },
   0,
 );
 
-/** Whole numbers from `min` to `max`. */
-function whole(
+/** Integers from `min` to `max`. `must` completes the error message for other numbers. */
+function integer(
   min: number,
   max: number,
   must: string,
-  put: (writer: Writer, value: number) => unknown,
-  take: (reader: Reader, what: string) => number,
-): Item<number> {
-  const checked = (value: number, what: string): number =>
-    Number.isInteger(value) && value >= min && value <= max ? value : refuse(`${what} must ${must}, not ${value}`);
-  return item(
+  writeValue: (writer: Writer, value: number) => unknown,
+  readValue: (reader: Reader, label: string) => number,
+): ValueCodec<number> {
+  const checked = (value: number, label: string): number =>
+    Number.isInteger(value) && value >= min && value <= max ? value : refuse(`${label} must ${must}, not ${value}`);
+  return valueCodec(
     {
       wireType: VARINT,
-      put: (writer, value, what) => put(writer, checked(value, what)),
-      take: (reader, what) => checked(take(reader, what), what),
-      sample: (random) => oneOfThese([0, 1, 3, max, Math.max(min, -1), min, random.nextInt(2 ** 15)], random),
+      writeValue: (writer, value, label) => writeValue(writer, checked(value, label)),
+      readValue: (reader, label) => checked(readValue(reader, label), label),
+      sample: (random) => pick([0, 1, 3, max, Math.max(min, -1), min, random.nextInt(2 ** 15)], random),
     },
     0,
   );
@@ -82,14 +82,14 @@ function whole(
 const int32Of = (reader: Reader): number => reader.int32();
 const uint32Of = (reader: Reader): number => reader.uint32();
 
-export const int32 = whole(
+export const int32 = integer(
   -(2 ** 31),
   2 ** 31 - 1,
   'be a 32-bit integer',
   (writer, value) => writer.int32(value),
   int32Of,
 );
-export const uint32 = whole(
+export const uint32 = integer(
   0,
   2 ** 32 - 1,
   'be a whole number of 0 to 2^32 - 1',
@@ -97,10 +97,10 @@ export const uint32 = whole(
   uint32Of,
 );
 /** The id of a controller or broker. */
-export const nodeId = whole(0, 2 ** 31 - 1, 'not be negative', (writer, value) => writer.int32(value), int32Of);
-export const port = whole(0, 65_535, 'be at most 65535', (writer, value) => writer.uint32(value), uint32Of);
+export const nodeId = integer(0, 2 ** 31 - 1, 'not be negative', (writer, value) => writer.int32(value), int32Of);
+export const port = integer(0, 65_535, 'be at most 65535', (writer, value) => writer.uint32(value), uint32Of);
 /** A uint64 that JavaScript can represent exactly: at most 2^53 − 1. */
-export const safe = whole(
+export const uint64 = integer(
   0,
   Number.MAX_SAFE_INTEGER,
   'be a whole number of 0 to 2^53 - 1',
@@ -117,26 +117,26 @@ function uint64Of(reader: Reader): number {
     value += (byte & 127) * unit;
     if (byte < 128) return value;
   }
-  throw new RangeError('a number of 64 bits does not end');
+  throw new RangeError('a 64-bit number is truncated or too long');
 }
 
-export const offset: Item<Offset> = mapped(safe, offsetOf, (value) => value);
-export const epoch: Item<Epoch> = mapped(safe, epochOf, (value) => value);
+export const offset: ValueCodec<Offset> = mapped(uint64, offsetOf, (value) => value);
+export const epoch: ValueCodec<Epoch> = mapped(uint64, epochOf, (value) => value);
 
 /** A copy, because the received bytes are part of the whole message. */
-export const bytes: Item<Uint8Array> = item(
+export const bytes: ValueCodec<Uint8Array> = valueCodec(
   {
     wireType: LENGTH,
-    put: (writer, value) => writer.bytes(value),
-    take: (reader): Uint8Array => Uint8Array.from(reader.bytes()),
+    writeValue: (writer, value) => writer.bytes(value),
+    readValue: (reader): Uint8Array => Uint8Array.from(reader.bytes()),
     sample: (random) => random.bytes(random.nextInt(20)),
   },
   new Uint8Array() as Uint8Array,
 );
 
 /** Bytes that are a view of the received message. */
-export const view: Item<Uint8Array> = item(
-  { ...bytes, take: (reader): Uint8Array => plainBytes(reader.bytes()) },
+export const bytesView: ValueCodec<Uint8Array> = valueCodec(
+  { ...bytes, readValue: (reader): Uint8Array => plainBytes(reader.bytes()) },
   new Uint8Array() as Uint8Array,
 );
 
@@ -149,76 +149,76 @@ function plainBytes({ buffer, byteOffset, length }: Uint8Array): Uint8Array {
 const UUID_BYTES = new Uint8Array(16);
 
 /** 16 bytes. */
-export const uuid: Item<Uuid> = item({
+export const uuid: ValueCodec<Uuid> = valueCodec({
   wireType: LENGTH,
-  put: (writer, value) => {
+  writeValue: (writer, value) => {
     writeUuid(value, UUID_BYTES, 0);
     writer.bytes(UUID_BYTES);
   },
-  take: (reader, what) => {
+  readValue: (reader, label) => {
     const size = reader.size();
     const at = reader.pos;
     reader.skip(size);
-    if (size === 0) refuse(`${what} is missing`);
-    return size === 16 ? uuidFromBytes(reader.buf, at) : refuse(`${what} must have 16 bytes, not ${size}`);
+    if (size === 0) refuse(`${label} is missing`);
+    return size === 16 ? uuidFromBytes(reader.buf, at) : refuse(`${label} must have 16 bytes, not ${size}`);
   },
   sample: (random) => uuidFromBytes(random.bytes(16)),
 });
 
-/** The same field with another type of value in the program. */
+/** Encodes a value as `inner` does, and converts it to and from another type. */
 export function mapped<A, B>(
-  inner: Item<A>,
-  read: (value: A, what: string) => B,
-  write: (value: B, what: string) => A,
+  inner: ValueCodec<A>,
+  read: (value: A, label: string) => B,
+  write: (value: B, label: string) => A,
   sample: (random: Random) => B = (random) => read(inner.sample(random), ''),
-): Item<B> {
+): ValueCodec<B> {
   const { wireType } = inner;
-  const take = (reader: Reader, what: string): B => read(inner.take(reader, what), what);
+  const readValue = (reader: Reader, label: string): B => read(inner.readValue(reader, label), label);
   return {
     wireType,
-    take,
+    readValue,
     sample,
-    put: (writer, value, what) => inner.put(writer, write(value, what), what),
+    writeValue: (writer, value, label) => inner.writeValue(writer, write(value, label), label),
     at: (field) => {
-      const place = inner.at(field);
+      const codec = inner.at(field);
       return {
         fields: [field],
         sample,
-        write: (writer, value, what) => place.write(writer, write(value, what), what),
-        read: (reader, tag, found, what) => ((tag & 7) === wireType ? take(reader, what) : skip(reader, tag, found)),
-        end: (found, what) => (found as B | undefined) ?? read(place.end(undefined, what), what),
+        write: (writer, value, label) => codec.write(writer, write(value, label), label),
+        read: (reader, tag, found, label) => ((tag & 7) === wireType ? readValue(reader, label) : skip(reader, tag, found)),
+        finish: (found, label) => (found as B | undefined) ?? read(codec.finish(undefined, label), label),
       };
     },
   };
 }
 
-/** A text with a maximum length, because it is stored or forwarded after its message is gone. */
-export function shortText(max: number): Item<string> {
-  const checked = (value: string, what: string): string =>
-    value.length <= max ? value : refuse(`${what} has ${value.length} characters, at most ${max} are allowed`);
-  return mapped<string, string>(text, checked, (value) => value);
+/** A string with a maximum length, for values that are stored or forwarded after their message is gone. */
+export function limitedString(max: number): ValueCodec<string> {
+  const checked = (value: string, label: string): string =>
+    value.length <= max ? value : refuse(`${label} has ${value.length} characters, at most ${max} are allowed`);
+  return mapped<string, string>(string, checked, (value) => value);
 }
 
-/** One of the names, encoded as its number. `unset`: the meaning of 0; `unknown`: the value for numbers of a later release. */
-export function oneOf<Name extends string>(
+/** One of the names, encoded as its number. 0 is read as `unset`, and numbers of a later release as `unknown`. */
+export function enumOf<Name extends string>(
   numbers: Readonly<Record<Name, number>>,
   { unset, unknown = null }: { readonly unset?: NoInfer<Name>; readonly unknown?: NoInfer<Name> | null } = {},
-): Item<Name> {
+): ValueCodec<Name> {
   const names = Object.keys(numbers) as Name[];
   const byNumber = new Map(names.map((name) => [numbers[name], name]));
   if (unset !== undefined) byNumber.set(0, unset);
   const known = names.map((name) => `${name} (${numbers[name]})`).join(', ');
   return mapped<number, Name>(
     int32,
-    (number, what) => byNumber.get(number) ?? unknown ?? refuse(`${what} must be one of ${known}, not ${number}`),
+    (number, label) => byNumber.get(number) ?? unknown ?? refuse(`${label} must be one of ${known}, not ${number}`),
     (name) => numbers[name],
-    (random) => oneOfThese(names, random),
+    (random) => pick(names, random),
   );
 }
 
-/** The same in a filter: null matches any value, and is encoded as 0. */
-export function oneOfOrAny<Name extends string>(numbers: Readonly<Record<Name, number>>): Item<Name | null> {
-  const named = oneOf<Name | 'ANY'>({ ...numbers, ANY: 0 } as Readonly<Record<Name | 'ANY', number>>);
+/** An enum in a filter: null matches any value, and is encoded as 0. */
+export function enumOrAny<Name extends string>(numbers: Readonly<Record<Name, number>>): ValueCodec<Name | null> {
+  const named = enumOf<Name | 'ANY'>({ ...numbers, ANY: 0 } as Readonly<Record<Name | 'ANY', number>>);
   return mapped<Name | 'ANY', Name | null>(
     named,
     (name) => (name === 'ANY' ? null : (name as Name)),
@@ -226,82 +226,75 @@ export function oneOfOrAny<Name extends string>(numbers: Readonly<Record<Name, n
   );
 }
 
-/** One of the words, encoded as text. */
-export function word<Word extends string>(words: readonly Word[]): Item<Word> {
-  return mapped<string, Word>(
-    text,
-    (found, what) => words.find((each) => each === found) ?? refuse(`${what} '${found}' is not known`),
+/** One of the names, encoded as a string. */
+export function stringEnum<Name extends string>(names: readonly Name[]): ValueCodec<Name> {
+  return mapped<string, Name>(
+    string,
+    (found, label) => names.find((each) => each === found) ?? refuse(`${label} '${found}' is not known`),
     (value) => value,
-    (random) => oneOfThese(words, random),
+    (random) => pick(names, random),
   );
 }
 
-function oneOfThese<T>(values: readonly T[], random: Random): T {
+function pick<T>(values: readonly T[], random: Random): T {
   return values[random.nextInt(values.length)] as T;
 }
 
-// --- fields that may be missing, and lists ---------------------------------------------------------------------------
+// --- optional and repeated fields ------------------------------------------------------------------------------------
 
-/** `none`: the value for which the field is omitted. */
-export function leftOut<T, None>(none: None, inner: Item<T>): Kind<T | None> {
+/** A field that may be absent. The value `none` is encoded by omitting the field; all others are written, even 0 or ''. */
+export function absentAs<T, None>(none: None, inner: ValueCodec<T>): FieldType<T | None> {
   return {
     at: (field) => {
       const { fields, read } = inner.at(field);
       return {
         fields,
         read,
-        write: (writer, value, what) => {
-          if (value !== none) inner.put(writer.uint32((field << 3) | inner.wireType), value as T, what);
+        write: (writer, value, label) => {
+          if (value !== none) inner.writeValue(writer.uint32((field << 3) | inner.wireType), value as T, label);
         },
-        end: (found) => (found === undefined ? none : (found as T)),
+        finish: (found) => (found === undefined ? none : (found as T)),
         sample: (random) => (random.nextInt(3) === 0 ? none : inner.sample(random)),
       };
     },
   };
 }
 
-/** null: the field is omitted. */
-export function optional<T>(inner: Item<T>): Kind<T | null> {
-  return leftOut(null, inner);
+/** A field that is absent for null. */
+export function optional<T>(inner: ValueCodec<T>): FieldType<T | null> {
+  return absentAs(null, inner);
 }
 
-/** If the property is undefined, the field is omitted. */
-export function maybe<T>(inner: Item<T>): Kind<T | undefined> {
-  return leftOut(undefined, inner);
-}
-
-/** True, or omitted. */
-export const mark: Kind<true | undefined> = maybe(
-  mapped<boolean, true>(
-    flag,
-    () => true,
-    () => true,
-  ),
+/** A bool whose presence means true. Use it with `absentAs(undefined, …)`. */
+export const onlyTrue: ValueCodec<true> = mapped<boolean, true>(
+  bool,
+  () => true,
+  () => true,
 );
 
 /** An optional property that has no field, because it never leaves the process. */
-export function unsent<T>(): Unsent<T> | null {
+export function localOnly<T>(): LocalOnly<T> | null {
   return null;
 }
 
 const EMPTY: readonly never[] = [];
 
-export function list<T>(inner: Item<T>, max: number = MAX_ITEMS): Kind<readonly T[]> {
+export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): FieldType<readonly T[]> {
   const isPacked = inner.wireType !== LENGTH;
   return {
     at: (field) => ({
       fields: [field],
-      write: (writer, values, what) => {
+      write: (writer, values, label) => {
         if (values.length === 0) return;
         if (isPacked) {
           writer.uint32((field << 3) | LENGTH).fork();
-          for (const value of values) inner.put(writer, value, what);
+          for (const value of values) inner.writeValue(writer, value, label);
           writer.ldelim();
         } else {
-          for (const value of values) inner.put(writer.uint32((field << 3) | LENGTH), value, what);
+          for (const value of values) inner.writeValue(writer.uint32((field << 3) | LENGTH), value, label);
         }
       },
-      read: (reader, tag, found, what) => {
+      read: (reader, tag, found, label) => {
         const values = (found as T[] | undefined) ?? [];
         const wireType = tag & 7;
         if (values.length >= max) {
@@ -310,17 +303,17 @@ export function list<T>(inner: Item<T>, max: number = MAX_ITEMS): Kind<readonly 
           values.length++;
           return values;
         }
-        if (wireType === inner.wireType) values.push(inner.take(reader, what));
+        if (wireType === inner.wireType) values.push(inner.readValue(reader, label));
         else if (isPacked && wireType === LENGTH) {
           const size = reader.size();
           const end = reader.pos + size;
-          while (reader.pos < end) values.push(inner.take(reader, what));
+          while (reader.pos < end) values.push(inner.readValue(reader, label));
         } else skip(reader, tag, null);
         return values;
       },
-      end: (found, what) => {
+      finish: (found, label) => {
         const values = (found as T[] | undefined) ?? EMPTY;
-        if (values.length > max) refuse(`${what}: ${values.length} items, at most ${max} are allowed in one message`);
+        if (values.length > max) refuse(`${label}: ${values.length} items, at most ${max} are allowed in one message`);
         return values;
       },
       sample: (random) => Array.from({ length: random.nextInt(4) }, () => inner.sample(random)),
@@ -328,69 +321,75 @@ export function list<T>(inner: Item<T>, max: number = MAX_ITEMS): Kind<readonly 
   };
 }
 
-/** A list of messages with these fields. */
-export function listOf<F extends AnyFields>(fields: F): Kind<readonly Shape<F>[]> {
-  return list(message(fields));
+/** A repeated message with these fields. */
+export function repeatedMessage<F extends AnyFields>(fields: F): FieldType<readonly Shape<F>[]> {
+  return repeated(message(fields));
 }
 
-/** A message with a single field for the value, so that a list can be omitted, or be part of another list. */
-export function boxed<T>(inner: Kind<T>): Item<T> {
+/** A message with a single field for the value, like protobuf's wrapper types. */
+export function wrapped<T>(inner: FieldType<T>): ValueCodec<T> {
   return mapped(
-    message<{ value: T }>({ value: [1, inner] } as unknown as Fields<{ value: T }>),
+    message<{ value: T }>({ value: [1, inner] }),
     ({ value }) => value,
     (value) => ({ value }),
   );
 }
 
-/** null: the list is omitted. */
-export function optionalList<T>(inner: Item<T>): Kind<readonly T[] | null> {
-  return optional(boxed(list(inner)));
+/** A list in a message of its own. With `optional`, an absent list differs from an empty one. */
+export function wrappedList<T>(inner: ValueCodec<T>): ValueCodec<readonly T[]> {
+  return wrapped(repeated(inner));
 }
 
-// --- one of several --------------------------------------------------------------------------------------------------
+// --- oneof -----------------------------------------------------------------------------------------------------------
 
 /** The value is in one of two fields: in the second one if `isSecond` returns true. */
 export function either<A, B>(
-  [firstField, first]: readonly [number, Item<A>],
-  [secondField, second]: readonly [number, Item<B>],
+  [firstField, first]: readonly [number, ValueCodec<A>],
+  [secondField, second]: readonly [number, ValueCodec<B>],
   isSecond: (value: A | B) => boolean,
-): Place<A | B> {
+): FieldCodec<A | B> {
   const a = first.at(firstField);
   const b = second.at(secondField);
   return {
     fields: [firstField, secondField],
-    write: (writer, value, what) =>
-      isSecond(value) ? b.write(writer, value as B, what) : a.write(writer, value as A, what),
-    read: (reader, tag, found, what) => (tag >>> 3 === firstField ? a : b).read(reader, tag, found, what),
-    end: (found, what) => (found as A | B | undefined) ?? refuse(`${what} is missing, or unknown to this release`),
+    write: (writer, value, label) =>
+      isSecond(value) ? b.write(writer, value as B, label) : a.write(writer, value as A, label),
+    read: (reader, tag, found, label) => (tag >>> 3 === firstField ? a : b).read(reader, tag, found, label),
+    finish: (found, label) => (found as A | B | undefined) ?? refuse(`${label} is missing, or unknown to this release`),
     sample: (random) => (random.nextInt(2) === 0 ? first : second).sample(random),
   };
 }
 
-type Kinds<T extends { readonly kind: string }> = {
-  readonly [K in T['kind']]: readonly [field: number, item: Item<Omit<Extract<T, { readonly kind: K }>, 'kind'>>];
+type Cases<T extends { readonly kind: string }> = {
+  readonly [K in T['kind']]: readonly [field: number, type: ValueCodec<Omit<Extract<T, { readonly kind: K }>, 'kind'>>];
 };
 
-/** One of several kinds of objects, each in its own field (0: no field). `none`: the value if the field is missing or of a later release. */
-export function kinds<T extends { readonly kind: string }>(choices: Kinds<T>, none: T | null = null): Place<T> {
-  const entries = Object.entries(choices) as unknown as readonly [T['kind'], readonly [number, Item<object>]][];
-  const held = entries.filter(([, [field]]) => field > 0);
-  const byField = new Map(held.map(([kind, [field, inner]]) => [field, { kind, place: inner.at(field) }]));
+/** A case of a oneof, after the compiler has checked it against its declared type. */
+type AnyCase<T> = readonly [field: number, type: ValueCodec<T>];
+
+/**
+ * A oneof for a union whose members differ in `kind`. A kind with the field number 0 is not encoded. `none` is the value if
+ * the field is absent, or belongs to a later release.
+ */
+export function oneofKind<T extends { readonly kind: string }>(choices: Cases<T>, none: T | null = null): FieldCodec<T> {
+  const byKind = choices as Readonly<Record<string, AnyCase<object>>>;
+  const encoded = Object.entries(byKind).filter(([, [field]]) => field > 0);
+  const byField = new Map(encoded.map(([kind, [field, inner]]) => [field, { kind, codec: inner.at(field) }]));
   return {
     fields: [...byField.keys()],
-    write: (writer, value, what) => {
-      const choice = choices[value.kind as T['kind']] as unknown as readonly [number, Item<object>] | undefined;
-      if (choice !== undefined && choice[0] > 0) choice[1].put(writer.uint32((choice[0] << 3) | LENGTH), value, what);
+    write: (writer, value, label) => {
+      const choice = byKind[value.kind];
+      if (choice !== undefined && choice[0] > 0) choice[1].writeValue(writer.uint32((choice[0] << 3) | LENGTH), value, label);
     },
-    read: (reader, tag, found, what) => {
+    read: (reader, tag, found, label) => {
       const choice = byField.get(tag >>> 3);
-      const value = choice?.place.read(reader, tag, undefined, what);
+      const value = choice?.codec.read(reader, tag, undefined, label);
       return value === undefined ? found : { kind: choice?.kind, ...(value as object) };
     },
-    end: (found, what) => (found as T | undefined) ?? none ?? refuse(`${what} is missing, or unknown to this release`),
+    finish: (found, label) => (found as T | undefined) ?? none ?? refuse(`${label} is missing, or unknown to this release`),
     sample: (random) => {
-      const [kind, [, inner]] = oneOfThese(held, random);
-      return { kind, ...inner.sample(random) } as unknown as T;
+      const [kind, [, inner]] = pick(encoded, random);
+      return { kind, ...inner.sample(random) } as T;
     },
   };
 }
@@ -398,27 +397,27 @@ export function kinds<T extends { readonly kind: string }>(choices: Kinds<T>, no
 type KeyOf<T> = T extends unknown ? keyof T & string : never;
 type ValueAt<T, K extends string> = T extends Readonly<Record<K, infer V>> ? V : never;
 
-/** An object with exactly one of these properties. */
-export function selector<T extends object>(
-  choices: { readonly [K in KeyOf<T>]: readonly [field: number, kind: Item<ValueAt<T, K>>] },
+/** A message with one oneof, for an object that has exactly one of these properties. `problem` is the error for none. */
+export function oneofProperty<T extends object>(
+  choices: { readonly [K in KeyOf<T>]: readonly [field: number, type: ValueCodec<ValueAt<T, K>>] },
   problem: string,
-): Item<T> {
-  const entries = Object.entries(choices) as unknown as readonly [string, readonly [number, Item<unknown>]][];
+): ValueCodec<T> {
+  const entries = Object.entries(choices as Readonly<Record<string, AnyCase<unknown>>>);
   const byTag = new Map(
     entries.map(([name, [field, inner]]) => [
       (field << 3) | inner.wireType,
-      { inner, what: inWords(name), create: creatorOf([name]) },
+      { inner, label: inWords(name), create: creatorOf([name]) },
     ]),
   );
-  return item<T>({
+  return valueCodec<T>({
     wireType: LENGTH,
-    put: (writer, value, what) => {
+    writeValue: (writer, value, label) => {
       const [name, [field, inner]] = entries.find(([each]) => each in value) ?? refuse(problem);
       writer.fork().uint32((field << 3) | inner.wireType);
-      inner.put(writer, (value as Readonly<Record<string, unknown>>)[name], what);
+      inner.writeValue(writer, (value as Readonly<Record<string, unknown>>)[name], label);
       writer.ldelim();
     },
-    take: (reader) => {
+    readValue: (reader) => {
       const size = reader.size();
       const end = reader.pos + size;
       let found: object | null = null;
@@ -426,12 +425,12 @@ export function selector<T extends object>(
         const tag = reader.tag();
         const choice = byTag.get(tag);
         if (choice === undefined) skip(reader, tag, null);
-        else found = choice.create([choice.inner.take(reader, choice.what)]);
+        else found = choice.create([choice.inner.readValue(reader, choice.label)]);
       }
       return (found ?? refuse(problem)) as T;
     },
     sample: (random) => {
-      const [name, [, inner]] = oneOfThese(entries, random);
+      const [name, [, inner]] = pick(entries, random);
       return { [name]: inner.sample(random) } as T;
     },
   });
@@ -440,24 +439,24 @@ export function selector<T extends object>(
 // --- failures --------------------------------------------------------------------------------------------------------
 
 /** A failure as encoded in messages. */
-export const WIRE_ERROR = { code: [1, int32], name: [2, text], message: [3, text] } as const;
+export const WIRE_ERROR = { code: [1, int32], name: [2, string], message: [3, string] } as const;
 type WireError = Shape<typeof WIRE_ERROR>;
 
-export function toFailure({ code: number, name, message: words }: WireError): Failure {
+export function toFailure({ code: number, name, message: text }: WireError): Failure {
   const code = errorCodeOf(number);
   // The name of an unknown code from a later release is kept in the text.
-  const isForeign = code === 'UNKNOWN_SERVER_ERROR' && name !== 'UNKNOWN_SERVER_ERROR';
-  return failureOf(code, isForeign ? `${name} (${number}): ${words}` : words);
+  const isUnknown = code === 'UNKNOWN_SERVER_ERROR' && name !== 'UNKNOWN_SERVER_ERROR';
+  return failureOf(code, isUnknown ? `${name} (${number}): ${text}` : text);
 }
 
-export function toWireError({ code, message: words }: Failure): WireError {
-  return { code: ERROR_NUMBERS[code], name: code, message: words };
+export function toWireError({ code, message: text }: Failure): WireError {
+  return { code: ERROR_NUMBERS[code], name: code, message: text };
 }
 
 const CODES = Object.keys(ERROR_NUMBERS) as ErrorCode[];
 
-export const failed: Item<Failure> = mapped<WireError, Failure>(message(WIRE_ERROR), toFailure, toWireError, (random) =>
-  failureOf(oneOfThese(CODES, random), text.sample(random)),
+export const failed: ValueCodec<Failure> = mapped<WireError, Failure>(message(WIRE_ERROR), toFailure, toWireError, (random) =>
+  failureOf(pick(CODES, random), string.sample(random)),
 );
 
 export function isFailure(value: unknown): boolean {
@@ -465,15 +464,15 @@ export function isFailure(value: unknown): boolean {
 }
 
 /** The result in one field, or the failure in another. */
-export function outcome<T>(done: readonly [number, Item<T>], failureField: number): Place<T | Failure> {
+export function outcome<T>(done: readonly [number, ValueCodec<T>], failureField: number): FieldCodec<T | Failure> {
   return either<T, Failure>(done, [failureField, failed], isFailure);
 }
 
 /** A message with a description in field 1, or else in field 2 a failure and the `subject` that it concerns. */
 export function describedOrFailed<T extends object, F extends AnyFields>(
-  description: Item<T>,
+  description: ValueCodec<T>,
   subject: F,
-): Item<T | (Failure & Shape<F>)> {
+): ValueCodec<T | (Failure & Shape<F>)> {
   return joined<T | (Failure & Shape<F>), object>(
     either([1, description], [2, joined([2, failed], subject)], isFailure),
     {},
@@ -481,10 +480,10 @@ export function describedOrFailed<T extends object, F extends AnyFields>(
 }
 
 /** An object whose properties are fields of the surrounding message. */
-export function within<F extends AnyFields>(fields: F): Place<Shape<F>>;
-export function within<T extends object>(fields: Fields<T>): Place<T>;
-export function within<T extends object>(fields: Fields<T>): Place<T> {
-  const properties = new Properties(fields);
+export function inline<F extends AnyFields>(fields: F): FieldCodec<Shape<F>>;
+export function inline<T extends object>(fields: Fields<T>): FieldCodec<T>;
+export function inline<T extends object>(fields: Fields<T>): FieldCodec<T> {
+  const properties = new Properties<T>(fields);
   return {
     fields: properties.fields,
     write: (writer, value) => properties.write(writer, value),
@@ -493,28 +492,28 @@ export function within<T extends object>(fields: Fields<T>): Place<T> {
       properties.read(reader, tag, found);
       return found;
     },
-    end: (found) => properties.end((found as unknown[] | undefined) ?? properties.begin()),
+    finish: (found) => properties.finish((found as unknown[] | undefined) ?? properties.begin()),
     sample: (random) => properties.sample(random),
   };
 }
 
 /** A result whose properties are fields of the message itself, or the failure in a field of its own. */
-export function outcomeWithin<F extends AnyFields>(fields: F, failureField: number): Place<Shape<F> | Failure> {
-  const done = within(fields);
+export function inlineOutcome<F extends AnyFields>(fields: F, failureField: number): FieldCodec<Shape<F> | Failure> {
+  const done = inline(fields);
   const failure = failed.at(failureField);
   return {
     fields: [...done.fields, failureField],
-    write: (writer, value, what) =>
-      isFailure(value) ? failure.write(writer, value as Failure, what) : done.write(writer, value as Shape<F>, what),
-    read: (reader, tag, before, what) => {
-      const [own, why] = (before as [unknown, unknown] | undefined) ?? [undefined, undefined];
+    write: (writer, value, label) =>
+      isFailure(value) ? failure.write(writer, value as Failure, label) : done.write(writer, value as Shape<F>, label),
+    read: (reader, tag, before, label) => {
+      const [result, error] = (before as [unknown, unknown] | undefined) ?? [undefined, undefined];
       return tag >>> 3 === failureField
-        ? [own, failure.read(reader, tag, why, what)]
-        : [done.read(reader, tag, own, what), why];
+        ? [result, failure.read(reader, tag, error, label)]
+        : [done.read(reader, tag, result, label), error];
     },
-    end: (before, what) => {
-      const [own, why] = (before as [unknown, Failure | undefined] | undefined) ?? [undefined, undefined];
-      return why ?? done.end(own, what);
+    finish: (before, label) => {
+      const [result, error] = (before as [unknown, Failure | undefined] | undefined) ?? [undefined, undefined];
+      return error ?? done.finish(result, label);
     },
     sample: (random) => (random.nextInt(2) === 0 ? done : failed).sample(random),
   };

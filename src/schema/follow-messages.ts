@@ -10,8 +10,8 @@ import { decodeRecord, encodeRecord } from './bytes/records.ts';
 import type { SnapshotPart } from './bytes/snapshot.ts';
 import { unfoldBatch, unfoldRecord } from './bytes/unfold.ts';
 import type { FollowRequest, LeaderAddress } from './descriptions.ts';
-import { epoch, flag, kinds, list, mapped, offset, optional, safe, text, view } from './fields.ts';
-import { type Fields, type Item, joined, type Message, message } from './message.ts';
+import { epoch, bool, oneofKind, repeated, mapped, offset, optional, uint64, string, bytesView } from './fields.ts';
+import { type Fields, type ValueCodec, joined, type Message, message } from './message.ts';
 import { readAnswer } from './refuse.ts';
 import { leaderAddress, position } from './shared.ts';
 
@@ -52,29 +52,29 @@ export interface FollowProgress {
 
 export const followRequest: Message<GrpcFollowRequest> = message<GrpcFollowRequest>({
   position: [1, optional(position)],
-  followerName: [2, text],
-  unfolded: [3, flag],
+  followerName: [2, string],
+  unfolded: [3, bool],
 });
 
 const PROGRESS: Fields<FollowProgress> = { stableEndOffset: [2, offset], leader: [3, optional(leaderAddress)] };
 const progressOnly = message(PROGRESS);
 
 /** A `Record` message, which only the codec can read. */
-const record: Item<MetadataRecord> = mapped<Uint8Array, MetadataRecord>(view, decodeRecord, encodeRecord);
+const record: ValueCodec<MetadataRecord> = mapped<Uint8Array, MetadataRecord>(bytesView, decodeRecord, encodeRecord);
 
 type Content<K extends FollowEvent['kind']> = Omit<Extract<FollowEvent, { readonly kind: K }>, 'kind'>;
 
 const followEvent = joined<FollowEvent, object>(
-  kinds<FollowEvent>({
-    snapshotBegin: [1, message<Content<'snapshotBegin'>>({ position: [1, position], sizeBytes: [2, safe] })],
-    snapshotChunk: [2, message<Content<'snapshotChunk'>>({ bytes: [1, view] })],
-    snapshotRecords: [FOLLOW_SNAPSHOT_RECORDS, message<Content<'snapshotRecords'>>({ records: [1, list(record)] })],
+  oneofKind<FollowEvent>({
+    snapshotBegin: [1, message<Content<'snapshotBegin'>>({ position: [1, position], sizeBytes: [2, uint64] })],
+    snapshotChunk: [2, message<Content<'snapshotChunk'>>({ bytes: [1, bytesView] })],
+    snapshotRecords: [FOLLOW_SNAPSHOT_RECORDS, message<Content<'snapshotRecords'>>({ records: [1, repeated(record)] })],
     snapshotEnd: [4, message<Content<'snapshotEnd'>>({})],
-    batches: [5, message<Content<'batches'>>({ chunks: [1, list(view)], ...PROGRESS })],
+    batches: [5, message<Content<'batches'>>({ chunks: [1, repeated(bytesView)], ...PROGRESS })],
     records: [
       FOLLOW_RECORDS,
       message<Content<'records'>>({
-        records: [1, list(message<RecordAtOffset>({ offset: [1, offset], epoch: [2, epoch], record: [3, record] }))],
+        records: [1, repeated(message<RecordAtOffset>({ offset: [1, offset], epoch: [2, epoch], record: [3, record] }))],
         ...PROGRESS,
       }),
     ],

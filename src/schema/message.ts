@@ -1,26 +1,25 @@
 /**
- * The notation for messages: maps each property to its field of a protobuf message.
+ * The notation for protobuf messages: maps each property of an object to its field.
  *
  * ```ts
- * const example = message({
- *   name: [1, text],
- *   rack: [2, optional(text)],                    // null when the field is left out
- *   partitions: [3, leftOut(-1, int32)],          // -1 when the field is left out
- *   replicas: [4, list(int32)],
- *   state: [5, oneOf({ ONLINE: 1, OFFLINE: 2 })],
- *   result: either([6, created], [7, failed]),    // one of two fields
- *   secret: unsent<string>(),                     // an optional property without a field
+ * const example = message<Example>({
+ *   name: [1, string],
+ *   rack: [2, optional(string)],                     // null when the field is absent
+ *   partitions: [3, absentAs(-1, int32)],            // -1 when the field is absent
+ *   replicas: [4, repeated(int32)],
+ *   state: [5, enumOf({ ONLINE: 1, OFFLINE: 2 })],
+ *   result: outcome([6, created], 7),                // a value in field 6, or an error in field 7
+ *   secret: localOnly<string>(),                     // an optional property that is never encoded
  * });
- * interface Example extends ValueOf<typeof example> {}
  * ```
  *
- * The type follows from the declaration, with the doc comments of its fields. For a type that is defined elsewhere, write
- * `message<Example>({ … })`, and the compiler compares the two. A test compares each declaration with `proto/`.
+ * The compiler compares the declaration with `Example`. Without a type argument, the type follows from the declaration:
+ * `ValueOf<typeof example>`. A test compares each declaration with `proto/`.
  *
  * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a QuorateError with
  * the code INVALID_REQUEST and the name of the property.
  *
- * `fields.ts` has the kinds of fields.
+ * `fields.ts` has the types of fields.
  */
 import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
@@ -35,57 +34,58 @@ export type Reader = protobuf.Reader;
 export const VARINT = 0;
 export const LENGTH = 2;
 
-/** The representation of a property in a message. `what` is its name in errors. */
-export interface Place<T> {
+/** Encodes one property of a message, in fields whose numbers are fixed. `label` names the property in errors. */
+export interface FieldCodec<T> {
   /** The numbers of its fields. */
   readonly fields: readonly number[];
   /** Writes nothing if the value is the default of a missing field. */
-  readonly write: (writer: Writer, value: T, what: string) => void;
-  /** Reads one field. `found`: the result of the fields before it; undefined: there were none. */
-  readonly read: (reader: Reader, tag: number, found: unknown, what: string) => unknown;
-  /** Returns the property when all fields have been read; undefined: it is left out. Throws if a required field is missing. */
-  readonly end: (found: unknown, what: string) => T;
+  readonly write: (writer: Writer, value: T, label: string) => void;
+  /** Reads one field. `found` is the result of the previous call for this message, or undefined in the first call. */
+  readonly read: (reader: Reader, tag: number, found: unknown, label: string) => unknown;
+  /** Returns the property after the last field, or undefined to omit it. Throws if a required field is missing. */
+  readonly finish: (found: unknown, label: string) => T;
   /** A random value, for tests. */
   readonly sample: (random: Random) => T;
 }
 
-/** The representation of a property in one field of any number. */
-export interface Kind<T> {
-  readonly at: (field: number) => Place<T>;
+/** The type of a field, such as `repeated(string)`. `at` gives it a field number. */
+export interface FieldType<T> {
+  readonly at: (field: number) => FieldCodec<T>;
 }
 
-/** One value, in its own field or in a list. */
-export interface Item<T> extends Kind<T> {
+/** Encodes one value without its tag. Such a type can also be repeated or optional. */
+export interface ValueCodec<T> extends FieldType<T> {
   readonly wireType: number;
-  readonly put: (writer: Writer, value: T, what: string) => void;
-  readonly take: (reader: Reader, what: string) => T;
+  readonly writeValue: (writer: Writer, value: T, label: string) => void;
+  readonly readValue: (reader: Reader, label: string) => T;
   readonly sample: (random: Random) => T;
 }
 
-export interface Message<T> extends Item<T> {
+export interface Message<T> extends ValueCodec<T> {
   readonly encode: (value: T) => Uint8Array;
   /** Throws MALFORMED_MESSAGE for invalid bytes. */
   readonly decode: (bytes: Uint8Array) => T;
 }
 
-export type Holder<T> = readonly [field: number, kind: Kind<T>] | Place<T>;
+/** A field number with a type, or a codec that has its field numbers already. */
+export type FieldDeclaration<T> = readonly [field: number, type: FieldType<T>] | FieldCodec<T>;
 
-/** The field of each property; null: the property is never sent. */
+/** The field of each property. An optional property that is never encoded has null. */
 export type Fields<T> = {
-  readonly [K in keyof T]-?: Record<never, never> extends Pick<T, K> ? Holder<T[K] | undefined> | null : Holder<T[K]>;
+  readonly [K in keyof T]-?: Record<never, never> extends Pick<T, K> ? FieldDeclaration<T[K] | undefined> | null : FieldDeclaration<T[K]>;
 };
 
-/** `zero`: the value of a missing field. Without it the field is required. */
-export function item<T>(base: Omit<Item<T>, 'at'>, zero?: T): Item<T> {
-  const { wireType, put, take, sample } = base;
-  const at = (field: number): Place<T> => ({
+/** `zero` is the value of an absent field. Without it, the field is required. */
+export function valueCodec<T>(base: Omit<ValueCodec<T>, 'at'>, zero?: T): ValueCodec<T> {
+  const { wireType, writeValue, readValue, sample } = base;
+  const at = (field: number): FieldCodec<T> => ({
     fields: [field],
     sample,
-    write: (writer, value, what) => {
-      if (zero === undefined || value !== zero) put(writer.uint32((field << 3) | wireType), value, what);
+    write: (writer, value, label) => {
+      if (zero === undefined || value !== zero) writeValue(writer.uint32((field << 3) | wireType), value, label);
     },
-    read: (reader, tag, found, what) => ((tag & 7) === wireType ? take(reader, what) : skip(reader, tag, found)),
-    end: (found, what) => (found as T | undefined) ?? zero ?? refuse(`${what} is missing`),
+    read: (reader, tag, found, label) => ((tag & 7) === wireType ? readValue(reader, label) : skip(reader, tag, found)),
+    finish: (found, label) => (found as T | undefined) ?? zero ?? refuse(`${label} is missing`),
   });
   return { ...base, at };
 }
@@ -99,32 +99,30 @@ export function skip<T>(reader: Reader, tag: number, found: T): T {
 export function message<F extends AnyFields>(fields: F): Message<Shape<F>>;
 export function message<T extends object>(fields: Fields<T>): Message<T>;
 export function message<T extends object>(fields: Fields<T>): Message<T> {
-  return messageOf(new Properties(fields));
+  return messageCodec(new Properties<T>(fields));
 }
 
 /** A message with the properties of `fields` and those of the object in `inner`. */
-export function joined<S extends object, F extends AnyFields>(inner: Holder<S>, fields: F): Message<S & Shape<F>>;
-export function joined<S extends object, R extends object>(inner: Holder<S>, fields: Fields<R>): Message<S & R>;
-export function joined<S extends object, R extends object>(inner: Holder<S>, fields: Fields<R>): Message<S & R> {
-  return messageOf(
-    new Properties<S & R>(fields as unknown as Fields<S & R>, placeOf(inner) as unknown as Place<S & R>),
-  );
+export function joined<S extends object, F extends AnyFields>(inner: FieldDeclaration<S>, fields: F): Message<S & Shape<F>>;
+export function joined<S extends object, R extends object>(inner: FieldDeclaration<S>, fields: Fields<R>): Message<S & R>;
+export function joined<S extends object, R extends object>(inner: FieldDeclaration<S>, fields: Fields<R>): Message<S & R> {
+  return messageCodec(new Properties<S & R>(fields, codecOf(inner) as FieldCodec<unknown>));
 }
 
-function messageOf<T extends object>(properties: Properties<T>): Message<T> {
+function messageCodec<T extends object>(properties: Properties<T>): Message<T> {
   const readTo = (reader: Reader, end: number): T => {
     const found = properties.begin();
     while (reader.pos < end) properties.read(reader, reader.tag(), found);
     if (reader.pos > end) throw new RangeError('a field ends beyond its message');
-    return properties.end(found);
+    return properties.finish(found);
   };
-  const whole = item<T>({
+  const nested = valueCodec<T>({
     wireType: LENGTH,
-    put: (writer, value) => {
+    writeValue: (writer, value) => {
       properties.write(writer.fork(), value);
       writer.ldelim();
     },
-    take: (reader) => {
+    readValue: (reader) => {
       const size = reader.size();
       const end = reader.pos + size;
       if (end > reader.len) throw new RangeError('a message ends beyond the bytes');
@@ -133,7 +131,7 @@ function messageOf<T extends object>(properties: Properties<T>): Message<T> {
     sample: (random) => properties.sample(random),
   });
   return {
-    ...whole,
+    ...nested,
     encode: (value) => {
       const writer = protobuf.Writer.create();
       properties.write(writer, value);
@@ -144,58 +142,58 @@ function messageOf<T extends object>(properties: Properties<T>): Message<T> {
 }
 
 /** A constant value without a field. */
-export function constant<T>(value: T): Place<T> {
-  return { fields: [], write: () => {}, read: () => value, end: () => value, sample: () => value };
+export function constant<T>(value: T): FieldCodec<T> {
+  return { fields: [], write: () => {}, read: () => value, finish: () => value, sample: () => value };
 }
 
-export function placeOf<T>(holder: Holder<T>): Place<T> {
-  return 'write' in holder ? holder : holder[1].at(holder[0]);
+function codecOf<T>(declaration: FieldDeclaration<T>): FieldCodec<T> {
+  return 'write' in declaration ? declaration : declaration[1].at(declaration[0]);
 }
 
 interface Property {
   readonly index: number;
   readonly name: string;
-  /** The name as words. */
-  readonly what: string;
-  readonly place: Place<unknown>;
+  /** The name in errors, such as `broker id`. */
+  readonly label: string;
+  readonly codec: FieldCodec<unknown>;
 }
 
-/** The results of the fields so far, by the index of the property. */
+/** What has been read of a message so far, by the index of the property. */
 type Found = unknown[];
 
-/** The properties of an object and their fields in a message. */
+/** Encodes the properties of an object as fields. The caller's signature checks that the declarations match `T`. */
 export class Properties<T extends object> {
   readonly fields: readonly number[];
   readonly #all: readonly Property[];
   readonly #inOrder: readonly Property[];
   readonly #byField: (Property | undefined)[] = [];
   readonly #create: (found: Found) => object;
-  /** Properties of the same object that are encoded together. */
+  /** The part of a {@link joined} message that has a codec of its own. */
   readonly #inner: Property | null;
 
-  constructor(fields: Fields<T>, inner: Place<T> | null = null) {
-    const holders = Object.entries(fields as Readonly<Record<string, Holder<unknown> | null>>);
+  constructor(fields: object, inner: FieldCodec<unknown> | null = null) {
+    const declarations = Object.entries(fields as Readonly<Record<string, FieldDeclaration<unknown> | null>>);
     const all: Property[] = [];
-    for (const [name, holder] of holders) {
-      if (holder !== null) all.push({ index: all.length, name, what: inWords(name), place: placeOf(holder) });
+    for (const [name, declaration] of declarations) {
+      if (declaration !== null) all.push({ index: all.length, name, label: inWords(name), codec: codecOf(declaration) });
     }
     this.#all = all;
     this.#inner =
       inner === null
         ? null
-        : { index: all.length, name: '', what: 'result', place: inner as unknown as Place<unknown> };
+        : { index: all.length, name: '', label: 'result', codec: inner };
     this.#create = creatorOf(all.map(({ name }) => name));
-    const places = this.#inner === null ? all : [...all, this.#inner];
-    this.#inOrder = places.toSorted((a, b) => (a.place.fields[0] ?? 0) - (b.place.fields[0] ?? 0));
-    for (const property of places) for (const field of property.place.fields) this.#byField[field] = property;
-    this.fields = places.flatMap(({ place }) => place.fields);
+    const properties = this.#inner === null ? all : [...all, this.#inner];
+    this.#inOrder = properties.toSorted((a, b) => (a.codec.fields[0] ?? 0) - (b.codec.fields[0] ?? 0));
+    for (const property of properties) for (const field of property.codec.fields) this.#byField[field] = property;
+    this.fields = properties.flatMap(({ codec }) => codec.fields);
   }
 
   write(writer: Writer, value: T): void {
     const source = value as Readonly<Record<string, unknown>>;
     for (const property of this.#inOrder) {
-      const { name, what, place } = property;
-      place.write(writer, property === this.#inner ? value : source[name], what);
+      const { name, label, codec } = property;
+      codec.write(writer, property === this.#inner ? value : source[name], label);
     }
   }
 
@@ -206,24 +204,24 @@ export class Properties<T extends object> {
   read(reader: Reader, tag: number, found: Found): void {
     const property = this.#byField[tag >>> 3];
     if (property === undefined) skip(reader, tag, null);
-    else found[property.index] = property.place.read(reader, tag, found[property.index], property.what);
+    else found[property.index] = property.codec.read(reader, tag, found[property.index], property.label);
   }
 
-  end(found: Found): T {
+  finish(found: Found): T {
     const all = this.#all;
     for (let i = 0; i < all.length; i++) {
-      const { what, place } = all[i] as Property;
-      found[i] = place.end(found[i], what);
+      const { label, codec } = all[i] as Property;
+      found[i] = codec.finish(found[i], label);
     }
     const value = this.#create(found);
     if (this.#inner === null) return value as T;
-    return Object.assign(value, this.#inner.place.end(found[this.#inner.index], this.#inner.what)) as T;
+    return Object.assign(value, this.#inner.codec.finish(found[this.#inner.index], this.#inner.label)) as T;
   }
 
   sample(random: Random): T {
-    const samples = this.#all.map(({ name, place }): [string, unknown] => [name, place.sample(random)]);
+    const samples = this.#all.map(({ name, codec }): [string, unknown] => [name, codec.sample(random)]);
     const value = Object.fromEntries(samples.filter(([, own]) => own !== undefined));
-    return Object.assign(value, this.#inner?.place.sample(random)) as T;
+    return Object.assign(value, this.#inner?.codec.sample(random)) as T;
   }
 }
 
@@ -234,17 +232,17 @@ export function inWords(name: string): string {
 
 /**
  * Returns a function that creates an object from its properties, without undefined ones. A separate object literal for
- * each message takes half the time of a loop over the names. `kind`: a constant property.
+ * each message takes half the time of a loop over the names. If `kind` is given, each object has it as its first property.
  */
 export function creatorOf(names: readonly string[], kind?: string): (found: Found) => object {
   const fields = names.map((name, i) => `${JSON.stringify(name)}: found[${i}]`);
   if (kind !== undefined) fields.unshift(`kind: ${JSON.stringify(kind)}`);
   // Compiled when first needed, because a process uses few of all messages.
-  let whole: ((found: Found) => object) | null = null;
+  let create: ((found: Found) => object) | null = null;
   return (found) => {
     if (!found.includes(undefined)) {
-      whole ??= new Function('found', `return { ${fields.join(', ')} }`) as (found: Found) => object;
-      return whole(found);
+      create ??= new Function('found', `return { ${fields.join(', ')} }`) as (found: Found) => object;
+      return create(found);
     }
     return Object.fromEntries(names.flatMap((name, i) => (found[i] === undefined ? [] : [[name, found[i]]])));
   };

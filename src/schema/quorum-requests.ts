@@ -3,7 +3,7 @@ import type { Uuid } from '../base/uuid.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { Voter } from '../raft/membership/voters.ts';
 import { consistency, type Question } from './commands/question.ts';
-import { flag, int32, kinds, nodeId, optional, uuid, within } from './fields.ts';
+import { bool, int32, oneofKind, nodeId, optional, uuid, inline } from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints } from './shared.ts';
@@ -14,28 +14,28 @@ type Added = Voter & { readonly directoryId: Uuid };
 type Removed = Omit<Extract<VoterChange, { readonly kind: 'remove' }>, 'kind'>;
 
 export const changeVoters = message({
-  change: kinds<VoterChange>({
+  change: oneofKind<VoterChange>({
     add: [
       1,
       message<{ readonly voter: Added }>({
-        voter: within<Added>({
+        voter: inline<Added>({
           id: [1, nodeId],
           directoryId: [2, uuid],
           endpoints: [3, endpoints],
-          kraftVersion: within<Voter['kraftVersion']>({ min: [4, int32], max: [5, int32] }),
+          kraftVersion: inline<Voter['kraftVersion']>({ min: [4, int32], max: [5, int32] }),
         }),
       }),
     ],
     remove: [2, message<Removed>({ id: [1, nodeId], directoryId: [2, uuid] })],
   }),
   /** Only checks whether the change would be made. */
-  dryRun: [3, flag],
+  dryRun: [3, bool],
 });
 export type VotersRequest = ValueOf<typeof changeVoters>;
 
 export const transferLeadership = message({
   /** null: the voter with the longest log. */
   to: [1, optional(nodeId)],
-  dryRun: [2, flag],
+  dryRun: [2, bool],
 });
 export type TransferRequest = ValueOf<typeof transferLeadership>;

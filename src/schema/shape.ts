@@ -1,20 +1,20 @@
 /** The types that follow from declared fields (`message.ts` explains the notation). */
-import type { Kind, Place } from './message.ts';
+import type { FieldType, FieldCodec } from './message.ts';
 
 /** Carries the type of a property that has no field. */
-export interface Unsent<T> {
-  readonly unsent: T;
+export interface LocalOnly<T> {
+  readonly localOnly: T;
 }
 
 /** Any declaration of fields. */
 export type AnyFields = Readonly<
-  Record<string, readonly [number, { readonly at: unknown }] | { readonly end: unknown } | Unsent<unknown> | null>
+  Record<string, readonly [number, { readonly at: unknown }] | { readonly finish: unknown } | LocalOnly<unknown> | null>
 >;
 
-/** The value of one declared field; undefined: the property is left out. */
-type ValueIn<Field> = Field extends readonly [number, Kind<infer T>] | Place<infer T>
+/** The value of one declared field; undefined means that the property is omitted. */
+type ValueIn<Field> = Field extends readonly [number, FieldType<infer T>] | FieldCodec<infer T>
   ? T
-  : Field extends Unsent<infer T>
+  : Field extends LocalOnly<infer T>
     ? T | undefined
     : never;
 
@@ -33,4 +33,4 @@ export type Shape<F> = {
 export type Plain<T> = T extends string | number | Uint8Array ? T : { [K in keyof T]: Plain<T[K]> };
 
 /** The type of a declared message. */
-export type ValueOf<Declared> = Declared extends Kind<infer T> ? Plain<T> : never;
+export type ValueOf<Declared> = Declared extends FieldType<infer T> ? Plain<T> : never;

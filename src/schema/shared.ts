@@ -3,26 +3,15 @@ import type { Failure } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import type { LeaderAddress } from './descriptions.ts';
-import {
-  epoch,
-  list,
-  nodeId,
-  offset,
-  optional,
-  port,
-  shortText,
-  toFailure,
-  toWireError,
-  WIRE_ERROR,
-} from './fields.ts';
+import { epoch, repeated, nodeId, offset, optional, port, limitedString, toFailure, toWireError, WIRE_ERROR } from './fields.ts';
 import { message } from './message.ts';
 
 /** A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the leader. */
 const MAX_ENDPOINTS = 16;
 /** The maximum length of a host name. */
-const endpointText = shortText(255);
+const endpointText = limitedString(255);
 
-export const endpoints = list(
+export const endpoints = repeated(
   message<Endpoint>({ name: [1, endpointText], host: [2, endpointText], port: [3, port] }),
   MAX_ENDPOINTS,
 );

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { SeededRandom } from '../../src/base/random.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from '../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../src/schema/descriptions.ts';
-import type { Item } from '../../src/schema/message.ts';
+import type { ValueCodec } from '../../src/schema/message.ts';
 
 export const KINDS = Object.keys(COMMANDS) as Command['kind'][];
 
-export function samples<T>({ sample }: Pick<Item<T>, 'sample'>): fc.Arbitrary<T> {
+export function samples<T>({ sample }: Pick<ValueCodec<T>, 'sample'>): fc.Arbitrary<T> {
   return fc.nat(2 ** 32 - 1).map((seed) => sample(new SeededRandom(seed)));
 }
 

@@ -27,25 +27,8 @@ import type {
   VoteResponse,
 } from '../../raft/messages.ts';
 import { splitBatches } from '../../schema/bytes/batch.ts';
-import {
-  boxed,
-  epoch,
-  flag,
-  int32,
-  kinds,
-  list,
-  mapped,
-  nodeId,
-  offset,
-  optional,
-  safe,
-  shortText,
-  uint32,
-  uuid,
-  view,
-  within,
-} from '../../schema/fields.ts';
-import { type Item, joined, type Message, message, type Place } from '../../schema/message.ts';
+import { wrapped, epoch, bool, int32, oneofKind, repeated, mapped, nodeId, offset, optional, uint64, limitedString, uint32, uuid, bytesView, inline } from '../../schema/fields.ts';
+import { type ValueCodec, joined, type Message, message, type FieldCodec } from '../../schema/message.ts';
 import { readAnswer, refuse } from '../../schema/refuse.ts';
 import { endpoints, position } from '../../schema/shared.ts';
 
@@ -75,23 +58,23 @@ type Body<T, Head> = Omit<T, keyof Head | 'kind'>;
 type Bodies<T, Head> = T extends unknown ? Omit<T, keyof Head> : never;
 const nothing = message<object>({});
 
-const replicaKey: Item<ReplicaKey> = message<ReplicaKey>({ id: [1, nodeId], directoryId: [2, optional(uuid)] });
+const replicaKey: ValueCodec<ReplicaKey> = message<ReplicaKey>({ id: [1, nodeId], directoryId: [2, optional(uuid)] });
 
-const stateHash: Item<StateHash> = message<StateHash>({
+const stateHash: ValueCodec<StateHash> = message<StateHash>({
   offset: [1, offset],
   version: [2, uint32],
-  hash: [3, shortText(MAX_STATE_HASH)],
+  hash: [3, limitedString(MAX_STATE_HASH)],
 });
 
 /** Whole milliseconds. */
-const wait: Item<number> = mapped<number, number>(
+const wait: ValueCodec<number> = mapped<number, number>(
   uint32,
   (value) => value,
   (value) => Math.max(0, Math.ceil(value)),
 );
 
 const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHead>(
-  kinds<Bodies<RaftRequest, RequestHead> | Unknown>(
+  oneofKind<Bodies<RaftRequest, RequestHead> | Unknown>(
     {
       Fetch: [
         5,
@@ -102,10 +85,10 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
           maxBytes: [4, uint32],
           maxWaitMs: [5, wait],
           endpoints: [6, endpoints],
-          readRound: [7, safe],
-          joins: [8, flag],
-          stateHashes: [9, list(stateHash, MAX_STATE_HASHES)],
-          committedVoters: [10, list(replicaKey)],
+          readRound: [7, uint64],
+          joins: [8, bool],
+          stateHashes: [9, repeated(stateHash, MAX_STATE_HASHES)],
+          committedVoters: [10, repeated(replicaKey)],
           newestMetadataVersion: [11, uint32],
         }),
       ],
@@ -113,7 +96,7 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
         9,
         message<Body<FetchSnapshotRequest, RequestHead>>({
           snapshotId: [1, position],
-          position: [2, safe],
+          position: [2, uint64],
           maxBytes: [3, uint32],
         }),
       ],
@@ -121,7 +104,7 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
       Vote: [
         6,
         message<Body<VoteRequest, RequestHead>>({
-          preVote: [1, flag],
+          preVote: [1, bool],
           voter: [2, replicaKey],
           lastOffset: [3, offset],
           lastOffsetEpoch: [4, epoch],
@@ -137,15 +120,15 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
       ],
       EndQuorumEpoch: [
         8,
-        message<Body<EndQuorumEpochRequest, RequestHead>>({ preferredCandidates: [1, list(replicaKey)] }),
+        message<Body<EndQuorumEpochRequest, RequestHead>>({ preferredCandidates: [1, repeated(replicaKey)] }),
       ],
       Unknown: [0, nothing],
     },
     UNKNOWN,
   ),
   {
-    clusterId: [1, shortText(MAX_CLUSTER_ID)],
-    replica: within<RequestHead['replica']>({ id: [2, nodeId], directoryId: [3, uuid] }),
+    clusterId: [1, limitedString(MAX_CLUSTER_ID)],
+    replica: inline<RequestHead['replica']>({ id: [2, nodeId], directoryId: [3, uuid] }),
     epoch: [4, epoch],
     incarnationId: [11, optional(uuid)],
   },
@@ -153,14 +136,14 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
 
 // --- responses -----------------------------------------------------------------------------------------------------
 
-const errorCode: Item<ErrorCode> = mapped<number, ErrorCode>(int32, errorCodeOf, (code) => ERROR_NUMBERS[code]);
+const errorCode: ValueCodec<ErrorCode> = mapped<number, ErrorCode>(int32, errorCodeOf, (code) => ERROR_NUMBERS[code]);
 
-const content = kinds<Exclude<FetchContent, { readonly kind: 'records' }>>(
+const content = oneofKind<Exclude<FetchContent, { readonly kind: 'records' }>>(
   {
     batches: [
       3,
       mapped<readonly Uint8Array[], { readonly batches: readonly StoredBatch[] }>(
-        boxed(list(view)),
+        wrapped(repeated(bytesView)),
         (chunks) => ({ batches: batchesOf(chunks) }),
         ({ batches }) => batches.map(({ bytes }) => bytes),
       ),
@@ -201,12 +184,12 @@ type Piece = Omit<Extract<FetchSnapshotResponse['content'], { readonly kind: 'by
 /** The fields of a piece; `snapshotId` is null if there is no snapshot. */
 type Slots = { readonly [K in keyof Piece]: K extends 'snapshotId' ? Piece[K] | null : Piece[K] };
 
-const piece: Item<Body<FetchSnapshotResponse, ResponseHead>> = mapped<Slots, Body<FetchSnapshotResponse, ResponseHead>>(
+const piece: ValueCodec<Body<FetchSnapshotResponse, ResponseHead>> = mapped<Slots, Body<FetchSnapshotResponse, ResponseHead>>(
   message<Slots>({
     snapshotId: [1, optional(position)],
-    position: [2, safe],
-    sizeBytes: [3, safe],
-    bytes: [4, view],
+    position: [2, uint64],
+    sizeBytes: [3, uint64],
+    bytes: [4, bytesView],
   }),
   ({ snapshotId, ...rest }) => ({
     content: snapshotId === null ? { kind: 'none' } : { kind: 'bytes', snapshotId, ...rest },
@@ -219,20 +202,20 @@ const piece: Item<Body<FetchSnapshotResponse, ResponseHead>> = mapped<Slots, Bod
 );
 
 const raftResponse = joined<Bodies<RaftResponse, ResponseHead> | Unknown, ResponseHead>(
-  kinds<Bodies<RaftResponse, ResponseHead> | Unknown>(
+  oneofKind<Bodies<RaftResponse, ResponseHead> | Unknown>(
     {
       Fetch: [
         5,
         message<Body<FetchResponse, ResponseHead>>({
           highWatermark: [1, optional(offset)],
           logStartOffset: [2, offset],
-          content: content as Place<FetchContent>,
-          readRound: [6, safe],
+          content: content as FieldCodec<FetchContent>,
+          readRound: [6, uint64],
         }),
       ],
       FetchSnapshot: [9, piece],
       ReadOffset: [10, message<Body<ReadOffsetResponse, ResponseHead>>({ readOffset: [1, optional(offset)] })],
-      Vote: [6, message<Body<VoteResponse, ResponseHead>>({ preVote: [1, flag], voteGranted: [2, flag] })],
+      Vote: [6, message<Body<VoteResponse, ResponseHead>>({ preVote: [1, bool], voteGranted: [2, bool] })],
       BeginQuorumEpoch: [7, nothing],
       EndQuorumEpoch: [8, nothing],
       Unknown: [0, nothing],
@@ -254,7 +237,7 @@ export interface Numbered<T> {
   readonly message: T;
 }
 
-function framed<T>(item: Item<T>): Message<Numbered<T>> {
+function framed<T>(item: ValueCodec<T>): Message<Numbered<T>> {
   return message<Numbered<T>>({ correlationId: [1, uint32], message: [2, item] });
 }
 const requestFrame = framed(raftRequest);

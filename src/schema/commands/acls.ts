@@ -6,7 +6,7 @@ import {
   ACL_RESOURCE_TYPES,
   type Acl,
 } from '../../metadata/security/security-records.ts';
-import { failed, flag, leftOut, list, listOf, oneOf, oneOfOrAny, optional, text } from '../fields.ts';
+import { failed, bool, absentAs, repeated, repeatedMessage, enumOf, enumOrAny, optional, string } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
@@ -14,24 +14,24 @@ import { onCluster } from './needs.ts';
 import { consistency, readFrom } from './question.ts';
 
 const acl = message<Acl>({
-  resourceType: [1, oneOf(ACL_RESOURCE_TYPES)],
-  resourceName: [2, text],
-  patternType: [3, oneOf(ACL_PATTERN_TYPES)],
-  principal: [4, text],
-  host: [5, text],
-  operation: [6, oneOf(ACL_OPERATIONS)],
-  permissionType: [7, oneOf(ACL_PERMISSION_TYPES)],
+  resourceType: [1, enumOf(ACL_RESOURCE_TYPES)],
+  resourceName: [2, string],
+  patternType: [3, enumOf(ACL_PATTERN_TYPES)],
+  principal: [4, string],
+  host: [5, string],
+  operation: [6, enumOf(ACL_OPERATIONS)],
+  permissionType: [7, enumOf(ACL_PERMISSION_TYPES)],
 });
 
 const aclFilter = message({
-  resourceType: [1, oneOfOrAny(ACL_RESOURCE_TYPES)],
-  resourceName: [2, optional(text)],
+  resourceType: [1, enumOrAny(ACL_RESOURCE_TYPES)],
+  resourceName: [2, optional(string)],
   /** MATCH: all ACLs that apply to the resource of this name, including `*` and prefixes. */
-  patternType: [3, oneOfOrAny({ ...ACL_PATTERN_TYPES, MATCH: 2 })],
-  principal: [4, optional(text)],
-  host: [5, optional(text)],
-  operation: [6, oneOfOrAny(ACL_OPERATIONS)],
-  permissionType: [7, oneOfOrAny(ACL_PERMISSION_TYPES)],
+  patternType: [3, enumOrAny({ ...ACL_PATTERN_TYPES, MATCH: 2 })],
+  principal: [4, optional(string)],
+  host: [5, optional(string)],
+  operation: [6, enumOrAny(ACL_OPERATIONS)],
+  permissionType: [7, enumOrAny(ACL_PERMISSION_TYPES)],
 });
 /** Selects ACLs; null: any value. */
 export interface AclFilter extends ValueOf<typeof aclFilter> {}
@@ -49,13 +49,13 @@ const ANYTHING: AclFilter = {
 export const createAcls = change('CreateAcls', {
   field: 18,
   request: {
-    acls: [1, list(acl)],
+    acls: [1, repeated(acl)],
     /** Checks everything, writes nothing. */
-    validateOnly: [2, flag],
+    validateOnly: [2, bool],
   },
   reply: {
     /** In the order of the request; null: the ACL was created, or existed already. */
-    results: [1, listOf({ failure: [1, optional(failed)] })],
+    results: [1, repeatedMessage({ failure: [1, optional(failed)] })],
   },
   needs: () => [onCluster('ALTER')],
   changes: ({ results }) => ({
@@ -71,13 +71,13 @@ export type CreateAclsReply = ReplyOf<typeof createAcls>;
 export const deleteAcls = change('DeleteAcls', {
   field: 19,
   request: {
-    filters: [1, list(aclFilter)],
+    filters: [1, repeated(aclFilter)],
     /** Only returns the ACLs that match. */
-    validateOnly: [2, flag],
+    validateOnly: [2, bool],
   },
   reply: {
     /** The ACLs that match each filter, in the order of the request. */
-    results: [1, listOf({ acls: [1, list(acl)] })],
+    results: [1, repeatedMessage({ acls: [1, repeated(acl)] })],
   },
   needs: () => [onCluster('ALTER')],
   changes: ({ results }) => ({
@@ -92,10 +92,10 @@ export type DeleteAclsReply = ReplyOf<typeof deleteAcls>;
 
 export const describeAcls = question('DescribeAcls', {
   field: 20,
-  request: { filter: [1, leftOut<AclFilter, AclFilter>(ANYTHING, aclFilter)], consistency: [2, consistency] },
+  request: { filter: [1, absentAs<AclFilter, AclFilter>(ANYTHING, aclFilter)], consistency: [2, consistency] },
   reply: {
     /** Ordered by type, name and pattern of the resource, then by principal. */
-    acls: [1, list(acl)],
+    acls: [1, repeated(acl)],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],

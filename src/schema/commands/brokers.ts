@@ -1,22 +1,7 @@
 /** Commands from and about brokers, with Kafka's names and semantics. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
-import {
-  describedOrFailed,
-  flag,
-  int32,
-  list,
-  nodeId,
-  oneOf,
-  optional,
-  optionalList,
-  port,
-  safe,
-  text,
-  uint32,
-  unsent,
-  uuid,
-} from '../fields.ts';
+import { describedOrFailed, bool, int32, repeated, nodeId, enumOf, optional, wrappedList, port, uint64, string, uint32, localOnly, uuid } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, ofBroker, question, type ReplyOf } from './declared.ts';
@@ -27,31 +12,31 @@ import { consistency, readFrom } from './question.ts';
 export type BrokerKind = 'native' | 'kafka';
 
 const listener = message<BrokerListener>({
-  name: [1, text],
-  host: [2, text],
+  name: [1, string],
+  host: [2, string],
   port: [3, port],
-  securityProtocol: [4, oneOf({ PLAINTEXT: 1, SSL: 2, SASL_PLAINTEXT: 3, SASL_SSL: 4 }, { unset: 'PLAINTEXT' })],
+  securityProtocol: [4, enumOf({ PLAINTEXT: 1, SSL: 2, SASL_PLAINTEXT: 3, SASL_SSL: 4 }, { unset: 'PLAINTEXT' })],
 });
 
-const feature = message<FeatureRange>({ name: [1, text], minVersion: [2, uint32], maxVersion: [3, uint32] });
+const feature = message<FeatureRange>({ name: [1, string], minVersion: [2, uint32], maxVersion: [3, uint32] });
 
 export const registerBroker = ofBroker('RegisterBroker', {
   field: 2,
   request: {
-    brokerKind: [1, oneOf<BrokerKind>({ native: 1, kafka: 2 }, { unset: 'native' })],
-    clusterId: [2, text],
+    brokerKind: [1, enumOf<BrokerKind>({ native: 1, kafka: 2 }, { unset: 'native' })],
+    clusterId: [2, string],
     brokerId: [3, nodeId],
     /** New with every start of the broker's process. */
     incarnationId: [4, uuid],
-    listeners: [5, list(listener)],
-    features: [6, list(feature)],
-    rack: [7, optional(text)],
-    logDirs: [8, list(uuid)],
+    listeners: [5, repeated(listener)],
+    features: [6, repeated(feature)],
+    rack: [7, optional(string)],
+    logDirs: [8, repeated(uuid)],
     /** The broker epoch of the last incarnation, if that shut down cleanly; null: unknown or unclean. */
-    previousBrokerEpoch: [9, optional(safe)],
+    previousBrokerEpoch: [9, optional(uint64)],
   },
   reply: {
-    brokerEpoch: [1, safe],
+    brokerEpoch: [1, uint64],
     /** The interval at which the broker should send heartbeats, milliseconds; 0: not given. */
     heartbeatIntervalMs: [2, uint32],
   },
@@ -65,20 +50,20 @@ export const brokerHeartbeat = ofBroker('BrokerHeartbeat', {
   field: 3,
   request: {
     brokerId: [1, nodeId],
-    brokerEpoch: [2, safe],
+    brokerEpoch: [2, uint64],
     /** The end offset of what the broker has applied: it has seen every record below. */
-    metadataEndOffset: [3, safe],
-    wantFence: [4, flag],
-    wantShutDown: [5, flag],
-    offlineLogDirs: [6, list(uuid)],
+    metadataEndOffset: [3, uint64],
+    wantFence: [4, bool],
+    wantShutDown: [5, bool],
+    offlineLogDirs: [6, repeated(uuid)],
     /** Directories that get no new replicas; null or left out: the broker does not report them. */
-    cordonedLogDirs: unsent<readonly Uuid[] | null>(),
+    cordonedLogDirs: localOnly<readonly Uuid[] | null>(),
   },
   reply: {
     /** The broker has seen its own registration. */
-    isCaughtUp: [1, flag],
-    isFenced: [2, flag],
-    shouldShutDown: [3, flag],
+    isCaughtUp: [1, bool],
+    isFenced: [2, bool],
+    shouldShutDown: [3, bool],
   },
   // A heartbeat reports the broker's present state, and its epoch identifies the incarnation.
   isRepeatable: true,
@@ -89,9 +74,9 @@ export type BrokerHeartbeatReply = ReplyOf<typeof brokerHeartbeat>;
 /** Allocates a block of ids that the broker can give to its producers. No other request ever gets the same ids. */
 export const allocateProducerIds = ofBroker('AllocateProducerIds', {
   field: 5,
-  request: { brokerId: [1, nodeId], brokerEpoch: [2, safe] },
+  request: { brokerId: [1, nodeId], brokerEpoch: [2, uint64] },
   /** The ids from `producerIdStart` to `producerIdStart + producerIdLen − 1`. */
-  reply: { producerIdStart: [1, safe], producerIdLen: [2, uint32] },
+  reply: { producerIdStart: [1, uint64], producerIdLen: [2, uint32] },
   // A second block is as good as the first, which then stays unused.
   isRepeatable: true,
 });
@@ -111,7 +96,7 @@ export type UnregisterBrokerReply = ReplyOf<typeof unregisterBroker>;
 const failedDirectory = message({
   brokerId: [1, int32],
   /** How many of its replicas are in log directories that have failed. */
-  replicas: [2, safe],
+  replicas: [2, uint64],
 });
 export interface FailedDirectory extends ValueOf<typeof failedDirectory> {}
 
@@ -120,15 +105,15 @@ export const checkHealth = change('CheckHealth', {
   field: 10,
   request: {},
   reply: {
-    partitions: [1, safe],
+    partitions: [1, uint64],
     /** Partitions without a leader. */
-    offlinePartitions: [2, safe],
+    offlinePartitions: [2, uint64],
     /** Partitions with a replica that is not in sync. */
-    underReplicatedPartitions: [3, safe],
+    underReplicatedPartitions: [3, uint64],
     /** Partitions with fewer in-sync replicas than their topic's min.insync.replicas. */
-    underMinIsrPartitions: [4, safe],
+    underMinIsrPartitions: [4, uint64],
     /** Brokers that serve, but have a failed log directory with replicas. */
-    failedDirectories: [6, list(failedDirectory)],
+    failedDirectories: [6, repeated(failedDirectory)],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.
@@ -140,22 +125,22 @@ export interface CheckHealthReply extends ReplyOf<typeof checkHealth> {}
 
 const brokerDescription = message({
   brokerId: [1, nodeId],
-  brokerEpoch: [2, safe],
+  brokerEpoch: [2, uint64],
   incarnationId: [3, uuid],
-  listeners: [4, list(listener)],
-  features: [5, list(feature)],
-  rack: [6, optional(text)],
-  fenced: [7, flag],
-  inControlledShutdown: [8, flag],
-  logDirs: [9, list(uuid)],
+  listeners: [4, repeated(listener)],
+  features: [5, repeated(feature)],
+  rack: [6, optional(string)],
+  fenced: [7, bool],
+  inControlledShutdown: [8, bool],
+  logDirs: [9, repeated(uuid)],
   /** The log directories that get no new replicas. */
-  cordonedLogDirs: [14, list(uuid)],
+  cordonedLogDirs: [14, repeated(uuid)],
   leaderCount: [10, uint32],
   isrCount: [11, uint32],
   /** Whole milliseconds since its last heartbeat to the active controller; null: it has received none. */
-  msSinceLastContact: [12, optional(safe)],
+  msSinceLastContact: [12, optional(uint64)],
   /** An explanation why the broker is fenced; null: it is not. */
-  fencedReason: [13, optional(text)],
+  fencedReason: [13, optional(string)],
 });
 export interface BrokerDescription extends ValueOf<typeof brokerDescription> {}
 
@@ -163,11 +148,11 @@ export const describeBrokers = question('DescribeBrokers', {
   field: 9,
   request: {
     /** null: all. */
-    brokerIds: [1, optionalList(int32)],
+    brokerIds: [1, optional(wrappedList(int32))],
     consistency: [2, consistency],
   },
   reply: {
-    brokers: [1, list(describedOrFailed(brokerDescription, { brokerId: [1, int32] }))],
+    brokers: [1, repeated(describedOrFailed(brokerDescription, { brokerId: [1, int32] }))],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],

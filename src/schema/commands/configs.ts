@@ -2,31 +2,19 @@
 import { assertNever } from '../../base/assert.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import type { AclOperation } from '../../metadata/security/security-records.ts';
-import {
-  failed,
-  flag,
-  list,
-  mapped,
-  mark,
-  maybe,
-  oneOf,
-  optional,
-  optionalList,
-  outcomeWithin,
-  text,
-} from '../fields.ts';
+import { failed, bool, repeated, mapped, absentAs, onlyTrue, enumOf, optional, wrappedList, inlineOutcome, string } from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
 import type { AnyFields, Shape, ValueOf } from '../shape.ts';
 import { type Changes, type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { type Need, onCluster } from './needs.ts';
 import { consistency, readFrom } from './question.ts';
 
-const resourceType = oneOf<ConfigResourceType>(CONFIG_RESOURCE_TYPES);
+const resourceType = enumOf<ConfigResourceType>(CONFIG_RESOURCE_TYPES);
 
 const configResource = message({
   resourceType: [1, resourceType],
   /** A topic's name, a broker's id as text, a group, a client metrics subscription; for BROKER, '' is the default of all brokers. */
-  resourceName: [2, text],
+  resourceName: [2, string],
 });
 /** A resource with settings. */
 export interface ConfigResource extends ValueOf<typeof configResource> {}
@@ -53,7 +41,7 @@ const alteredResource = ofResource({ failure: [2, optional(failed)] });
 
 const ALTERED = {
   /** In the order of the request; null: done. An invalid setting refuses its whole resource, but no other. */
-  resources: [1, list(alteredResource)],
+  resources: [1, repeated(alteredResource)],
 } as const;
 
 function altered({ resources }: Shape<typeof ALTERED>): Changes {
@@ -64,12 +52,12 @@ function altered({ resources }: Shape<typeof ALTERED>): Changes {
   return { event: 'configs-altered', items };
 }
 
-export const sentConfig = message({ name: [1, text], value: [2, optional(text)] });
+export const sentConfig = message({ name: [1, string], value: [2, optional(string)] });
 
 /** Replaces all settings of the resources. */
 export const alterConfigs = change('AlterConfigs', {
   field: 11,
-  request: { resources: [1, list(ofResource({ configs: [2, list(sentConfig)] }))], validateOnly: [2, flag] },
+  request: { resources: [1, repeated(ofResource({ configs: [2, repeated(sentConfig)] }))], validateOnly: [2, bool] },
   reply: ALTERED,
   needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
   changes: altered,
@@ -81,17 +69,17 @@ export type AlterConfigsReply = ReplyOf<typeof alterConfigs>;
 export type ConfigOperation = 'SET' | 'DELETE' | 'APPEND' | 'SUBTRACT';
 
 const configChange = message({
-  name: [1, text],
-  operation: [2, oneOf<ConfigOperation>({ SET: 1, DELETE: 2, APPEND: 3, SUBTRACT: 4 }, { unset: 'SET' })],
+  name: [1, string],
+  operation: [2, enumOf<ConfigOperation>({ SET: 1, DELETE: 2, APPEND: 3, SUBTRACT: 4 }, { unset: 'SET' })],
   /** Ignored for DELETE. */
-  value: [3, optional(text)],
+  value: [3, optional(string)],
 });
 export interface ConfigChange extends ValueOf<typeof configChange> {}
 
 /** Changes single settings. */
 export const incrementalAlterConfigs = change('IncrementalAlterConfigs', {
   field: 12,
-  request: { resources: [1, list(ofResource({ configs: [2, list(configChange)] }))], validateOnly: [2, flag] },
+  request: { resources: [1, repeated(ofResource({ configs: [2, repeated(configChange)] }))], validateOnly: [2, bool] },
   reply: ALTERED,
   needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
   changes: altered,
@@ -126,21 +114,21 @@ export const CONFIG_TYPES = {
 export type ConfigType = keyof typeof CONFIG_TYPES;
 
 const configSynonym = message({
-  name: [1, text],
+  name: [1, string],
   /** null: it is a secret, or there is none. */
-  value: [2, optional(text)],
-  source: [3, oneOf<ConfigSource>(CONFIG_SOURCES, { unset: 'DEFAULT_CONFIG', unknown: 'DEFAULT_CONFIG' })],
+  value: [2, optional(string)],
+  source: [3, enumOf<ConfigSource>(CONFIG_SOURCES, { unset: 'DEFAULT_CONFIG', unknown: 'DEFAULT_CONFIG' })],
 });
 export interface ConfigSynonym extends ValueOf<typeof configSynonym> {}
 
 const sentDescription = message({
-  name: [1, text],
-  type: [2, oneOf<ConfigType>(CONFIG_TYPES, { unset: 'STRING', unknown: 'STRING' })],
-  isSensitive: [3, flag],
+  name: [1, string],
+  type: [2, enumOf<ConfigType>(CONFIG_TYPES, { unset: 'STRING', unknown: 'STRING' })],
+  isSensitive: [3, bool],
   /** All possible sources of the value, the effective one first. */
-  synonyms: [4, list(configSynonym)],
+  synonyms: [4, repeated(configSynonym)],
   /** The description. Left out: not requested, or the setting is not known here. */
-  documentation: [5, maybe(text)],
+  documentation: [5, absentAs(undefined, string)],
 });
 /** A setting with its effective value, as far as controllers know it: a broker's own configuration file is not included. */
 export interface ConfigDescription extends ConfigSynonym, ValueOf<typeof sentDescription> {}
@@ -159,14 +147,14 @@ export const describeConfigs = question('DescribeConfigs', {
   field: 13,
   request: {
     /** `names`: only these settings; null: all. */
-    resources: [1, list(ofResource({ names: [2, optionalList(text)] }))],
+    resources: [1, repeated(ofResource({ names: [2, optional(wrappedList(string))] }))],
     /** Whether to return descriptions of the settings. */
-    includeDocumentation: [3, mark],
+    includeDocumentation: [3, absentAs(undefined, onlyTrue)],
     consistency: [2, consistency],
   },
   reply: {
     /** In the order of the request; settings in ascending order of name. */
-    resources: [1, list(ofResource({ result: outcomeWithin({ configs: [2, list(configDescription)] }, 3) }))],
+    resources: [1, repeated(ofResource({ result: inlineOutcome({ configs: [2, repeated(configDescription)] }, 3) }))],
     readFrom: [2, readFrom],
   },
   needs: ({ resources }) => resources.map((each) => needOf(each, 'DESCRIBE_CONFIGS')),
@@ -179,12 +167,12 @@ export const listConfigResources = question('ListConfigResources', {
   field: 31,
   request: {
     /** Only resources of these types; empty: of every type. */
-    types: [1, list(resourceType)],
+    types: [1, repeated(resourceType)],
     consistency: [2, consistency],
   },
   reply: {
     /** In ascending order of name. */
-    resources: [1, list(configResource)],
+    resources: [1, repeated(configResource)],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE_CONFIGS')],

@@ -1,6 +1,6 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
-import { flag, int32, list, listOf, maybe, optional, outcome, safe, text, word } from '../fields.ts';
+import { bool, int32, repeated, repeatedMessage, absentAs, optional, outcome, uint64, string, stringEnum } from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
@@ -18,7 +18,7 @@ export interface Explanation<State extends string> {
 }
 
 function explained<State extends string>(states: readonly State[]): Fields<Explanation<State>> {
-  return { state: [1, word(states)], summary: [2, text], reason: [3, optional(text)], remedy: [4, optional(text)] };
+  return { state: [1, stringEnum(states)], summary: [2, string], reason: [3, optional(string)], remedy: [4, optional(string)] };
 }
 
 const BROKER_STATES = ['unfenced', 'fenced', 'stopping'] as const;
@@ -32,24 +32,24 @@ const STANDINGS = ['leader', 'in-sync', 'eligible', 'last-known-leader', 'out-of
 /** `eligible`: not in the ISR, but with every committed record. `last-known-leader`: was the leader when the last in-sync replica failed. */
 export type ReplicaStanding = (typeof STANDINGS)[number];
 
-const logEnd = message<LogEnd>({ offset: [1, safe], epoch: [2, int32] });
+const logEnd = message<LogEnd>({ offset: [1, uint64], epoch: [2, int32] });
 
 const replicaExplanation = message({
   brokerId: [1, int32],
-  standing: [2, word(STANDINGS)],
+  standing: [2, stringEnum(STANDINGS)],
   /** Its broker is in service, and its directory is online. */
-  isAvailable: [3, flag],
-  words: [4, text],
+  isAvailable: [3, bool],
+  words: [4, string],
   /** Where its log ends, if the partition has no leader and the broker has reported it. */
-  logEnd: [5, maybe(logEnd)],
+  logEnd: [5, absentAs(undefined, logEnd)],
 });
 export interface ReplicaExplanation extends ValueOf<typeof replicaExplanation> {}
 
 const electionForecast = message({
   /** The new leader; null: nothing would change. */
   leader: [1, optional(int32)],
-  mayLoseRecords: [2, flag],
-  words: [3, text],
+  mayLoseRecords: [2, bool],
+  words: [3, string],
 });
 export interface ElectionForecast extends ValueOf<typeof electionForecast> {}
 
@@ -69,24 +69,24 @@ export interface PartitionExplanation extends Explanation<ExplainedPartitionStat
 const explainedBroker = message<Explanation<ExplainedBrokerState>>(explained(BROKER_STATES));
 const explainedPartition = message<Omit<PartitionExplanation, 'topic' | 'partition'>>({
   ...explained(PARTITION_STATES),
-  replicas: [5, list(replicaExplanation)],
+  replicas: [5, repeated(replicaExplanation)],
   preferredElection: [6, electionForecast],
   uncleanElection: [7, electionForecast],
 });
-const PARTITION = { topic: [1, text], partition: [2, int32] } as const;
+const PARTITION = { topic: [1, string], partition: [2, int32] } as const;
 
 export const explain = question('Explain', {
   field: 21,
   request: {
     /** At most 500 brokers and partitions in total. */
-    brokerIds: [1, list(int32)],
-    partitions: [2, listOf(PARTITION)],
+    brokerIds: [1, repeated(int32)],
+    partitions: [2, repeatedMessage(PARTITION)],
     consistency: [3, consistency],
   },
   reply: {
     /** In the order of the request, like `partitions`. */
-    brokers: [1, list(joined(outcome([2, explainedBroker], 3), { brokerId: [1, int32] }))],
-    partitions: [2, list(joined(outcome([3, explainedPartition], 4), PARTITION))],
+    brokers: [1, repeated(joined(outcome([2, explainedBroker], 3), { brokerId: [1, int32] }))],
+    partitions: [2, repeated(joined(outcome([3, explainedPartition], 4), PARTITION))],
     readFrom: [3, readFrom],
   },
   needs: ({ partitions }) => [onCluster('DESCRIBE'), ...onTopicsOf('DESCRIBE', partitions)],

@@ -1,5 +1,5 @@
 /** Commands for feature levels. */
-import { flag, int32, list, oneOf, safe, text, uint32 } from '../fields.ts';
+import { bool, int32, repeated, enumOf, uint64, string, uint32 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
@@ -10,17 +10,17 @@ import { consistency, readFrom } from './question.ts';
 export type FeatureUpgradeType = 'UPGRADE' | 'SAFE_DOWNGRADE' | 'UNSAFE_DOWNGRADE';
 
 const featureUpdate = message({
-  feature: [1, text],
+  feature: [1, string],
   /** 0: the feature is no longer finalized. */
   maxVersionLevel: [2, int32],
-  upgradeType: [3, oneOf<FeatureUpgradeType>({ UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 })],
+  upgradeType: [3, enumOf<FeatureUpgradeType>({ UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 })],
 });
 export interface FeatureUpdate extends ValueOf<typeof featureUpdate> {}
 
 /** Changes the finalized levels of features: all of them, or none. */
 export const updateFeatures = change('UpdateFeatures', {
   field: 17,
-  request: { updates: [1, list(featureUpdate)], validateOnly: [2, flag] },
+  request: { updates: [1, repeated(featureUpdate)], validateOnly: [2, bool] },
   reply: {},
   needs: () => [onCluster('ALTER')],
   changes: (_reply, { updates }) => ({
@@ -31,7 +31,7 @@ export type UpdateFeaturesCommand = CommandOf<typeof updateFeatures>;
 export type UpdateFeaturesReply = ReplyOf<typeof updateFeatures>;
 
 const featureDescription = message({
-  name: [1, text],
+  name: [1, string],
   /** The range that the controllers support. */
   minVersion: [2, uint32],
   maxVersion: [3, uint32],
@@ -46,9 +46,9 @@ export const describeFeatures = question('DescribeFeatures', {
   request: { consistency: [1, consistency] },
   reply: {
     /** In ascending order of name. */
-    features: [1, list(featureDescription)],
+    features: [1, repeated(featureDescription)],
     /** The end offset of the records that the answer is based on. */
-    endOffset: [2, safe],
+    endOffset: [2, uint64],
     readFrom: [3, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],

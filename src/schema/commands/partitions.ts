@@ -1,20 +1,4 @@
-import {
-  failed,
-  flag,
-  int32,
-  leftOut,
-  list,
-  listOf,
-  maybe,
-  nodeId,
-  oneOf,
-  optional,
-  optionalList,
-  outcome,
-  safe,
-  text,
-  uuid,
-} from '../fields.ts';
+import { failed, bool, int32, absentAs, repeated, repeatedMessage, nodeId, enumOf, optional, wrappedList, outcome, uint64, string, uuid } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type Change, type CommandOf, change, ofBroker, question, type ReplyOf } from './declared.ts';
@@ -27,14 +11,14 @@ const isrChange = message({
   leaderEpoch: [2, int32],
   partitionEpoch: [3, int32],
   /** The requested ISR, each member with the broker epoch that the leader knows; −1: not checked. */
-  newIsr: [4, listOf({ brokerId: [1, nodeId], brokerEpoch: [2, leftOut(-1, safe)] })],
+  newIsr: [4, repeatedMessage({ brokerId: [1, nodeId], brokerEpoch: [2, absentAs(-1, uint64)] })],
   leaderRecoveryState: [5, recovery],
 });
 
 const alteredPartition = message({
-  leader: [1, leftOut(-1, int32)],
+  leader: [1, absentAs(-1, int32)],
   leaderEpoch: [2, int32],
-  isr: [3, list(int32)],
+  isr: [3, repeated(int32)],
   leaderRecoveryState: [4, recovery],
   partitionEpoch: [5, int32],
 });
@@ -47,10 +31,10 @@ export const alterPartition = ofBroker('AlterPartition', {
   request: {
     /** The sender, which must be the leader of each partition. */
     brokerId: [1, nodeId],
-    brokerEpoch: [2, safe],
-    topics: [3, listOf({ topicId: [1, uuid], partitions: [2, list(isrChange)] })],
+    brokerEpoch: [2, uint64],
+    topics: [3, repeatedMessage({ topicId: [1, uuid], partitions: [2, repeated(isrChange)] })],
   },
-  reply: { topics: [1, listOf({ topicId: [1, uuid], partitions: [2, list(isrOutcome)] })] },
+  reply: { topics: [1, repeatedMessage({ topicId: [1, uuid], partitions: [2, repeated(isrOutcome)] })] },
   // A repetition would be refused, because the first request has increased the epoch.
   isRepeatable: false,
 });
@@ -58,20 +42,20 @@ export type AlterPartitionCommand = CommandOf<typeof alterPartition>;
 export type AlterPartitionReply = ReplyOf<typeof alterPartition>;
 
 const partitionOutcome = message({ partition: [1, int32], failure: [2, optional(failed)] });
-const assignedTopic = message({ topicId: [1, uuid], partitions: [2, list(int32)] });
-const assignedOutcome = message({ topicId: [1, uuid], partitions: [2, list(partitionOutcome)] });
+const assignedTopic = message({ topicId: [1, uuid], partitions: [2, repeated(int32)] });
+const assignedOutcome = message({ topicId: [1, uuid], partitions: [2, repeated(partitionOutcome)] });
 
 /** A broker reports in which of its log directories its replicas are. */
 export const assignReplicasToDirs = ofBroker('AssignReplicasToDirs', {
   field: 6,
   request: {
     brokerId: [1, nodeId],
-    brokerEpoch: [2, safe],
-    directories: [3, listOf({ directoryId: [1, uuid], topics: [2, list(assignedTopic)] })],
+    brokerEpoch: [2, uint64],
+    directories: [3, repeatedMessage({ directoryId: [1, uuid], topics: [2, repeated(assignedTopic)] })],
   },
   reply: {
     /** In the order of the request. */
-    directories: [1, listOf({ directoryId: [1, uuid], topics: [2, list(assignedOutcome)] })],
+    directories: [1, repeatedMessage({ directoryId: [1, uuid], topics: [2, repeated(assignedOutcome)] })],
   },
   // The request reports the broker's present state, and its epoch identifies the incarnation.
   isRepeatable: true,
@@ -83,23 +67,23 @@ export type AssignReplicasToDirsReply = ReplyOf<typeof assignReplicasToDirs>;
 export type ElectionType = 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
 
 const electedPartition = message({
-  topic: [1, text],
+  topic: [1, string],
   partition: [2, int32],
   /** For DESIGNATED: the new leader. */
-  leader: [3, maybe(int32)],
+  leader: [3, absentAs(undefined, int32)],
 });
 export interface ElectedPartition extends ValueOf<typeof electedPartition> {}
 
 export const electLeaders = change('ElectLeaders', {
   field: 5,
   request: {
-    electionType: [1, oneOf<ElectionType>({ PREFERRED: 1, UNCLEAN: 2, DESIGNATED: 3 })],
+    electionType: [1, enumOf<ElectionType>({ PREFERRED: 1, UNCLEAN: 2, DESIGNATED: 3 })],
     /** null: every partition, which is not possible with DESIGNATED. */
-    partitions: [2, optionalList(electedPartition)],
+    partitions: [2, optional(wrappedList(electedPartition))],
   },
   reply: {
     /** If every partition was requested, those that needed no election are left out. */
-    partitions: [1, listOf({ topic: [1, text], partition: [2, int32], failure: [3, optional(failed)] })],
+    partitions: [1, repeatedMessage({ topic: [1, string], partition: [2, int32], failure: [3, optional(failed)] })],
   },
   needs: ({ partitions }) => [onCluster('ALTER'), ...onTopicsOf('ALTER', partitions ?? [])],
   changes: ({ partitions }, { electionType }) => ({
@@ -117,19 +101,19 @@ function changeOf(topic: string, { partition, failure }: ValueOf<typeof partitio
 const reassignment = message({
   partition: [1, int32],
   /** The new replicas, the preferred leader first; null: cancels the running reassignment. */
-  replicas: [2, optionalList(int32)],
+  replicas: [2, optional(wrappedList(int32))],
 });
 
 export const alterPartitionReassignments = change('AlterPartitionReassignments', {
   field: 14,
   request: {
-    topics: [1, listOf({ name: [1, text], partitions: [2, list(reassignment)] })],
+    topics: [1, repeatedMessage({ name: [1, string], partitions: [2, repeated(reassignment)] })],
     /** Whether the number of replicas may change. */
-    allowReplicationFactorChange: [2, flag],
+    allowReplicationFactorChange: [2, bool],
   },
   reply: {
     /** In the order of the request; null: the reassignment has begun, and may be complete already, or was cancelled. */
-    topics: [1, listOf({ name: [1, text], partitions: [2, list(partitionOutcome)] })],
+    topics: [1, repeatedMessage({ name: [1, string], partitions: [2, repeated(partitionOutcome)] })],
   },
   needs: ({ topics }, known) => [onCluster('ALTER'), ...onTopics('ALTER', topics, known)],
   changes: ({ topics }) => ({
@@ -142,21 +126,21 @@ export type AlterPartitionReassignmentsReply = ReplyOf<typeof alterPartitionReas
 const runningReassignment = message({
   partition: [1, int32],
   /** All present replicas. */
-  replicas: [2, list(int32)],
-  addingReplicas: [3, list(int32)],
-  removingReplicas: [4, list(int32)],
+  replicas: [2, repeated(int32)],
+  addingReplicas: [3, repeated(int32)],
+  removingReplicas: [4, repeated(int32)],
 });
 
 export const listPartitionReassignments = question('ListPartitionReassignments', {
   field: 16,
   request: {
     /** null: all. Unknown names and numbers are ignored. */
-    topics: [1, optionalList(message({ name: [1, text], partitions: [2, list(int32)] }))],
+    topics: [1, optional(wrappedList(message({ name: [1, string], partitions: [2, repeated(int32)] })))],
     consistency: [2, consistency],
   },
   reply: {
     /** Only partitions with a running reassignment; topics in ascending order of name. */
-    topics: [1, listOf({ name: [1, text], partitions: [2, list(runningReassignment)] })],
+    topics: [1, repeatedMessage({ name: [1, string], partitions: [2, repeated(runningReassignment)] })],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],

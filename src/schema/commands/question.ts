@@ -1,5 +1,5 @@
 /** The common fields of all questions and their answers. */
-import { maybe, nodeId, oneOf, optional, safe } from '../fields.ts';
+import { absentAs, nodeId, enumOf, optional, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 
@@ -19,9 +19,9 @@ const answeringState = message({
   /** The controller that answers. */
   nodeId: [1, nodeId],
   /** The answer shows every committed record below this offset, except for those of a transaction that is open there, and none after it. */
-  endOffset: [2, safe],
+  endOffset: [2, uint64],
   /** Whole milliseconds since the leader last answered that controller; 0: it is the leader. null: never since it started. */
-  msSinceLeader: [3, optional(safe)],
+  msSinceLeader: [3, optional(uint64)],
 });
 /** The state that an answer is based on. */
 export interface ReadFrom extends ValueOf<typeof answeringState> {}
@@ -33,6 +33,6 @@ export interface QuestionReply {
 }
 
 /** Left out in linearizable questions. */
-export const consistency = maybe(oneOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }));
+export const consistency = absentAs(undefined, enumOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }));
 
-export const readFrom = maybe<ReadFrom>(answeringState);
+export const readFrom = absentAs<ReadFrom, undefined>(undefined, answeringState);

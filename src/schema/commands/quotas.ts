@@ -1,13 +1,13 @@
 /** Commands for client quotas, with Kafka's names and semantics. */
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
-import { double, failed, flag, list, listOf, mapped, oneOf, optional, text, unsent, within } from '../fields.ts';
+import { double, failed, bool, repeated, repeatedMessage, mapped, enumOf, optional, string, localOnly, inline } from '../fields.ts';
 import { message } from '../message.ts';
 import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, readFrom } from './question.ts';
 
-const entityType = oneOf<QuotaEntityType>({ user: 1, 'client-id': 2, ip: 3 });
-const entity = list(message<QuotaEntity[number]>({ type: [1, entityType], name: [2, optional(text)] }));
+const entityType = enumOf<QuotaEntityType>({ user: 1, 'client-id': 2, ip: 3 });
+const entity = repeated(message<QuotaEntity[number]>({ type: [1, entityType], name: [2, optional(string)] }));
 
 /** Sets quotas of clients. */
 export const alterClientQuotas = change('AlterClientQuotas', {
@@ -16,16 +16,16 @@ export const alterClientQuotas = change('AlterClientQuotas', {
     /** A value of null removes the quota. */
     entries: [
       1,
-      listOf({ entity: [1, entity], changes: [2, listOf({ key: [1, text], value: [2, optional(double)] })] }),
+      repeatedMessage({ entity: [1, entity], changes: [2, repeatedMessage({ key: [1, string], value: [2, optional(double)] })] }),
     ],
     /** Checks everything, writes nothing. */
-    validateOnly: [2, flag],
+    validateOnly: [2, bool],
     /** Host names in `entries` that cannot be resolved. Set by the node that runs the command. */
-    unknownHosts: unsent<readonly string[]>(),
+    unknownHosts: localOnly<readonly string[]>(),
   },
   reply: {
     /** In the order of the request; null: done. An invalid quota refuses its whole entity, but no other. */
-    results: [1, listOf({ failure: [1, optional(failed)] })],
+    results: [1, repeatedMessage({ failure: [1, optional(failed)] })],
   },
   needs: () => [onCluster('ALTER_CONFIGS')],
   changes: ({ results }, { entries }) => ({
@@ -52,7 +52,7 @@ export interface QuotaFilter {
 export type QuotaFilterName = { readonly is: string } | 'default' | 'any';
 
 const filterPart = mapped(
-  message({ type: [1, entityType], match: [2, oneOf({ exact: 1, default: 2, any: 3 })], name: [3, text] }),
+  message({ type: [1, entityType], match: [2, enumOf({ exact: 1, default: 2, any: 3 })], name: [3, string] }),
   ({ type, match, name }): QuotaFilter['parts'][number] => ({ type, name: match === 'exact' ? { is: name } : match }),
   ({ type, name }) =>
     typeof name === 'object' ? { type, match: 'exact' as const, name: name.is } : { type, match: name, name: '' },
@@ -61,16 +61,16 @@ const filterPart = mapped(
 const quotasOfEntity = message({
   entity: [1, entity],
   /** In ascending order of key. */
-  values: [2, listOf({ key: [1, text], value: [2, double] })],
+  values: [2, repeatedMessage({ key: [1, string], value: [2, double] })],
 });
 
 export const describeClientQuotas = question('DescribeClientQuotas', {
   field: 24,
   request: {
-    filter: within<QuotaFilter>({ parts: [1, list(filterPart)], strict: [2, flag] }),
+    filter: inline<QuotaFilter>({ parts: [1, repeated(filterPart)], strict: [2, bool] }),
     consistency: [3, consistency],
   },
-  reply: { entries: [1, list(quotasOfEntity)], readFrom: [2, readFrom] },
+  reply: { entries: [1, repeated(quotasOfEntity)], readFrom: [2, readFrom] },
   needs: () => [onCluster('DESCRIBE_CONFIGS')],
 });
 export type DescribeClientQuotasCommand = CommandOf<typeof describeClientQuotas>;

@@ -1,7 +1,7 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
 import { type Failure, failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
-import { bytes, flag, list, optional, optionalList, outcomeWithin, safe, selector, text, unsent } from '../fields.ts';
+import { bytes, bool, repeated, optional, wrappedList, inlineOutcome, uint64, oneofProperty, string, localOnly } from '../fields.ts';
 import { message } from '../message.ts';
 import type { Shape } from '../shape.ts';
 import { type Changes, type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
@@ -26,28 +26,28 @@ export interface RequestOfSomebody {
 }
 
 const delegationToken = message<DelegationToken>({
-  tokenId: [1, text],
-  owner: [2, text],
-  requester: [3, text],
-  renewers: [4, list(text)],
-  issueTimestampMs: [5, safe],
-  expiryTimestampMs: [6, safe],
-  maxTimestampMs: [7, safe],
+  tokenId: [1, string],
+  owner: [2, string],
+  requester: [3, string],
+  renewers: [4, repeated(string)],
+  issueTimestampMs: [5, uint64],
+  expiryTimestampMs: [6, uint64],
+  maxTimestampMs: [7, uint64],
 });
 
 export const createDelegationToken = change('CreateDelegationToken', {
   field: 27,
   request: {
     /** null: the requester. */
-    owner: [1, optional(text)],
+    owner: [1, optional(string)],
     /** Principals that may renew it, in addition to its owner. */
-    renewers: [2, list(text)],
+    renewers: [2, repeated(string)],
     /** Maximum lifetime in milliseconds; null, or more than the controllers allow: their maximum. */
-    maxLifetimeMs: [3, optional(safe)],
+    maxLifetimeMs: [3, optional(uint64)],
     /** Checks everything, writes nothing. */
-    validateOnly: [4, flag],
+    validateOnly: [4, bool],
     /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: unsent<Requester>(),
+    requester: localOnly<Requester>(),
   },
   reply: {
     /** Has no id if the command was only checked. */
@@ -68,17 +68,17 @@ export type CreateDelegationTokenReply = ReplyOf<typeof createDelegationToken>;
 /** A token is named by its secret or by its id. */
 export type TokenSelector = { readonly hmac: Uint8Array } | { readonly tokenId: string };
 
-const tokenSelector = selector<TokenSelector>(
-  { hmac: [1, bytes], tokenId: [2, text] },
+const tokenSelector = oneofProperty<TokenSelector>(
+  { hmac: [1, bytes], tokenId: [2, string] },
   'the request names no token; give its hmac or its id',
 );
 
-const CHANGED_TOKEN = { tokenId: [1, text], expiryTimestampMs: [2, safe] } as const;
+const CHANGED_TOKEN = { tokenId: [1, string], expiryTimestampMs: [2, uint64] } as const;
 export interface ChangedToken extends Shape<typeof CHANGED_TOKEN> {}
 
 /** What renewing and expiring a token have in common. The controller checks the token's owner, so no ACL is needed. */
 const TOKEN_CHANGE = {
-  reply: { result: outcomeWithin(CHANGED_TOKEN, 3) },
+  reply: { result: inlineOutcome(CHANGED_TOKEN, 3) },
   role: 'readOnly',
   needs: () => [],
   changes: ({ result }: { readonly result: ChangedToken | Failure }): Changes => ({
@@ -92,10 +92,10 @@ export const renewDelegationToken = change('RenewDelegationToken', {
   request: {
     token: [1, tokenSelector],
     /** Milliseconds from now; null, or more than the controllers allow: their maximum. */
-    periodMs: [2, optional(safe)],
-    validateOnly: [3, flag],
+    periodMs: [2, optional(uint64)],
+    validateOnly: [3, bool],
     /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: unsent<Requester>(),
+    requester: localOnly<Requester>(),
   },
   ...TOKEN_CHANGE,
 });
@@ -107,10 +107,10 @@ export const expireDelegationToken = change('ExpireDelegationToken', {
   request: {
     token: [1, tokenSelector],
     /** Milliseconds from now; null: it is removed at once. */
-    periodMs: [2, optional(safe)],
-    validateOnly: [3, flag],
+    periodMs: [2, optional(uint64)],
+    validateOnly: [3, bool],
     /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: unsent<Requester>(),
+    requester: localOnly<Requester>(),
   },
   ...TOKEN_CHANGE,
 });
@@ -121,12 +121,12 @@ export const describeDelegationToken = question('DescribeDelegationToken', {
   field: 30,
   request: {
     /** Tokens that one of these principals owns or may renew; null: all. */
-    owners: [1, optionalList(text)],
+    owners: [1, optional(wrappedList(string))],
     consistency: [2, consistency],
   },
   reply: {
     /** By owner, oldest first, without their secrets. */
-    tokens: [1, list(delegationToken)],
+    tokens: [1, repeated(delegationToken)],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],

@@ -1,24 +1,7 @@
 /** Commands for topics, with Kafka's names and semantics. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState } from '../../metadata/records.ts';
-import {
-  boxed,
-  describedOrFailed,
-  failed,
-  flag,
-  int32,
-  leftOut,
-  list,
-  listOf,
-  mapped,
-  optional,
-  optionalList,
-  outcome,
-  selector,
-  text,
-  unsent,
-  uuid,
-} from '../fields.ts';
+import { wrapped, describedOrFailed, failed, bool, int32, absentAs, repeated, repeatedMessage, mapped, optional, wrappedList, outcome, oneofProperty, string, localOnly, uuid } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type ConfigDescription, sentConfig } from './configs.ts';
@@ -37,14 +20,14 @@ export interface MutationClient {
 }
 
 const newTopic = message({
-  name: [1, text],
+  name: [1, string],
   /** −1: the cluster's default. Must be −1 with a manual assignment. */
-  partitions: [2, leftOut(-1, int32)],
+  partitions: [2, absentAs(-1, int32)],
   /** −1: the cluster's default. Must be −1 with a manual assignment. */
-  replicationFactor: [3, leftOut(-1, int32)],
+  replicationFactor: [3, absentAs(-1, int32)],
   /** Replica lists by partition number; null: the controller places them. */
-  assignments: [4, optionalList(message({ partition: [1, int32], replicas: [2, list(int32)] }))],
-  configs: [5, list(sentConfig)],
+  assignments: [4, optional(wrappedList(message({ partition: [1, int32], replicas: [2, repeated(int32)] })))],
+  configs: [5, repeated(sentConfig)],
 });
 export interface NewTopic extends ValueOf<typeof newTopic> {}
 
@@ -54,20 +37,20 @@ export interface CreatedTopic extends ValueOf<typeof createdTopic> {}
 export const createTopics = change('CreateTopics', {
   field: 2,
   request: {
-    topics: [1, list(newTopic)],
+    topics: [1, repeated(newTopic)],
     /** Checks everything, writes nothing. */
-    validateOnly: [2, flag],
-    client: unsent<MutationClient>(),
+    validateOnly: [2, bool],
+    client: localOnly<MutationClient>(),
     /** Whether to return the settings of a topic without its own. */
-    includeDefaultConfigs: unsent<true>(),
+    includeDefaultConfigs: localOnly<true>(),
   },
   reply: {
     /** In the order of the request. */
-    topics: [1, listOf({ name: [1, text], result: outcome([2, createdTopic], 3) })],
+    topics: [1, repeatedMessage({ name: [1, string], result: outcome([2, createdTopic], 3) })],
     /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: unsent<number>(),
+    throttleMs: localOnly<number>(),
     /** The settings of a topic without its own. Left out: not requested. */
-    defaultConfigs: unsent<readonly ConfigDescription[]>(),
+    defaultConfigs: localOnly<readonly ConfigDescription[]>(),
   },
   needs: ({ topics }, known) => onTopics('CREATE', topics, known),
   changes: ({ topics }) => ({
@@ -81,19 +64,19 @@ export type CreateTopicsReply = ReplyOf<typeof createTopics>;
 /** A topic by name or by id. */
 export type TopicSelector = { readonly name: string } | { readonly topicId: Uuid };
 
-const topicSelector = selector<TopicSelector>(
-  { name: [1, text], topicId: [2, uuid] },
+const topicSelector = oneofProperty<TopicSelector>(
+  { name: [1, string], topicId: [2, uuid] },
   'a topic must be given by name or by id',
 );
 
 export const deleteTopics = change('DeleteTopics', {
   field: 3,
-  request: { topics: [1, list(topicSelector)], client: unsent<MutationClient>() },
+  request: { topics: [1, repeated(topicSelector)], client: localOnly<MutationClient>() },
   reply: {
     /** In the order of the request; null: deleted. */
-    topics: [1, listOf({ name: [1, optional(text)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] })],
+    topics: [1, repeatedMessage({ name: [1, optional(string)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] })],
     /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: unsent<number>(),
+    throttleMs: localOnly<number>(),
   },
   // A client that may see that there is no such topic is told so.
   needs: ({ topics }, known) =>
@@ -110,20 +93,20 @@ export type DeleteTopicsCommand = CommandOf<typeof deleteTopics>;
 export type DeleteTopicsReply = ReplyOf<typeof deleteTopics>;
 
 const grownTopic = message({
-  name: [1, text],
+  name: [1, string],
   /** The new total number of partitions. */
   count: [2, int32],
   /** One replica list for each new partition; null: the controller places them. */
-  assignments: [3, optionalList(boxed(list(int32)))],
+  assignments: [3, optional(wrappedList(wrapped(repeated(int32))))],
 });
 
 export const createPartitions = change('CreatePartitions', {
   field: 4,
-  request: { topics: [1, list(grownTopic)], validateOnly: [2, flag], client: unsent<MutationClient>() },
+  request: { topics: [1, repeated(grownTopic)], validateOnly: [2, bool], client: localOnly<MutationClient>() },
   reply: {
-    topics: [1, listOf({ name: [1, text], failure: [2, optional(failed)] })],
+    topics: [1, repeatedMessage({ name: [1, string], failure: [2, optional(failed)] })],
     /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: unsent<number>(),
+    throttleMs: localOnly<number>(),
   },
   needs: ({ topics }) => topics.map(({ name }) => ({ operation: 'ALTER', resourceType: 'TOPIC', resourceName: name })),
   changes: ({ topics }) => ({ event: 'partitions-created', items: topics }),
@@ -136,7 +119,7 @@ export const listTopics = question('ListTopics', {
   request: { consistency: [2, consistency] },
   reply: {
     /** In ascending order of name. */
-    topics: [1, listOf({ name: [1, text], topicId: [2, uuid], partitions: [3, int32] })],
+    topics: [1, repeatedMessage({ name: [1, string], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
   },
   needs: () => [onTopic('DESCRIBE', null)],
@@ -146,32 +129,32 @@ export type ListTopicsReply = ReplyOf<typeof listTopics>;
 
 /** Whether the leader is still recovering from an unclean election. */
 export const recovery = mapped<boolean, LeaderRecoveryState>(
-  flag,
+  bool,
   (recovering) => (recovering ? 'RECOVERING' : 'RECOVERED'),
   (state) => state === 'RECOVERING',
 );
 
 const partitionDescription = message({
   partition: [1, int32],
-  leader: [2, leftOut(-1, int32)],
+  leader: [2, absentAs(-1, int32)],
   leaderEpoch: [3, int32],
   partitionEpoch: [4, int32],
   leaderRecoveryState: [5, recovery],
-  replicas: [6, list(int32)],
-  isr: [7, list(int32)],
-  directories: [8, list(uuid)],
-  addingReplicas: [9, list(int32)],
-  removingReplicas: [10, list(int32)],
-  elr: [11, list(int32)],
-  lastKnownElr: [12, list(int32)],
+  replicas: [6, repeated(int32)],
+  isr: [7, repeated(int32)],
+  directories: [8, repeated(uuid)],
+  addingReplicas: [9, repeated(int32)],
+  removingReplicas: [10, repeated(int32)],
+  elr: [11, repeated(int32)],
+  lastKnownElr: [12, repeated(int32)],
 });
 export interface PartitionDescription extends ValueOf<typeof partitionDescription> {}
 
 const topicDescription = message({
-  name: [1, text],
+  name: [1, string],
   topicId: [2, uuid],
-  partitions: [3, list(partitionDescription)],
-  configs: [4, listOf({ name: [1, text], value: [2, text] })],
+  partitions: [3, repeated(partitionDescription)],
+  configs: [4, repeatedMessage({ name: [1, string], value: [2, string] })],
 });
 export interface TopicDescription extends ValueOf<typeof topicDescription> {}
 
@@ -179,12 +162,12 @@ export const describeTopics = question('DescribeTopics', {
   field: 8,
   request: {
     /** null: all topics. */
-    topics: [1, optionalList(topicSelector)],
+    topics: [1, optional(wrappedList(topicSelector))],
     consistency: [2, consistency],
   },
   reply: {
     /** In the order of the request; if all were requested, in ascending order of name. */
-    topics: [1, list(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
+    topics: [1, repeated(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
     readFrom: [2, readFrom],
   },
   needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),

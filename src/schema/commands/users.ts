@@ -4,28 +4,16 @@ import {
   type ScramCredential,
   type ScramMechanism,
 } from '../../metadata/security/security-records.ts';
-import {
-  bytes,
-  failed,
-  int32,
-  list,
-  listOf,
-  oneOf,
-  optional,
-  optionalList,
-  outcomeWithin,
-  text,
-  uint32,
-} from '../fields.ts';
+import { bytes, failed, int32, repeated, repeatedMessage, enumOf, optional, wrappedList, inlineOutcome, string, uint32 } from '../fields.ts';
 import { message } from '../message.ts';
 import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, readFrom } from './question.ts';
 
-const mechanism = oneOf<ScramMechanism>(SCRAM_MECHANISMS);
+const mechanism = enumOf<ScramMechanism>(SCRAM_MECHANISMS);
 
 const credential = message<ScramCredential>({
-  name: [1, text],
+  name: [1, string],
   mechanism: [2, mechanism],
   salt: [3, bytes],
   storedKey: [4, bytes],
@@ -37,12 +25,12 @@ const credential = message<ScramCredential>({
 export const alterUserScramCredentials = change('AlterUserScramCredentials', {
   field: 25,
   request: {
-    deletions: [1, listOf({ name: [1, text], mechanism: [2, mechanism] })],
-    upsertions: [2, list(credential)],
+    deletions: [1, repeatedMessage({ name: [1, string], mechanism: [2, mechanism] })],
+    upsertions: [2, repeated(credential)],
   },
   reply: {
     /** Each user once; null: done. An invalid credential refuses all changes of its user, but no other. */
-    results: [1, listOf({ user: [1, text], failure: [2, optional(failed)] })],
+    results: [1, repeatedMessage({ user: [1, string], failure: [2, optional(failed)] })],
   },
   needs: () => [onCluster('ALTER')],
   changes: ({ results }) => ({
@@ -59,14 +47,14 @@ export const describeUserScramCredentials = question('DescribeUserScramCredentia
   field: 26,
   request: {
     /** null: all. */
-    users: [1, optionalList(text)],
+    users: [1, optional(wrappedList(string))],
     consistency: [2, consistency],
   },
   reply: {
     /** In the order of the request; if all were requested, in ascending order of name. */
     users: [
       1,
-      listOf({ user: [1, text], result: outcomeWithin({ credentials: [2, list(credentialWithoutKeys)] }, 3) }),
+      repeatedMessage({ user: [1, string], result: inlineOutcome({ credentials: [2, repeated(credentialWithoutKeys)] }, 3) }),
     ],
     readFrom: [2, readFrom],
   },

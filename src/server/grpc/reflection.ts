@@ -3,7 +3,7 @@ import { type ServerDuplexStream, status as Status } from '@grpc/grpc-js';
 import descriptor, { type IFileDescriptorProto } from 'protobufjs/ext/descriptor.js';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { boxed, int32, kinds, list, optional, text, view } from '../../schema/fields.ts';
+import { wrapped, int32, oneofKind, repeated, optional, string, bytesView } from '../../schema/fields.ts';
 import { message } from '../../schema/message.ts';
 import { failureOf } from '../../schema/refuse.ts';
 
@@ -18,12 +18,12 @@ interface Request {
 }
 
 const request = message<Request>({
-  host: [1, text],
-  fileByFilename: [3, optional(text)],
-  fileContainingSymbol: [4, optional(text)],
-  fileContainingExtension: [5, optional(view)],
-  extensionNumbersOfType: [6, optional(text)],
-  listServices: [7, optional(text)],
+  host: [1, string],
+  fileByFilename: [3, optional(string)],
+  fileContainingSymbol: [4, optional(string)],
+  fileContainingExtension: [5, optional(bytesView)],
+  extensionNumbersOfType: [6, optional(string)],
+  listServices: [7, optional(string)],
 });
 
 type Answer =
@@ -39,12 +39,12 @@ interface Response {
 }
 
 const response = message<Response>({
-  validHost: [1, text],
-  originalRequest: [2, view],
-  answer: kinds<Answer>({
-    files: [4, message<{ readonly descriptors: readonly Uint8Array[] }>({ descriptors: [1, list(view)] })],
-    services: [6, message<{ readonly names: readonly string[] }>({ names: [1, list(boxed(text))] })],
-    error: [7, message<{ readonly code: number; readonly message: string }>({ code: [1, int32], message: [2, text] })],
+  validHost: [1, string],
+  originalRequest: [2, bytesView],
+  answer: oneofKind<Answer>({
+    files: [4, message<{ readonly descriptors: readonly Uint8Array[] }>({ descriptors: [1, repeated(bytesView)] })],
+    services: [6, message<{ readonly names: readonly string[] }>({ names: [1, repeated(wrapped(string))] })],
+    error: [7, message<{ readonly code: number; readonly message: string }>({ code: [1, int32], message: [2, string] })],
   }),
 });
 
@@ -98,7 +98,7 @@ function notFound(message: string): Answer {
 }
 
 /** The descriptors of all files in a FileDescriptorSet. */
-const fileSet = message<{ readonly files: readonly Uint8Array[] }>({ files: [1, list(view)] });
+const fileSet = message<{ readonly files: readonly Uint8Array[] }>({ files: [1, repeated(bytesView)] });
 
 function describedFile(bytes: Uint8Array): DescribedFile {
   const file = descriptor.FileDescriptorProto.decode(bytes) as IFileDescriptorProto;
