@@ -10,7 +10,7 @@ import { COMMANDS, type Command, declarationOf, type Reply } from './commands/co
 import type { Declaration } from './commands/declared.ts';
 import type { CommandResult } from './descriptions.ts';
 import { toFailure, toWireError } from './fields.ts';
-import { type ValueCodec, LENGTH, type Reader, skip, VARINT } from './message.ts';
+import { LENGTH, type Reader, skip, VARINT, type ValueCodec } from './message.ts';
 import { failureOf, readAnswer, readBytes, refuse } from './refuse.ts';
 import { errorWithLeader } from './shared.ts';
 

@@ -4,7 +4,23 @@ import type { Failure } from '../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { RoleName } from '../raft/events.ts';
 import type { Command, Replies } from './commands/commands.ts';
-import { double, epoch, bool, int32, repeated, repeatedMessage, absentAs, onlyTrue, nodeId, offset, optional, uint64, string, uuid, stringEnum } from './fields.ts';
+import {
+  absentAs,
+  bool,
+  double,
+  epoch,
+  int32,
+  nodeId,
+  offset,
+  onlyTrue,
+  optional,
+  repeated,
+  repeatedMessage,
+  string,
+  stringEnum,
+  uint64,
+  uuid,
+} from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints, leaderAddress } from './shared.ts';
@@ -61,7 +77,10 @@ export const controllerDescription = message({
   stableOffset: [10, offset],
   appliedOffset: [11, offset],
   /** All its limits; empty: its release does not report them. */
-  bounds: [12, repeated(message<BoundUse>({ name: [1, string], inUse: [2, uint64], limit: [3, uint64], refused: [4, uint64] }))],
+  bounds: [
+    12,
+    repeated(message<BoundUse>({ name: [1, string], inUse: [2, uint64], limit: [3, uint64], refused: [4, uint64] })),
+  ],
   /** 99th percentile of the duration of the last flushes of the log, milliseconds; null: not reported. */
   flushP99Ms: [13, optional(double)],
   /** It can neither write nor vote until there is free space. */
@@ -116,7 +135,10 @@ export interface ReplicaDescription extends ValueOf<typeof replica> {}
 export const stateAlarm = message({
   offset: [1, offset],
   /** One group for each different state, the one with most voters first. */
-  groups: [2, repeatedMessage({ hash: [1, string], members: [2, repeatedMessage({ id: [1, nodeId], directoryId: [2, uuid] })] })],
+  groups: [
+    2,
+    repeatedMessage({ hash: [1, string], members: [2, repeatedMessage({ id: [1, nodeId], directoryId: [2, uuid] })] }),
+  ],
   /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
   hasMajority: [3, bool],
   /** Controllers with another state than the majority; without a majority, all that were compared. */

@@ -6,23 +6,23 @@ import { type Uuid, uuidFromBytes, writeUuid } from '../base/uuid.ts';
 import { MAX_ITEMS } from './bounded-reader.ts';
 import {
   creatorOf,
+  type FieldCodec,
   type Fields,
-  type ValueCodec,
-  inWords,
-  valueCodec,
-  joined,
   type FieldType,
+  inWords,
+  joined,
   LENGTH,
   message,
-  type FieldCodec,
   Properties,
   type Reader,
   skip,
   VARINT,
+  type ValueCodec,
+  valueCodec,
   type Writer,
 } from './message.ts';
 import { refuse } from './refuse.ts';
-import type { AnyFields, Shape, LocalOnly } from './shape.ts';
+import type { AnyFields, LocalOnly, Shape } from './shape.ts';
 
 // --- values --------------------------------------------------------------------------------------------------------
 
@@ -185,7 +185,8 @@ export function mapped<A, B>(
         fields: [field],
         sample,
         write: (writer, value, label) => codec.write(writer, write(value, label), label),
-        read: (reader, tag, found, label) => ((tag & 7) === wireType ? readValue(reader, label) : skip(reader, tag, found)),
+        read: (reader, tag, found, label) =>
+          (tag & 7) === wireType ? readValue(reader, label) : skip(reader, tag, found),
         finish: (found, label) => (found as B | undefined) ?? read(codec.finish(undefined, label), label),
       };
     },
@@ -371,7 +372,10 @@ type AnyCase<T> = readonly [field: number, type: ValueCodec<T>];
  * A oneof for a union whose members differ in `kind`. A kind with the field number 0 is not encoded. `none` is the value if
  * the field is absent, or belongs to a later release.
  */
-export function oneofKind<T extends { readonly kind: string }>(choices: Cases<T>, none: T | null = null): FieldCodec<T> {
+export function oneofKind<T extends { readonly kind: string }>(
+  choices: Cases<T>,
+  none: T | null = null,
+): FieldCodec<T> {
   const byKind = choices as Readonly<Record<string, AnyCase<object>>>;
   const encoded = Object.entries(byKind).filter(([, [field]]) => field > 0);
   const byField = new Map(encoded.map(([kind, [field, inner]]) => [field, { kind, codec: inner.at(field) }]));
@@ -379,14 +383,16 @@ export function oneofKind<T extends { readonly kind: string }>(choices: Cases<T>
     fields: [...byField.keys()],
     write: (writer, value, label) => {
       const choice = byKind[value.kind];
-      if (choice !== undefined && choice[0] > 0) choice[1].writeValue(writer.uint32((choice[0] << 3) | LENGTH), value, label);
+      if (choice !== undefined && choice[0] > 0)
+        choice[1].writeValue(writer.uint32((choice[0] << 3) | LENGTH), value, label);
     },
     read: (reader, tag, found, label) => {
       const choice = byField.get(tag >>> 3);
       const value = choice?.codec.read(reader, tag, undefined, label);
       return value === undefined ? found : { kind: choice?.kind, ...(value as object) };
     },
-    finish: (found, label) => (found as T | undefined) ?? none ?? refuse(`${label} is missing, or unknown to this release`),
+    finish: (found, label) =>
+      (found as T | undefined) ?? none ?? refuse(`${label} is missing, or unknown to this release`),
     sample: (random) => {
       const [kind, [, inner]] = pick(encoded, random);
       return { kind, ...inner.sample(random) } as T;
@@ -455,8 +461,11 @@ export function toWireError({ code, message: text }: Failure): WireError {
 
 const CODES = Object.keys(ERROR_NUMBERS) as ErrorCode[];
 
-export const failed: ValueCodec<Failure> = mapped<WireError, Failure>(message(WIRE_ERROR), toFailure, toWireError, (random) =>
-  failureOf(pick(CODES, random), string.sample(random)),
+export const failed: ValueCodec<Failure> = mapped<WireError, Failure>(
+  message(WIRE_ERROR),
+  toFailure,
+  toWireError,
+  (random) => failureOf(pick(CODES, random), string.sample(random)),
 );
 
 export function isFailure(value: unknown): boolean {

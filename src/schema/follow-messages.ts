@@ -10,8 +10,8 @@ import { decodeRecord, encodeRecord } from './bytes/records.ts';
 import type { SnapshotPart } from './bytes/snapshot.ts';
 import { unfoldBatch, unfoldRecord } from './bytes/unfold.ts';
 import type { FollowRequest, LeaderAddress } from './descriptions.ts';
-import { epoch, bool, oneofKind, repeated, mapped, offset, optional, uint64, string, bytesView } from './fields.ts';
-import { type Fields, type ValueCodec, joined, type Message, message } from './message.ts';
+import { bool, bytesView, epoch, mapped, offset, oneofKind, optional, repeated, string, uint64 } from './fields.ts';
+import { type Fields, joined, type Message, message, type ValueCodec } from './message.ts';
 import { readAnswer } from './refuse.ts';
 import { leaderAddress, position } from './shared.ts';
 
@@ -74,7 +74,10 @@ const followEvent = joined<FollowEvent, object>(
     records: [
       FOLLOW_RECORDS,
       message<Content<'records'>>({
-        records: [1, repeated(message<RecordAtOffset>({ offset: [1, offset], epoch: [2, epoch], record: [3, record] }))],
+        records: [
+          1,
+          repeated(message<RecordAtOffset>({ offset: [1, offset], epoch: [2, epoch], record: [3, record] })),
+        ],
         ...PROGRESS,
       }),
     ],

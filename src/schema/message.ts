@@ -72,7 +72,9 @@ export type FieldDeclaration<T> = readonly [field: number, type: FieldType<T>] |
 
 /** The field of each property. An optional property that is never encoded has null. */
 export type Fields<T> = {
-  readonly [K in keyof T]-?: Record<never, never> extends Pick<T, K> ? FieldDeclaration<T[K] | undefined> | null : FieldDeclaration<T[K]>;
+  readonly [K in keyof T]-?: Record<never, never> extends Pick<T, K>
+    ? FieldDeclaration<T[K] | undefined> | null
+    : FieldDeclaration<T[K]>;
 };
 
 /** `zero` is the value of an absent field. Without it, the field is required. */
@@ -103,9 +105,18 @@ export function message<T extends object>(fields: Fields<T>): Message<T> {
 }
 
 /** A message with the properties of `fields` and those of the object in `inner`. */
-export function joined<S extends object, F extends AnyFields>(inner: FieldDeclaration<S>, fields: F): Message<S & Shape<F>>;
-export function joined<S extends object, R extends object>(inner: FieldDeclaration<S>, fields: Fields<R>): Message<S & R>;
-export function joined<S extends object, R extends object>(inner: FieldDeclaration<S>, fields: Fields<R>): Message<S & R> {
+export function joined<S extends object, F extends AnyFields>(
+  inner: FieldDeclaration<S>,
+  fields: F,
+): Message<S & Shape<F>>;
+export function joined<S extends object, R extends object>(
+  inner: FieldDeclaration<S>,
+  fields: Fields<R>,
+): Message<S & R>;
+export function joined<S extends object, R extends object>(
+  inner: FieldDeclaration<S>,
+  fields: Fields<R>,
+): Message<S & R> {
   return messageCodec(new Properties<S & R>(fields, codecOf(inner) as FieldCodec<unknown>));
 }
 
@@ -175,13 +186,11 @@ export class Properties<T extends object> {
     const declarations = Object.entries(fields as Readonly<Record<string, FieldDeclaration<unknown> | null>>);
     const all: Property[] = [];
     for (const [name, declaration] of declarations) {
-      if (declaration !== null) all.push({ index: all.length, name, label: inWords(name), codec: codecOf(declaration) });
+      if (declaration !== null)
+        all.push({ index: all.length, name, label: inWords(name), codec: codecOf(declaration) });
     }
     this.#all = all;
-    this.#inner =
-      inner === null
-        ? null
-        : { index: all.length, name: '', label: 'result', codec: inner };
+    this.#inner = inner === null ? null : { index: all.length, name: '', label: 'result', codec: inner };
     this.#create = creatorOf(all.map(({ name }) => name));
     const properties = this.#inner === null ? all : [...all, this.#inner];
     this.#inOrder = properties.toSorted((a, b) => (a.codec.fields[0] ?? 0) - (b.codec.fields[0] ?? 0));

@@ -3,7 +3,7 @@ import type { Uuid } from '../base/uuid.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { Voter } from '../raft/membership/voters.ts';
 import { consistency, type Question } from './commands/question.ts';
-import { bool, int32, oneofKind, nodeId, optional, uuid, inline } from './fields.ts';
+import { bool, inline, int32, nodeId, oneofKind, optional, uuid } from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints } from './shared.ts';

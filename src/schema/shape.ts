@@ -1,5 +1,5 @@
 /** The types that follow from declared fields (`message.ts` explains the notation). */
-import type { FieldType, FieldCodec } from './message.ts';
+import type { FieldCodec, FieldType } from './message.ts';
 
 /** Carries the type of a property that has no field. */
 export interface LocalOnly<T> {

@@ -3,7 +3,18 @@ import type { Failure } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import type { LeaderAddress } from './descriptions.ts';
-import { epoch, repeated, nodeId, offset, optional, port, limitedString, toFailure, toWireError, WIRE_ERROR } from './fields.ts';
+import {
+  epoch,
+  limitedString,
+  nodeId,
+  offset,
+  optional,
+  port,
+  repeated,
+  toFailure,
+  toWireError,
+  WIRE_ERROR,
+} from './fields.ts';
 import { message } from './message.ts';
 
 /** A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the leader. */

@@ -1,34 +1,54 @@
-/** Finds the function that applies a record by its name: `applyTopic` applies a Topic. */
-import { must } from '../../base/assert.ts';
+/** Passes each record to the function that applies its kind. */
 import type { MetadataRecord } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
-import * as brokers from './apply-broker.ts';
-import * as cluster from './apply-cluster.ts';
-import * as partitions from './apply-partition.ts';
-import * as partitionChanges from './apply-partition-changes.ts';
-import * as manyPartitions from './apply-partitions.ts';
-import * as security from './apply-security.ts';
-import * as topics from './apply-topic.ts';
-import * as transactions from './apply-transaction.ts';
+import { applyBrokerRegistrationChange, applyRegisterBroker, applyUnregisterBroker } from './apply-broker.ts';
+import { applyConfig, applyFeatureLevel, applyNoOp, applyProducerIds } from './apply-cluster.ts';
+import { applyClearElr, applyPartition, applyPartitionChange } from './apply-partition.ts';
+import { applyPartitionChanges } from './apply-partition-changes.ts';
+import { applyPartitions } from './apply-partitions.ts';
+import {
+  applyAccessControlEntry,
+  applyClientQuota,
+  applyDelegationToken,
+  applyRemoveAccessControlEntry,
+  applyRemoveDelegationToken,
+  applyRemoveUserScramCredential,
+  applyUserScramCredential,
+} from './apply-security.ts';
+import { applyRemoveTopic, applyTopic } from './apply-topic.ts';
+import { applyAbortTransaction, applyBeginTransaction, applyEndTransaction } from './apply-transaction.ts';
 
 type Apply<R> = (state: StateParts, record: R, offset: number) => void;
-type Functions = { readonly [R in MetadataRecord as `apply${R['kind']}`]: Apply<R> };
 
-const FUNCTIONS: Functions = {
-  ...brokers,
-  ...cluster,
-  ...partitions,
-  ...partitionChanges,
-  ...manyPartitions,
-  ...topics,
-  ...transactions,
-  ...security,
+const APPLIERS: { readonly [R in MetadataRecord as R['kind']]: Apply<R> } = {
+  RegisterBroker: applyRegisterBroker,
+  UnregisterBroker: applyUnregisterBroker,
+  BrokerRegistrationChange: applyBrokerRegistrationChange,
+  Config: applyConfig,
+  FeatureLevel: applyFeatureLevel,
+  ProducerIds: applyProducerIds,
+  NoOp: applyNoOp,
+  Partition: applyPartition,
+  PartitionChange: applyPartitionChange,
+  ClearElr: applyClearElr,
+  PartitionChanges: applyPartitionChanges,
+  Partitions: applyPartitions,
+  ClientQuota: applyClientQuota,
+  UserScramCredential: applyUserScramCredential,
+  RemoveUserScramCredential: applyRemoveUserScramCredential,
+  DelegationToken: applyDelegationToken,
+  RemoveDelegationToken: applyRemoveDelegationToken,
+  AccessControlEntry: applyAccessControlEntry,
+  RemoveAccessControlEntry: applyRemoveAccessControlEntry,
+  Topic: applyTopic,
+  RemoveTopic: applyRemoveTopic,
+  BeginTransaction: applyBeginTransaction,
+  EndTransaction: applyEndTransaction,
+  AbortTransaction: applyAbortTransaction,
 };
-const BY_KIND: ReadonlyMap<string, Apply<MetadataRecord>> = new Map(
-  Object.entries(FUNCTIONS).map(([name, apply]) => [name.slice('apply'.length), apply as Apply<MetadataRecord>]),
-);
 
 /** Applies one record whose (first) offset is `offset`. A rejected record has changed nothing. */
 export function applyRecord(state: StateParts, record: MetadataRecord, offset: number): void {
-  must(BY_KIND.get(record.kind), 'each kind of record has its function')(state, record, offset);
+  const apply = APPLIERS[record.kind] as Apply<MetadataRecord>;
+  apply(state, record, offset);
 }

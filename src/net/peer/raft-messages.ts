@@ -27,8 +27,25 @@ import type {
   VoteResponse,
 } from '../../raft/messages.ts';
 import { splitBatches } from '../../schema/bytes/batch.ts';
-import { wrapped, epoch, bool, int32, oneofKind, repeated, mapped, nodeId, offset, optional, uint64, limitedString, uint32, uuid, bytesView, inline } from '../../schema/fields.ts';
-import { type ValueCodec, joined, type Message, message, type FieldCodec } from '../../schema/message.ts';
+import {
+  bool,
+  bytesView,
+  epoch,
+  inline,
+  int32,
+  limitedString,
+  mapped,
+  nodeId,
+  offset,
+  oneofKind,
+  optional,
+  repeated,
+  uint32,
+  uint64,
+  uuid,
+  wrapped,
+} from '../../schema/fields.ts';
+import { type FieldCodec, joined, type Message, message, type ValueCodec } from '../../schema/message.ts';
 import { readAnswer, refuse } from '../../schema/refuse.ts';
 import { endpoints, position } from '../../schema/shared.ts';
 
@@ -184,7 +201,10 @@ type Piece = Omit<Extract<FetchSnapshotResponse['content'], { readonly kind: 'by
 /** The fields of a piece; `snapshotId` is null if there is no snapshot. */
 type Slots = { readonly [K in keyof Piece]: K extends 'snapshotId' ? Piece[K] | null : Piece[K] };
 
-const piece: ValueCodec<Body<FetchSnapshotResponse, ResponseHead>> = mapped<Slots, Body<FetchSnapshotResponse, ResponseHead>>(
+const piece: ValueCodec<Body<FetchSnapshotResponse, ResponseHead>> = mapped<
+  Slots,
+  Body<FetchSnapshotResponse, ResponseHead>
+>(
   message<Slots>({
     snapshotId: [1, optional(position)],
     position: [2, uint64],

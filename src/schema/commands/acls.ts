@@ -6,7 +6,7 @@ import {
   ACL_RESOURCE_TYPES,
   type Acl,
 } from '../../metadata/security/security-records.ts';
-import { failed, bool, absentAs, repeated, repeatedMessage, enumOf, enumOrAny, optional, string } from '../fields.ts';
+import { absentAs, bool, enumOf, enumOrAny, failed, optional, repeated, repeatedMessage, string } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';

@@ -1,7 +1,22 @@
 /** Commands from and about brokers, with Kafka's names and semantics. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
-import { describedOrFailed, bool, int32, repeated, nodeId, enumOf, optional, wrappedList, port, uint64, string, uint32, localOnly, uuid } from '../fields.ts';
+import {
+  bool,
+  describedOrFailed,
+  enumOf,
+  int32,
+  localOnly,
+  nodeId,
+  optional,
+  port,
+  repeated,
+  string,
+  uint32,
+  uint64,
+  uuid,
+  wrappedList,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, ofBroker, question, type ReplyOf } from './declared.ts';

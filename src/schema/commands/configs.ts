@@ -2,7 +2,19 @@
 import { assertNever } from '../../base/assert.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import type { AclOperation } from '../../metadata/security/security-records.ts';
-import { failed, bool, repeated, mapped, absentAs, onlyTrue, enumOf, optional, wrappedList, inlineOutcome, string } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  failed,
+  inlineOutcome,
+  mapped,
+  onlyTrue,
+  optional,
+  repeated,
+  string,
+  wrappedList,
+} from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
 import type { AnyFields, Shape, ValueOf } from '../shape.ts';
 import { type Changes, type CommandOf, change, question, type ReplyOf } from './declared.ts';

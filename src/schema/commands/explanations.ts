@@ -1,6 +1,17 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
-import { bool, int32, repeated, repeatedMessage, absentAs, optional, outcome, uint64, string, stringEnum } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  int32,
+  optional,
+  outcome,
+  repeated,
+  repeatedMessage,
+  string,
+  stringEnum,
+  uint64,
+} from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
@@ -18,7 +29,12 @@ export interface Explanation<State extends string> {
 }
 
 function explained<State extends string>(states: readonly State[]): Fields<Explanation<State>> {
-  return { state: [1, stringEnum(states)], summary: [2, string], reason: [3, optional(string)], remedy: [4, optional(string)] };
+  return {
+    state: [1, stringEnum(states)],
+    summary: [2, string],
+    reason: [3, optional(string)],
+    remedy: [4, optional(string)],
+  };
 }
 
 const BROKER_STATES = ['unfenced', 'fenced', 'stopping'] as const;

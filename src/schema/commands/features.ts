@@ -1,5 +1,5 @@
 /** Commands for feature levels. */
-import { bool, int32, repeated, enumOf, uint64, string, uint32 } from '../fields.ts';
+import { bool, enumOf, int32, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';

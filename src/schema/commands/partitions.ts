@@ -1,4 +1,19 @@
-import { failed, bool, int32, absentAs, repeated, repeatedMessage, nodeId, enumOf, optional, wrappedList, outcome, uint64, string, uuid } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  failed,
+  int32,
+  nodeId,
+  optional,
+  outcome,
+  repeated,
+  repeatedMessage,
+  string,
+  uint64,
+  uuid,
+  wrappedList,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type Change, type CommandOf, change, ofBroker, question, type ReplyOf } from './declared.ts';

@@ -1,5 +1,5 @@
 /** The common fields of all questions and their answers. */
-import { absentAs, nodeId, enumOf, optional, uint64 } from '../fields.ts';
+import { absentAs, enumOf, nodeId, optional, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 
@@ -33,6 +33,9 @@ export interface QuestionReply {
 }
 
 /** Left out in linearizable questions. */
-export const consistency = absentAs(undefined, enumOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }));
+export const consistency = absentAs(
+  undefined,
+  enumOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }),
+);
 
 export const readFrom = absentAs<ReadFrom, undefined>(undefined, answeringState);

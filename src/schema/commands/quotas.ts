@@ -1,6 +1,18 @@
 /** Commands for client quotas, with Kafka's names and semantics. */
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
-import { double, failed, bool, repeated, repeatedMessage, mapped, enumOf, optional, string, localOnly, inline } from '../fields.ts';
+import {
+  bool,
+  double,
+  enumOf,
+  failed,
+  inline,
+  localOnly,
+  mapped,
+  optional,
+  repeated,
+  repeatedMessage,
+  string,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
@@ -16,7 +28,10 @@ export const alterClientQuotas = change('AlterClientQuotas', {
     /** A value of null removes the quota. */
     entries: [
       1,
-      repeatedMessage({ entity: [1, entity], changes: [2, repeatedMessage({ key: [1, string], value: [2, optional(double)] })] }),
+      repeatedMessage({
+        entity: [1, entity],
+        changes: [2, repeatedMessage({ key: [1, string], value: [2, optional(double)] })],
+      }),
     ],
     /** Checks everything, writes nothing. */
     validateOnly: [2, bool],

@@ -1,7 +1,18 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
 import { type Failure, failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
-import { bytes, bool, repeated, optional, wrappedList, inlineOutcome, uint64, oneofProperty, string, localOnly } from '../fields.ts';
+import {
+  bool,
+  bytes,
+  inlineOutcome,
+  localOnly,
+  oneofProperty,
+  optional,
+  repeated,
+  string,
+  uint64,
+  wrappedList,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import type { Shape } from '../shape.ts';
 import { type Changes, type CommandOf, change, done, question, type ReplyOf } from './declared.ts';

@@ -1,7 +1,24 @@
 /** Commands for topics, with Kafka's names and semantics. */
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState } from '../../metadata/records.ts';
-import { wrapped, describedOrFailed, failed, bool, int32, absentAs, repeated, repeatedMessage, mapped, optional, wrappedList, outcome, oneofProperty, string, localOnly, uuid } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  describedOrFailed,
+  failed,
+  int32,
+  localOnly,
+  mapped,
+  oneofProperty,
+  optional,
+  outcome,
+  repeated,
+  repeatedMessage,
+  string,
+  uuid,
+  wrapped,
+  wrappedList,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type ConfigDescription, sentConfig } from './configs.ts';
@@ -74,7 +91,10 @@ export const deleteTopics = change('DeleteTopics', {
   request: { topics: [1, repeated(topicSelector)], client: localOnly<MutationClient>() },
   reply: {
     /** In the order of the request; null: deleted. */
-    topics: [1, repeatedMessage({ name: [1, optional(string)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] })],
+    topics: [
+      1,
+      repeatedMessage({ name: [1, optional(string)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] }),
+    ],
     /** How long the client must wait before its next request. Left out: not at all. */
     throttleMs: localOnly<number>(),
   },

@@ -4,7 +4,19 @@ import {
   type ScramCredential,
   type ScramMechanism,
 } from '../../metadata/security/security-records.ts';
-import { bytes, failed, int32, repeated, repeatedMessage, enumOf, optional, wrappedList, inlineOutcome, string, uint32 } from '../fields.ts';
+import {
+  bytes,
+  enumOf,
+  failed,
+  inlineOutcome,
+  int32,
+  optional,
+  repeated,
+  repeatedMessage,
+  string,
+  uint32,
+  wrappedList,
+} from '../fields.ts';
 import { message } from '../message.ts';
 import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
@@ -54,7 +66,10 @@ export const describeUserScramCredentials = question('DescribeUserScramCredentia
     /** In the order of the request; if all were requested, in ascending order of name. */
     users: [
       1,
-      repeatedMessage({ user: [1, string], result: inlineOutcome({ credentials: [2, repeated(credentialWithoutKeys)] }, 3) }),
+      repeatedMessage({
+        user: [1, string],
+        result: inlineOutcome({ credentials: [2, repeated(credentialWithoutKeys)] }, 3),
+      }),
     ],
     readFrom: [2, readFrom],
   },

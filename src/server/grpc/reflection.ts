@@ -3,7 +3,7 @@ import { type ServerDuplexStream, status as Status } from '@grpc/grpc-js';
 import descriptor, { type IFileDescriptorProto } from 'protobufjs/ext/descriptor.js';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { wrapped, int32, oneofKind, repeated, optional, string, bytesView } from '../../schema/fields.ts';
+import { bytesView, int32, oneofKind, optional, repeated, string, wrapped } from '../../schema/fields.ts';
 import { message } from '../../schema/message.ts';
 import { failureOf } from '../../schema/refuse.ts';
 
@@ -44,7 +44,10 @@ const response = message<Response>({
   answer: oneofKind<Answer>({
     files: [4, message<{ readonly descriptors: readonly Uint8Array[] }>({ descriptors: [1, repeated(bytesView)] })],
     services: [6, message<{ readonly names: readonly string[] }>({ names: [1, repeated(wrapped(string))] })],
-    error: [7, message<{ readonly code: number; readonly message: string }>({ code: [1, int32], message: [2, string] })],
+    error: [
+      7,
+      message<{ readonly code: number; readonly message: string }>({ code: [1, int32], message: [2, string] }),
+    ],
   }),
 });
 
