@@ -30,17 +30,17 @@ function bytesOf(reply: unknown): number {
   return frame.length;
 }
 
-test.each(QUESTIONS)('$kind: given as long as it can be sent', (question) => {
+test.each(QUESTIONS)('answers $kind if the response fits the size limit', (question) => {
   const reply = cluster().run(question).reply;
   expect(cluster(bytesOf(reply)).run(question).reply).toEqual(reply);
 });
 
-test.each(QUESTIONS)('$kind: refused where it could not be sent', (question) => {
+test.each(QUESTIONS)('rejects $kind if the response would exceed the size limit', (question) => {
   const room = Math.ceil(bytesOf(cluster().run(question).reply) / 10);
   expect(cluster(room).run(question).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });
 
-test('a topic named again and again: refused', () => {
+test('rejects a request that repeats a topic until the response is too large', () => {
   const world = worldOf('native', { maxAnswerBytes: 100_000 });
   createTopics(world, [topic('a', { partitions: 1000 })]);
   const again = (times: number) =>
@@ -49,7 +49,7 @@ test('a topic named again and again: refused', () => {
   expect(again(5)).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });
 
-test('one large setting, asked for again and again: refused', () => {
+test('rejects a request that repeats a large config until the response is too large', () => {
   const world = worldOf('native');
   const configs = [{ name: 'follower.replication.throttled.replicas', value: `0:${'1'.repeat(1_000_000)}` }];
   createTopics(world, [topic('a', { partitions: 1, configs })]);

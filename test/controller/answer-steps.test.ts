@@ -82,7 +82,7 @@ function cluster(): World {
   return world;
 }
 
-test('answers in steps: while the state changes: the same as in one piece before', () => {
+test('a response built in steps shows the state at its start, even if the state changes meanwhile', () => {
   fc.assert(
     fc.property(question, fc.integer({ min: 1, max: 5_000 }), (command, maxScanRowsPerStep) => {
       const world = cluster();
@@ -104,7 +104,7 @@ test('answers in steps: while the state changes: the same as in one piece before
   );
 });
 
-test('questions about many things: no step is long', () => {
+test('splits a large read into short steps', () => {
   const world = worldOf('native', { maxScanRowsPerStep: 250_000, maxAnswerBytes: 2 ** 30 });
   const names = Array.from({ length: 3_000 }, (_, n) => `topic-${n}`);
   createTopics(
@@ -118,7 +118,7 @@ test('questions about many things: no step is long', () => {
   expect(Math.max(...parts)).toBeLessThan(100);
 });
 
-test('an answer that could not be sent: refused before any of it is made', () => {
+test('rejects an oversized response before building any of it', () => {
   const world = worldOf('native', { maxAnswerBytes: 10_000 });
   createTopics(world, [topic('a', { partitions: 1_000 })]);
   for (const topics of [null, [{ name: 'a' }]]) {

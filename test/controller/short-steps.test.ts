@@ -13,10 +13,10 @@ const CREATION = NAMES.map((name) => topic(name, { partitions: 1, replicationFac
 const GROWTH = NAMES.map((name) => ({ name, count: 3, assignments: null }));
 
 test.each<[string, Command]>([
-  ['creation of topics that is only tried', { kind: 'CreateTopics', topics: CREATION, validateOnly: true }],
-  ['growth of topics that are not there', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: false }],
-  ['growth of topics that is only tried', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: true }],
-])('%s: 20,000: answered for each, in steps, without a record', (_, command) => {
+  ['a dry run of CreateTopics', { kind: 'CreateTopics', topics: CREATION, validateOnly: true }],
+  ['CreatePartitions of unknown topics', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: false }],
+  ['a dry run of CreatePartitions', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: true }],
+])('answers %s for 20,000 topics in steps and writes no record', (_, command) => {
   const world = worldOf('native');
   const outcome = world.controller.execute(command, world.now, world.endOffset);
   if (outcome.kind !== 'transaction') throw new Error(`a ${outcome.kind} in one step`);
@@ -26,7 +26,7 @@ test.each<[string, Command]>([
   expect(outcome.reply()).toMatchObject({ topics: { length: 20_000 } });
 });
 
-test('broker heartbeat: thousands of directories registered, thousands offline: decided in a step', () => {
+test('handles a heartbeat with thousands of offline directories in one step', () => {
   const random = new SeededRandom(1);
   const directories = (): Uuid[] => Array.from({ length: 20_000 }, () => randomUuid(random));
   const [logDirs, others] = [directories(), directories()];

@@ -15,14 +15,14 @@ import { named } from './requests.ts';
 
 const calm = { wantFence: false, wantShutDown: false, mayUnfence: false, leadsPartitions: false, othersKnow: false };
 
-test('broker state: fenced: leaves only when caught up, unless it wants to go', () => {
+test('a fenced broker changes state only when it has caught up or wants to shut down', () => {
   expect(nextBrokerState({ ...calm, state: 'FENCED' })).toBe('FENCED');
   expect(nextBrokerState({ ...calm, state: 'FENCED', mayUnfence: true })).toBe('UNFENCED');
   expect(nextBrokerState({ ...calm, state: 'FENCED', mayUnfence: true, wantFence: true })).toBe('FENCED');
   expect(nextBrokerState({ ...calm, state: 'FENCED', wantShutDown: true })).toBe('SHUTDOWN_NOW');
 });
 
-test('broker state: unfenced: a leader shuts down in two steps', () => {
+test('an unfenced broker that leads partitions shuts down in two steps', () => {
   expect(nextBrokerState({ ...calm, state: 'UNFENCED' })).toBe('UNFENCED');
   expect(nextBrokerState({ ...calm, state: 'UNFENCED', wantFence: true })).toBe('FENCED');
   expect(nextBrokerState({ ...calm, state: 'UNFENCED', wantFence: true, wantShutDown: true })).toBe('SHUTDOWN_NOW');
@@ -32,14 +32,14 @@ test('broker state: unfenced: a leader shuts down in two steps', () => {
   );
 });
 
-test('broker state: controlled shutdown: ends when nothing is led and the others know', () => {
+test('a controlled shutdown ends when the broker leads nothing and the other brokers know it', () => {
   const state = 'CONTROLLED_SHUTDOWN' as const;
   expect(nextBrokerState({ ...calm, state })).toBe(state);
   expect(nextBrokerState({ ...calm, state, leadsPartitions: true, othersKnow: true })).toBe(state);
   expect(nextBrokerState({ ...calm, state, othersKnow: true })).toBe('SHUTDOWN_NOW');
 });
 
-test('broker sessions: the longest silence comes first', () => {
+test('orders broker sessions by their last heartbeat, oldest first', () => {
   const sessions = new BrokerSessions(100);
   sessions.restart([1, 2, 3], 0);
   sessions.touch(1, 10);
@@ -54,14 +54,14 @@ const change = (partition: number, topicName: string, fields: Partial<PartitionC
   partitionChange({ topicId: named(topicName), partition, ...fields });
 const limits = { maxBatchOffsets: 10_000, maxBatchBytes: 1_000_000 };
 
-test('batch builder: one change: a plain record', () => {
+test('the batch builder writes a single change as a plain record', () => {
   const builder = new BatchBuilder(limits);
   builder.addChange(change(0, 't', { leader: -1 }));
   expect(builder.take()).toEqual([change(0, 't', { leader: -1 })]);
   expect(builder.isEmpty).toBe(true);
 });
 
-test('batch builder: mixed changes: they come out as they went in, each topic once a record', () => {
+test('the batch builder preserves mixed changes and lists each topic once per record', () => {
   const one = fc.record({
     topicName: fc.constantFrom('a', 'b', 'c'),
     isr: fc.option(fc.subarray([1, 2, 3], { minLength: 1 })),
@@ -90,19 +90,19 @@ test('batch builder: mixed changes: they come out as they went in, each topic on
 });
 
 describe('validation', () => {
-  test('topic name: legal and illegal ones: as Kafka has it', () => {
+  test('accepts and rejects the same topic names as Kafka', () => {
     for (const name of ['a', 'A-z_0.9', 'x'.repeat(249), '...']) expect(topicNameProblem(name)).toBeNull();
     for (const name of ['', '.', '..', 'x'.repeat(250), 'a b', 'ä', 'a/b'])
       expect(topicNameProblem(name)).not.toBeNull();
   });
 
-  test('options: nonsense: refused', () => {
+  test('rejects invalid controller options', () => {
     expect(() => resolveControllerOptions({ clusterId: '' })).toThrow();
     expect(() => resolveControllerOptions({ clusterId: 'c', maxBatchOffsets: 10_001 })).toThrow();
     expect(() => resolveControllerOptions({ clusterId: 'c', brokerSessionTimeoutMs: 0 })).toThrow();
   });
 
-  test('timestamp: moments up to 2100: as the platform prints it', () => {
+  test('formats timestamps up to the year 2100 like Date.toISOString', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
         expect(timeText(ms)).toBe(new Date(ms).toISOString());
@@ -116,7 +116,7 @@ test.each([
   ['kafka', '1048576', undefined],
   ['native', '1000', undefined],
   [null, '1000', undefined],
-] as const)('topic settings: segment.bytes with %s brokers, %s: %s', (kind, value, code) => {
+] as const)('validates segment.bytes by the kind of broker (%s brokers, value %s)', (kind, value, code) => {
   expect(topicConfigProblem('segment.bytes', value)).toBeNull();
   expect(brokersProblem(kind, 'segment.bytes', value)?.code).toBe(code);
 });
@@ -127,7 +127,7 @@ test.each([
   ['native', 2, 1, 2],
   [null, 2, 1, 2],
 ] as const)(
-  '%s brokers, min.insync.replicas %i, %i replicas: %i have to be in sync',
+  'with %s brokers, min.insync.replicas %i and %i replicas, the effective minimum ISR is %i',
   (kind, minIsr, replicas, needed) => {
     expect(neededInSync({ clusterKind: () => kind }, minIsr, replicas)).toBe(needed);
   },

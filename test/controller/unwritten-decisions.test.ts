@@ -17,7 +17,7 @@ function codeOf(outcome: Outcome): string {
   return outcome.kind === 'failed' ? outcome.failure.code : 'decided';
 }
 
-test('a registration: its broker may try again at once, and a second process is refused only once it is written', () => {
+test('a broker may retry a registration at once, and a second process is rejected only once it is written', () => {
   const world = activeWorld({ brokerSessionTimeoutMs: SESSION_MS });
   world.run(register('first life'));
   world.nowMs += SESSION_MS;

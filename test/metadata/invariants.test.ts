@@ -17,7 +17,7 @@ function brokenBy(...features: FeatureRange[]): string[] {
   return violations(state).map((what) => what.slice(0, 3));
 }
 
-test('M19: a level outside a range that a broker names: told; inside, or of what is not metadata: not', () => {
+test('reports a metadata feature level outside the range that a broker supports', () => {
   expect(brokenBy({ name: 'metadata.version', minVersion: 1, maxVersion: 20 })).toEqual(['M19']);
   expect(brokenBy({ name: 'other', minVersion: 1, maxVersion: 2 })).toEqual(['M19']);
   expect(brokenBy({ name: 'metadata.version', minVersion: 1, maxVersion: 25 })).toEqual([]);

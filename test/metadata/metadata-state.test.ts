@@ -75,7 +75,7 @@ function withLargeTopic(partitions: number): MetadataState {
   return state;
 }
 
-test('apply: random records: the same as plain objects say', () => {
+test('applying random records gives the same state as the naive model', () => {
   fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const source = new RecordSource(seed, { transactions: true });
@@ -94,7 +94,7 @@ test('apply: random records: the same as plain objects say', () => {
   );
 });
 
-test('apply: bulk records and their singles: the same state and hash', () => {
+test('bulk records give the same state and hash as their expanded records', () => {
   fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const entries = new RecordSource(seed).take(length);
@@ -108,7 +108,7 @@ test('apply: bulk records and their singles: the same state and hash', () => {
   );
 });
 
-test('roll back: to any record: the same as a fresh replay to there', () => {
+test('rolling back to any record gives the same state as replaying up to it', () => {
   fc.assert(
     fc.property(seeds, lengths, fc.nat(), fc.boolean(), (seed, length, cut, releases) => {
       const entries = new RecordSource(seed).take(length);
@@ -131,7 +131,7 @@ test('roll back: to any record: the same as a fresh replay to there', () => {
   );
 });
 
-test('roll back: then other records: as if the lost ones had never been', () => {
+test('records applied after a rollback see no trace of the undone ones', () => {
   fc.assert(
     fc.property(seeds, lengths, fc.nat(), (seed, length, cut) => {
       const entries = new RecordSource(seed).take(length);
@@ -147,7 +147,7 @@ test('roll back: then other records: as if the lost ones had never been', () => 
   );
 });
 
-test('roll back: below an aborted transaction: the state before its begin', () => {
+test('rolling back past an aborted transaction restores the state before it began', () => {
   const source = new RecordSource(5);
   const before = source.take(30);
   const inside = source.take(30);
@@ -165,7 +165,7 @@ test('roll back: below an aborted transaction: the state before its begin', () =
   expect(describeState(state)).toEqual(dump);
 });
 
-test('freeze: writes go on: the frozen view stays', () => {
+test('a frozen view does not change while writes continue', () => {
   fc.assert(
     fc.property(seeds, lengths, lengths, (seed, before, after) => {
       const source = new RecordSource(seed);
@@ -187,7 +187,7 @@ test('freeze: writes go on: the frozen view stays', () => {
   );
 });
 
-test('snapshot: random state: loading it gives the same state, and writing that the same records', () => {
+test('loading a snapshot of a random state gives the same state and the same snapshot again', () => {
   fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const state = replay(new RecordSource(seed).take(length));
@@ -202,7 +202,7 @@ test('snapshot: random state: loading it gives the same state, and writing that 
   );
 });
 
-test('snapshot: a topic of many slices: each written before the next: loading them gives the same state', () => {
+test('a topic that spans many snapshot slices is restored to the same state', () => {
   const state = withLargeTopic(20_000);
   const slices = encoded(state.freeze());
   expect(slices.length).toBeGreaterThan(3);
@@ -213,7 +213,7 @@ test('snapshot: a topic of many slices: each written before the next: loading th
   expect(imageHash(loaded)).toEqual(imageHash(state));
 });
 
-test('snapshot: large texts: no slice is much larger than others, whatever is large', () => {
+test('keeps snapshot slices similar in size when the state has large strings', () => {
   const state = fresh();
   let at = 0;
   const apply = (record: MetadataRecord): void => state.apply(record, at++);
@@ -238,7 +238,7 @@ test('snapshot: large texts: no slice is much larger than others, whatever is la
   expect(imageHash(reloaded(state))).toEqual(imageHash(state));
 });
 
-test('hash: one field of one partition differs: the hash does', () => {
+test('the hash changes if one field of one partition changes', () => {
   const state = replay(new RecordSource(5).take(60));
   const seen = new Set<string>([JSON.stringify(imageHash(state))]);
   const out = new Int32Array(1);
@@ -264,7 +264,7 @@ test('hash: one field of one partition differs: the hash does', () => {
   expect(seen.size).toBe(11);
 });
 
-test('history: random records: epochs move as the records say', () => {
+test('epochs change as the applied records specify', () => {
   fc.assert(
     fc.property(seeds, lengths, (seed, length) => {
       const watch = new HistoryWatch();

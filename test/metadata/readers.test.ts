@@ -45,8 +45,8 @@ function sample(): MetadataState {
   return state;
 }
 
-describe('readers', () => {
-  test('brokers: fenced and shutting down ones: usable and active tell them apart', () => {
+describe('state readers', () => {
+  test('distinguishes usable from active brokers when some are fenced or shutting down', () => {
     const { brokers } = sample();
     expect(brokers.all().map((broker) => broker.brokerId)).toEqual([1, 2, 3]);
     expect(brokers.usable().map((broker) => broker.brokerId)).toEqual([1, 2]);
@@ -54,7 +54,7 @@ describe('readers', () => {
     expect([1, 2, 3, 4].map((id) => brokers.isActive(id))).toEqual([true, false, false, false]);
   });
 
-  test('broker kind: by the registered features: native or kafka', () => {
+  test('derives the broker kind, native or Kafka, from the registered features', () => {
     const state = new MetadataState();
     expect(state.brokers.clusterKind()).toBe(null);
     state.apply(registration(1, { features: [] }), 0);
@@ -63,14 +63,14 @@ describe('readers', () => {
     expect(sample().brokers.clusterKind()).toBe('native');
   });
 
-  test('registration: applied: remembers the offset of its own record', () => {
+  test('a broker registration remembers the offset of its record', () => {
     const state = new MetadataState();
     state.apply({ kind: 'BeginTransaction', name: null }, 6);
     state.apply(registration(4, { brokerEpoch: 6 }), 7);
     expect(state.brokers.get(4)?.registrationOffset).toBe(7);
   });
 
-  test('topic names: "." and "_": collide until the topic is gone', () => {
+  test('topic names that differ only in "." and "_" collide until the topic is deleted', () => {
     const state = sample();
     expect(state.topics.collidingName('a_b')).toBe('a.b');
     expect(state.topics.collidingName('a.b')).toBe(null);
@@ -79,7 +79,7 @@ describe('readers', () => {
     expect(state.topics.collidingName('a_b')).toBe(null);
   });
 
-  test('configs: topic, then broker default, then nothing: the first that is set', () => {
+  test('resolves a config from the topic first, then from the broker default', () => {
     const state = sample();
     expect(effectiveTopicConfig(state, 'a.b', 'k')).toBe(null);
     state.apply({ kind: 'Config', resourceType: 'BROKER', resourceName: '', name: 'k', value: '1' }, 8);
@@ -92,7 +92,7 @@ describe('readers', () => {
     expect(state.configs.configsOf('TOPIC', 'a.b').size).toBe(0);
   });
 
-  test('partitions: from and limit: that part of the topic', () => {
+  test('returns the range of partitions given by start and limit', () => {
     const state = sample();
     const topic = state.topics.byName('a.b');
     if (topic === undefined) throw new Error('no topic');
@@ -101,7 +101,7 @@ describe('readers', () => {
     expect([rowOf(topic, 2) >= 0, rowOf(topic, 3)]).toEqual([true, -1]);
   });
 
-  test('invariants: a sound state and broken ones: silence, and the number of what is broken', () => {
+  test('the invariant check passes a valid state and names the invariant that a broken one violates', () => {
     const numbers = (state: MetadataState): string[] => [
       ...new Set(violations(state).map((what) => what.split(':')[0] ?? '')),
     ];
@@ -128,8 +128,8 @@ describe('readers', () => {
   });
 });
 
-describe('cow map', () => {
-  test('freeze: random writes: the frozen view stays, the live one is an ordinary map', () => {
+describe('copy-on-write map', () => {
+  test('behaves like an ordinary map under random writes, while a frozen view stays unchanged', () => {
     const writes = fc.array(fc.tuple(fc.string({ maxLength: 2 }), fc.option(fc.nat()), fc.boolean()), {
       maxLength: 80,
     });
@@ -153,8 +153,8 @@ describe('cow map', () => {
   });
 });
 
-describe('run merge', () => {
-  test('take: random runs: everything in order', () => {
+describe('merge of sorted runs', () => {
+  test('returns all items of random runs in order', () => {
     fc.assert(
       fc.property(fc.array(fc.array(fc.nat({ max: 50 }))), (runs) => {
         const merge = new RunMerge<number>((a, b) => a - b);

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { offset } from '../../src/base/ids.ts';
 import { TransactionFilter } from '../../src/metadata/transaction-filter.ts';
 
-test('outside a transaction: each batch comes out at once and is stable', () => {
+test('passes on a batch outside a transaction at once and marks it stable', () => {
   const filter = new TransactionFilter<string>(offset(0));
   expect(filter.push('a', 3, 'none')).toEqual(['a']);
   expect(filter.stableEndOffset).toBe(3);
 });
 
-test('a transaction: comes out whole at its end, and only then is stable', () => {
+test('holds back a transaction until its end, then passes it on whole and marks it stable', () => {
   const filter = new TransactionFilter<string>(offset(0));
   expect(filter.push('begin', 1, 'begin')).toEqual([]);
   expect(filter.push('a', 2, 'none')).toEqual([]);
@@ -18,7 +18,7 @@ test('a transaction: comes out whole at its end, and only then is stable', () =>
   expect(filter.stableEndOffset).toBe(4);
 });
 
-test('an aborted transaction: nothing of it comes out, what follows does', () => {
+test('drops an aborted transaction and passes on what follows it', () => {
   const filter = new TransactionFilter<string>(offset(0));
   filter.push('begin', 1, 'begin');
   filter.push('a', 2, 'none');
@@ -28,7 +28,7 @@ test('an aborted transaction: nothing of it comes out, what follows does', () =>
   expect(filter.push('b', 4, 'none')).toEqual(['b']);
 });
 
-test('markers out of place: refused', () => {
+test('rejects misplaced transaction markers', () => {
   const filter = new TransactionFilter<string>(offset(0));
   expect(() => filter.push('end', 1, 'end')).toThrow('no transaction is open');
   expect(() => filter.push('abort', 1, 'abort')).toThrow('no transaction is open');

@@ -215,7 +215,7 @@ const BEGINNINGS: Readonly<Record<string, () => Listener>> = {
 };
 
 for (const [role, begin] of Object.entries(BEGINNINGS))
-  test(`anything said: to a node that begins as ${role}: no assertion fails`, () => {
+  test(`no sequence of messages makes an assertion fail on a node that starts as ${role}`, () => {
     expect(role).toContain(begin().role);
     fc.assert(
       fc.property(fc.array(said, { minLength: 1, maxLength: 12 }), (conversation) => {

@@ -15,22 +15,22 @@ function naiveMajorityEnd(ends: readonly Offset[]): number {
   return Math.max(...reached);
 }
 
-test('majority: any two: share a voter', () => {
+test('any two majorities share a voter', () => {
   for (let voters = 1; voters < 20; voters++) {
     expect(majorityOf(voters) * 2).toBeGreaterThan(voters);
     expect((majorityOf(voters) - 1) * 2).toBeLessThanOrEqual(voters);
   }
 });
 
-test('high watermark: any ends: what a majority has', () => {
+test('the high watermark is the highest offset that a majority has', () => {
   fc.assert(fc.property(ENDS, (ends) => void expect(majorityEnd(ends)).toBe(naiveMajorityEnd(ends))));
 });
 
-test('high watermark: no voters: none', () => {
+test('there is no high watermark without voters', () => {
   expect(majorityEnd([])).toBe(null);
 });
 
-test('high watermark: any history of ends: unknown until past the epoch start, never back', () => {
+test('the high watermark is unknown until it passes the epoch start, and never decreases', () => {
   fc.assert(
     fc.property(fc.array(ENDS), fc.nat(10).map(offset), (history, start) => {
       let mark: Offset | null = null;
@@ -62,7 +62,7 @@ function naiveEndOffsetFor(log: readonly Epoch[], epoch: number): OffsetAndEpoch
   return { epoch: upTo.at(-1) ?? (0 as Epoch), offset: offset(upTo.length) };
 }
 
-test('epoch history: any log, cut anywhere: ends and epochs as counted', () => {
+test('the epoch history agrees with a naive count after any truncation', () => {
   fc.assert(
     fc.property(LOG, fc.nat(30), (log, cutAt) => {
       const history = historyOf(log);
@@ -78,7 +78,7 @@ test('epoch history: any log, cut anywhere: ends and epochs as counted', () => {
   );
 });
 
-test('epoch history: start moved up: what is left is as before, what is gone is unknown', () => {
+test('raising the log start drops earlier epochs from the history and keeps the rest', () => {
   fc.assert(
     fc.property(LOG, fc.nat(30), (log, to) => {
       const start = Math.min(to, log.length);
@@ -94,7 +94,7 @@ test('epoch history: start moved up: what is left is as before, what is gone is 
   );
 });
 
-test('uncommitted tail: any appends and commits: the bytes above the high watermark', () => {
+test('the uncommitted tail counts the bytes above the high watermark', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(100), fc.nat(3)), { maxLength: 100 }), (turns) => {
       const tail = new UncommittedTail();

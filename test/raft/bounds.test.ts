@@ -52,7 +52,7 @@ function use(raft: Raft, name: string, nowMs = 0): unknown {
 }
 
 test.each(CASES)(
-  '$bound: $asked of three, two may be: OVERLOADED, counted, and counted on by the next leader',
+  '$bound rejects requests beyond its limit with OVERLOADED, and keeps the count after resigning',
   ({ bound, options, request }) => {
     const raft = newLeader(options);
     expect(use(raft, bound)).toEqual({ name: bound, inUse: 0, limit: 2, refused: 0 });
@@ -64,7 +64,7 @@ test.each(CASES)(
   },
 );
 
-test('observers: those that are silent for a whole session are none in use', () => {
+test('an observer whose session has expired does not count towards the limit', () => {
   const raft = soleLeader({ observerSessionMs: 1_000 });
   for (const id of [2, 3]) ask(raft, fetchRequest(id));
   expect(use(raft, 'observers', 1_000)).toMatchObject({ inUse: 2 });

@@ -26,7 +26,7 @@ import {
   voteRequest,
 } from './one-raft.ts';
 
-test('vote: granted: said once it is durable', () => {
+test('grants a vote only after it is durable', () => {
   const raft = raftOf(1, restored([1, 2, 3]));
   raft.takeEffects();
   ask(raft, voteRequest(2, 1));
@@ -40,7 +40,7 @@ test('vote: granted: said once it is durable', () => {
   expect(responses(raft.takeEffects())[0]?.response).toMatchObject({ voteGranted: true, epoch: 1 });
 });
 
-test('vote: second candidate of an epoch, after a restart: refused', () => {
+test('rejects a second candidate in the same epoch, even after a restart', () => {
   const quorumState = { leaderEpoch: 4 as Epoch, leaderId: null, votedId: 2, votedDirectoryId: directoryOf(2) };
   const raft = raftOf(1, restored([1, 2, 3], { quorumState }));
   raft.takeEffects();
@@ -54,7 +54,7 @@ test('vote: second candidate of an epoch, after a restart: refused', () => {
   ]);
 });
 
-test('vote: impossible, old, meant for another, from another cluster: refused, nothing changes', () => {
+test('rejects invalid, stale, misaddressed and other-cluster vote requests without changing state', () => {
   const quorumState = { ...NO_STATE, leaderEpoch: 4 as Epoch };
   const raft = raftOf(1, restored([1, 2, 3], { quorumState }));
   raft.takeEffects();
@@ -75,7 +75,7 @@ test('vote: impossible, old, meant for another, from another cluster: refused, n
   expect(raft.status().epoch).toBe(4);
 });
 
-test('an answer to a request that has timed out: only its newer epoch counts', () => {
+test('takes only the newer epoch from a response to a request that has timed out', () => {
   const raft = raftOf(1, restored([1, 2, 3], { quorumState: { ...NO_STATE, leaderEpoch: 4 as Epoch } }));
   const asked = (): { readonly to: number; readonly id: CorrelationId } => {
     for (let ms = 0; ; ms += 10) {
@@ -96,7 +96,7 @@ test('an answer to a request that has timed out: only its newer epoch counts', (
 });
 
 describe('contact with the leader', () => {
-  test('a node that led until now: the time since then, not since it followed another', () => {
+  test('a former leader measures the time without a leader from its resignation', () => {
     const raft = soleLeader();
     expect(raft.msSinceLeader(300_000)).toBe(0);
     raft.step({ kind: 'resign', reason: because('slow-flush', 'test') }, 300_000);
@@ -105,7 +105,7 @@ describe('contact with the leader', () => {
   });
 });
 
-test('append: too large, too wide, too much uncommitted, not leading: each refused by name', () => {
+test('rejects an append that is too large, overfills the uncommitted tail, or is not on the leader', () => {
   const limits = { maxBatchBytes: 10, maxBatchOffsets: 5, maxUncommittedBytes: 15 };
   const raft = soleLeader(limits);
   const code = (node: Raft, bytes: number, span?: number): string => {
@@ -121,14 +121,14 @@ test('append: too large, too wide, too much uncommitted, not leading: each refus
   expect(code(raftOf(1, restored([1, 2, 3])), 1)).toBe('NOT_CONTROLLER');
 });
 
-test('fetch: second one of a replica: the first is answered empty', () => {
+test('answers a waiting fetch with no records when the same replica sends another', () => {
   const raft = soleLeader();
   const first = ask(raft, fetchRequest(4));
   ask(raft, fetchRequest(4));
   expect(responses(raft.takeEffects())).toMatchObject([{ replyTo: first, response: { content: { kind: 'none' } } }]);
 });
 
-test('fetch: waits for records, the high watermark, its time: not longer', () => {
+test('holds a fetch until there are records, the high watermark moves, or the wait expires', () => {
   const raft = soleLeader();
   ask(raft, fetchRequest(4));
   raft.step({ kind: 'turnEnd' }, 0);
@@ -149,7 +149,7 @@ test('fetch: waits for records, the high watermark, its time: not longer', () =>
   expect(errorsOf(raft)).toEqual(['NONE']);
 });
 
-test('fetch: cancelled: not answered', () => {
+test('does not answer a cancelled fetch', () => {
   const raft = soleLeader();
   const parked = ask(raft, fetchRequest(4));
   raft.step({ kind: 'requestCancelled', replyTo: parked }, 0);
@@ -158,7 +158,7 @@ test('fetch: cancelled: not answered', () => {
   expect(responses(raft.takeEffects())).toEqual([]);
 });
 
-test('fetch: wrong epoch, impossible, own id, diverging: told so at once', () => {
+test("answers at once a fetch that is invalid, diverges, or has the wrong epoch or the leader's id", () => {
   const raft = soleLeader();
   ask(raft, fetchRequest(4, { epoch: 0 as Epoch, lastFetchedEpoch: 0 as Epoch }));
   ask(raft, fetchRequest(4, { epoch: 2 as Epoch }));
@@ -170,13 +170,13 @@ test('fetch: wrong epoch, impossible, own id, diverging: told so at once', () =>
   expect(responses(raft.takeEffects())).toMatchObject([{ response: { error: 'NONE', content } }]);
 });
 
-test('fetch: more observers than may wait: OVERLOADED', () => {
+test('returns OVERLOADED when too many observers have a fetch waiting', () => {
   const raft = soleLeader({ maxParkedFetches: 2 });
   for (const id of [2, 3, 4]) ask(raft, fetchRequest(id));
   expect(errorsOf(raft)).toEqual(['OVERLOADED']);
 });
 
-test('fetch: more observers than are kept track of: OVERLOADED, until old ones are forgotten', () => {
+test('returns OVERLOADED for new observers beyond the limit until old ones expire', () => {
   const raft = soleLeader({ maxObservers: 2, observerSessionMs: 1_000 });
   for (const id of [2, 3, 4]) ask(raft, fetchRequest(id));
   expect(errorsOf(raft)).toEqual(['OVERLOADED']);
@@ -184,7 +184,7 @@ test('fetch: more observers than are kept track of: OVERLOADED, until old ones a
   expect(errorsOf(raft)).not.toContain('OVERLOADED');
 });
 
-test('fetch: from 0 with a snapshot at hand: the snapshot', () => {
+test('answers a fetch from offset 0 with the snapshot if there is one', () => {
   const raft = soleLeader();
   raft.snapshotWritten({ offset: offset(3), epoch: 1 as Epoch }, offset(3));
   ask(raft, fetchRequest(4, { fetchOffset: offset(0), lastFetchedEpoch: 0 as Epoch }));
@@ -196,7 +196,7 @@ test('fetch: from 0 with a snapshot at hand: the snapshot', () => {
   expect(responses(raft.takeEffects())).toMatchObject([{ response: { content: { kind: 'records' } } }]);
 });
 
-test('follower: batches: appended, next fetch after their flush', () => {
+test('a follower appends fetched batches and fetches again after flushing them', () => {
   const { raft, answer } = follower();
   const effects = answer({ content: { kind: 'batches', batches: [stored(5, 7, 2), stored(7, 8, 3)] } });
   expect(effects.map((effect) => effect.kind)).toEqual(['append', 'append']);
@@ -206,7 +206,7 @@ test('follower: batches: appended, next fetch after their flush', () => {
   expect(raft.takeEffects()).toMatchObject([{ kind: 'request', request: { fetchOffset: 8, lastFetchedEpoch: 3 } }]);
 });
 
-test('follower: batches that do not follow, go back, are of the future or are misdescribed: none of them taken', () => {
+test('a follower appends nothing if a batch leaves a gap, has an impossible epoch or is mislabelled', () => {
   const misdescribed: StoredBatch = { ...stored(5, 7, 3), control: [{ kind: 'KRaftVersion', kraftVersion: 1 }] };
   for (const batches of [
     [stored(6, 7, 3)],
@@ -224,7 +224,7 @@ test('follower: batches that do not follow, go back, are of the future or are mi
   }
 });
 
-test('follower: diverging: cut, and its high watermark is not taken over', () => {
+test('a diverging follower truncates its log and ignores the high watermark of that response', () => {
   const { raft, answer } = follower();
   const endOffset = { epoch: 2 as Epoch, offset: offset(4) };
   const effects = answer({ content: { kind: 'diverging', endOffset }, highWatermark: offset(4) });
@@ -235,7 +235,7 @@ test('follower: diverging: cut, and its high watermark is not taken over', () =>
   expect(raft.status().highWatermark).toBe(null);
 });
 
-test('follower: diverging below the high watermark: nothing is cut, and it leaves that leader', () => {
+test('a follower leaves a leader that asks it to truncate below the high watermark', () => {
   const { raft, answer } = follower();
   answer({ highWatermark: offset(5) });
   const endOffset = { epoch: 2 as Epoch, offset: offset(4) };
@@ -244,13 +244,13 @@ test('follower: diverging below the high watermark: nothing is cut, and it leave
   expect(raft.status()).toMatchObject({ role: 'unattached', leader: null, logEndOffset: 5 });
 });
 
-test('follower: told of a second leader in an epoch: stays with the first', () => {
+test('a follower stays with the first leader if it hears of a second one in the same epoch', () => {
   const { raft, answer } = follower();
   answer({ leader: { id: 3, endpoints: endpointsOf(3) } });
   expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3, leader: { id: 2 } });
 });
 
-test('follower: answer with a foreign name: changes nothing', () => {
+test('a follower ignores a response from an unexpected sender', () => {
   const { raft, answer } = follower();
   raft.step({ kind: 'tick' }, 1);
   const response = { kind: 'Fetch', error: 'NONE', epoch: 9 as Epoch, leader: null } as const;
@@ -265,7 +265,7 @@ test('follower: answer with a foreign name: changes nothing', () => {
   expect(answer({ highWatermark: offset(5) }).map((effect) => effect.kind)).toEqual(['highWatermark', 'request']);
 });
 
-test('follower: snapshot: no fetch until it is there, then from its end', () => {
+test('a follower stops fetching until a snapshot has arrived, then fetches from its end', () => {
   const { raft, answer } = follower();
   const snapshotId = { epoch: 3 as Epoch, offset: offset(90) };
   expect(answer({ content: { kind: 'snapshot', snapshotId } })).toEqual([{ kind: 'receiveSnapshot', snapshotId }]);
@@ -276,7 +276,7 @@ test('follower: snapshot: no fetch until it is there, then from its end', () => 
   ]);
 });
 
-test('follower: snapshot given up: fetches again after a pause', () => {
+test('a follower fetches again after a pause when a snapshot transfer is abandoned', () => {
   const { raft, answer } = follower();
   answer({ content: { kind: 'snapshot', snapshotId: { epoch: 3 as Epoch, offset: offset(90) } } });
   raft.snapshotAbandoned(10);
@@ -285,7 +285,7 @@ test('follower: snapshot given up: fetches again after a pause', () => {
   expect(raft.takeEffects()).toMatchObject([{ kind: 'request', request: { fetchOffset: 5 } }]);
 });
 
-test('log: flush of an older generation: counts for nothing', () => {
+test('ignores a flush that began before the log was truncated', () => {
   const log = new LogView(restored([1]));
   const append = (base: number, end: number): void =>
     log.append({
@@ -304,7 +304,7 @@ test('log: flush of an older generation: counts for nothing', () => {
   expect(log.durableEnd).toBe(10);
 });
 
-test('log: cut below a change of voters: the voters before it are in force again', () => {
+test('truncating a voter change restores the previous voters', () => {
   const log = new LogView(restored([1, 2, 3]));
   const records = bootstrap([1, 2]).map((placed) => placed.record);
   log.append({ kind: 'control', baseOffset: offset(0), endOffset: offset(2), epoch: 1 as Epoch, records });
@@ -315,9 +315,9 @@ test('log: cut below a change of voters: the voters before it are in force again
 });
 
 test.each([
-  ['voters of a snapshot that ends there: say nothing of the first records', [21, 21], 21],
-  ['voters written out after the LeaderChange: are committed with it', [21, 22], 23],
-])('log: known to be committed: %s', (_what, placedAt, committed) => {
+  ['voters from a snapshot do not prove that the records after it are committed', [21, 21], 21],
+  ['voters written after the LeaderChange record count as committed with it', [21, 22], 23],
+])('%s', (_what, placedAt, committed) => {
   const controlRecords = bootstrap([1, 2, 3]).map((placed, index) => ({ ...placed, offset: placedAt[index] ?? -1 }));
   const epochs = [1, 2].map((epoch) => ({ epoch: epoch as Epoch, startOffset: offset(epoch === 1 ? 19 : 20) }));
   const log = new LogView(
@@ -326,7 +326,7 @@ test.each([
   expect(log.leastCommitted).toBe(committed);
 });
 
-test('start: log ahead of the quorum state: begins in the log epoch', () => {
+test("starts in the log's epoch if the log is ahead of the quorum state", () => {
   const raft = raftOf(
     1,
     restored([1, 2, 3], { epochs: [{ epoch: 7 as Epoch, startOffset: offset(0) }], logEndOffset: offset(2) }),
@@ -334,7 +334,7 @@ test('start: log ahead of the quorum state: begins in the log epoch', () => {
   expect(raft.status()).toMatchObject({ role: 'unattached', epoch: 7 });
 });
 
-test('start: observer: asks for the leader, never stands', () => {
+test('an observer looks for the leader and never campaigns', () => {
   const raft = raftOf(4, restored([1, 2, 3]));
   for (let nowMs = 0; nowMs < 3_000; nowMs += 50) raft.step({ kind: 'tick' }, nowMs);
   expect(raft.status().role).toBe('unattached');
@@ -342,7 +342,7 @@ test('start: observer: asks for the leader, never stands', () => {
   expect(new Set(kinds)).toEqual(new Set(['Fetch']));
 });
 
-test('options: impossible ones: refused by name', () => {
+test('rejects invalid options and names them', () => {
   const base = { clusterId: 'c', self: { id: 1, directoryId: directoryOf(1) }, endpoints: [] };
   expect(() => resolveRaftOptions({ ...base, fetchMaxWaitMs: 200 })).toThrow('fetchMaxWaitMs');
   expect(() => resolveRaftOptions({ ...base, electionTimeoutMs: 0 })).toThrow('electionTimeoutMs');
@@ -350,7 +350,7 @@ test('options: impossible ones: refused by name', () => {
   expect(Object.isFrozen(resolveRaftOptions(base))).toBe(true);
 });
 
-test('describe: leader: ends and times of voters and observers', () => {
+test('the leader describes the end offsets and fetch times of voters and observers', () => {
   const raft = soleLeader();
   ask(raft, fetchRequest(4), 10);
   raft.append(draft(1), 10);
@@ -362,7 +362,7 @@ test('describe: leader: ends and times of voters and observers', () => {
 });
 
 describe('reads and voters', () => {
-  test('a read that waits for a voter which is removed: the removal proves it, with no other read to come', () => {
+  test('removing a voter confirms a read that was waiting for it', () => {
     const raft = soleLeader();
     ask(raft, fetchRequest(2));
     const voter = { id: 2, directoryId: directoryOf(2), endpoints: endpointsOf(2), kraftVersion: { min: 0, max: 1 } };

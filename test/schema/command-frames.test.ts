@@ -17,7 +17,7 @@ import { aCommand, aResult } from './samples.ts';
 const number = fc.nat(2 ** 32 - 1);
 
 describe('command messages', () => {
-  test('commands: any: come back as they went', () => {
+  test('any command round-trips', () => {
     fc.assert(
       fc.property(aCommand, number, (command, n) => {
         const { stream } = declarationOf(command.kind);
@@ -27,7 +27,7 @@ describe('command messages', () => {
     );
   });
 
-  test('answers: any: come back as they went', () => {
+  test('any response round-trips', () => {
     fc.assert(
       fc.property(aResult, number, (result, n) => {
         const stream = result.kind === 'reply' ? declarationOf(result.reply.kind).stream : 'commands';
@@ -37,7 +37,7 @@ describe('command messages', () => {
     );
   });
 
-  test('frames: one behind the other: are one frame with all items in order', () => {
+  test('concatenated frames decode as one frame with all items in order', () => {
     const one = encodeCommandFrame(1, { kind: 'ListTopics' });
     const two = encodeCommandFrame(2, { kind: 'UnregisterBroker', brokerId: 7 });
     expect(decodeCommandFrame('commands', Buffer.concat([one, two]))).toEqual([
@@ -46,7 +46,7 @@ describe('command messages', () => {
     ]);
   });
 
-  test('frames: an item with impossible content: fails alone, by number', () => {
+  test('an invalid item fails under its own id without affecting the rest of the frame', () => {
     const bytes = sent('CommandsRequest', {
       commands: [
         { number: 1, electLeaders: { electionType: 9 } },
@@ -70,22 +70,22 @@ describe('command messages', () => {
   });
 
   test.each([
-    ['a broker kind of another release', { kind: 99 }, /broker kind must be one of .* not 99/],
+    ['an unknown broker kind', { kind: 99 }, /broker kind must be one of .* not 99/],
     ['a missing incarnation id', { brokerId: 1 }, /incarnation id is missing/],
     [
-      'a listener security of another release',
+      'an unknown listener security protocol',
       { listeners: [{ security: 77 }] },
       /security protocol must be .* not 77/,
     ],
     ['a port beyond 65535', { incarnationId: new Uint8Array(16), listeners: [{ port: 70_000 }] }, /at most 65535/],
     ['a negative broker id', { brokerId: -4 }, /must not be negative/],
-  ])('registration: %s: is an invalid request', (_case, registerBroker, problem) => {
+  ])('rejects a registration with %s as an invalid request', (_case, registerBroker, problem) => {
     const bytes = sent('SessionRequest', { calls: [{ number: 1, registerBroker }] });
     const [item] = decodeCommandFrame('session', bytes);
     expect(item?.command).toMatchObject({ code: 'INVALID_REQUEST', message: expect.stringMatching(problem) });
   });
 
-  test('requests: more items than any sane request has: are refused', () => {
+  test('rejects a request with too many items', () => {
     const topics = Array.from({ length: 200_001 }, () => ({}));
     const bytes = sent('CommandsRequest', { commands: [{ number: 1, createTopics: { topics } }] });
     const [item] = decodeCommandFrame('commands', bytes);
@@ -93,7 +93,7 @@ describe('command messages', () => {
   });
 
   test.each([2 ** 31, 1.5, Number.NaN])(
-    'encoding: a partition count of %s: throws instead of being cut',
+    'throws on a partition count of %s instead of truncating it',
     (partitions) => {
       const topic = { name: 't', partitions, replicationFactor: 1, assignments: null, configs: [] };
       const command = { kind: 'CreateTopics', topics: [topic], validateOnly: false } as const;
@@ -101,7 +101,7 @@ describe('command messages', () => {
     },
   );
 
-  test('a heartbeat: the common case: takes less than 20 bytes a frame, its answer less than 10', () => {
+  test('a typical heartbeat takes less than 20 bytes, and its response less than 10', () => {
     const heartbeat = {
       kind: 'BrokerHeartbeat',
       brokerId: 3,
@@ -116,7 +116,7 @@ describe('command messages', () => {
     expect(encodeAnswerFrame(17, { kind: 'reply', reply }).length).toBeLessThan(10);
   });
 
-  test('garbage: any bytes: frames or a typed error, nothing else', () => {
+  test('random bytes decode to frames or a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.constantFrom('session', 'commands'), (bytes, stream) => {
         for (const read of [decodeCommandFrame, decodeAnswerFrame]) {
@@ -131,7 +131,7 @@ describe('command messages', () => {
     );
   });
 
-  test('errors: with and without leader: come back as they went', () => {
+  test('errors round-trip with and without a leader', () => {
     fc.assert(
       fc.property(aFailure, aLeader, (failure, leader) => {
         expect(decodeError(encodeError(failure, leader))).toEqual({ failure, leader });
@@ -139,7 +139,7 @@ describe('command messages', () => {
     );
   });
 
-  test('errors: a code of a later release: is an unknown server error that keeps its name', () => {
+  test('decodes an unknown error code as an unknown server error that keeps the name', () => {
     const bytes = sent('Error', { code: 4711, name: 'TOO_PURPLE', message: 'less purple, please' });
     expect(decodeError(bytes).failure).toEqual({
       code: 'UNKNOWN_SERVER_ERROR',

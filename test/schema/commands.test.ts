@@ -34,7 +34,7 @@ const MESSAGES: readonly (readonly [string, Message<unknown>])[] = [
 ];
 
 describe('declared messages', () => {
-  test.each(MESSAGES)('%s: any: comes back as it went, also through protobufjs', (name, message) => {
+  test.each(MESSAGES)('any %s round-trips, also through protobufjs', (name, message) => {
     const type = protoType(name);
     fc.assert(
       fc.property(samples(message), (value) => {
@@ -48,7 +48,7 @@ describe('declared messages', () => {
     );
   });
 
-  test.each(MESSAGES)('%s: every field of the .proto file is declared', (name, message) => {
+  test.each(MESSAGES)('%s declares every field of the .proto file', (name, message) => {
     const type = protoType(name);
     const seen = new Set<string>();
     for (let seed = 0; seed < 400; seed++)
@@ -56,7 +56,7 @@ describe('declared messages', () => {
     expect(fieldsOf(type).filter((field) => !seen.has(field))).toEqual([]);
   });
 
-  test('commands: have the numbers of the .proto files', () => {
+  test('commands have the same field numbers as in the .proto files', () => {
     const streams = { commands: ['AdminCommand', 'AdminAnswer'], session: ['BrokerCall', 'BrokerAnswer'] };
     const ofFiles = Object.values(streams)
       .flat()

@@ -78,7 +78,7 @@ function controlBatchOf(baseOffset: number): Uint8Array {
 }
 
 describe('follow messages', () => {
-  test('requests: any: come back as they went', () => {
+  test('any request round-trips', () => {
     fc.assert(
       fc.property(
         fc.option(aPosition, { nil: null }),
@@ -92,7 +92,7 @@ describe('follow messages', () => {
     );
   });
 
-  test('stored bytes: snapshot and batches: come back as they went', () => {
+  test('stored snapshots and batches round-trip', () => {
     const chunks = someBatches(2).map((batch) => batch.bytes);
     fc.assert(
       fc.property(aPosition, fc.maxSafeNat(), anOffset, aLeader, (position, sizeBytes, stableEndOffset, leader) => {
@@ -109,7 +109,7 @@ describe('follow messages', () => {
     expect(chunk.kind === 'snapshotChunk' ? [...chunk.bytes] : null).toEqual([1, 2]);
   });
 
-  test('unfolded batches: a bulk record: becomes single records at their own offsets, in frames of bounded size', () => {
+  test('expands a bulk record to single records at their own offsets, in frames of limited size', () => {
     const frames = [...encodeUnfoldedBatches([batchOf(100, [{ kind: 'NoOp' }, bulk(5000)], 5001)], PROGRESS)];
     expect(frames.length).toBeGreaterThan(3);
     for (const frame of frames) expect(frame.length).toBeLessThan(70_000);
@@ -118,7 +118,7 @@ describe('follow messages', () => {
     expect(records[4]).toMatchObject({ epoch: epoch(4), record: { kind: 'Partition', partition: 3, leader: 0 } });
   });
 
-  test('unfolded batches: any reader of the .proto file: finds typed records', () => {
+  test('a generic protobuf reader finds typed records in expanded batches', () => {
     const [frame = new Uint8Array()] = encodeUnfoldedBatches([batchOf(7, [bulk(2)], 2)], PROGRESS);
     const message = received('FollowResponse', frame);
     expect(
@@ -129,12 +129,12 @@ describe('follow messages', () => {
     expect(message.records?.stableEndOffset).toBe(50_000);
   });
 
-  test('unfolded batches: none: one frame that says how far it is stable', () => {
+  test('sends one frame with the stable offset if there are no batches', () => {
     const events: FollowEvent[] = [...encodeUnfoldedBatches([], PROGRESS)].map(decodeFollowFrame);
     expect(events).toEqual([{ kind: 'records', records: [], ...PROGRESS }]);
   });
 
-  test('unfolded batches: control records at the stable end: a frame without records says that all was sent', () => {
+  test('sends an empty frame if the stable log ends with control records', () => {
     const progress = { stableEndOffset: offset(6), leader: null };
     const events = [...encodeUnfoldedBatches([batchOf(3, [bulk(2)], 2), controlBatchOf(5)], progress)].map(
       decodeFollowFrame,
@@ -142,18 +142,18 @@ describe('follow messages', () => {
     expect(events.map((event) => (event.kind === 'records' ? event.records.length : null))).toEqual([2, 0]);
   });
 
-  test('unfolded batches: control records with more to come: no frame, as one without records means the end', () => {
+  test('sends no frame for control records in mid-log, since an empty frame means the end', () => {
     const progress = { stableEndOffset: offset(7), leader: null };
     expect([...encodeUnfoldedBatches([controlBatchOf(5)], progress)]).toEqual([]);
   });
 
-  test('unfolded batches: from inside a batch: what is below stays out', () => {
+  test('omits the records before the start offset when starting inside a batch', () => {
     const frames = [...encodeUnfoldedBatches([batchOf(100, [bulk(5)], 5)], PROGRESS, offset(103))];
     const records = frames.map(decodeFollowFrame).flatMap((event) => (event.kind === 'records' ? event.records : []));
     expect(records.map((placed) => placed.offset)).toEqual([103, 104]);
   });
 
-  test('unfolded snapshot: bulk records: become single records, header and footer stay out', () => {
+  test('expands the bulk records of a snapshot and omits its header and footer', () => {
     const encoder = new SnapshotEncoder({
       epoch: 4,
       metadataVersion: 21,
@@ -168,7 +168,7 @@ describe('follow messages', () => {
     expect(kinds).toEqual(['Partition', 'Partition', 'Partition']);
   });
 
-  test('garbage: any bytes: an event or a typed error, nothing else', () => {
+  test('random bytes decode to an event or a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         for (const read of [decodeFollowFrame, followRequest.decode]) {

@@ -7,7 +7,7 @@ import { activeWorld } from '../world.ts';
 const ALL = { resourceType: 'BROKER', resourceName: '' } as const;
 const NAME = 'min.insync.replicas';
 
-test.each([1, 2])('controllers with minInsyncReplicas %d: the default of all brokers', (minInsyncReplicas) => {
+test.each([1, 2])('minInsyncReplicas %d becomes the cluster-wide default of min.insync.replicas', (minInsyncReplicas) => {
   const world = activeWorld({
     minInsyncReplicas,
     bootstrapRecords: [{ kind: 'FeatureLevel', name: 'metadata.version', level: 25 }],

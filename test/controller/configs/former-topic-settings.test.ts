@@ -28,11 +28,11 @@ function replace(world: World, configs: Settings): string | null {
 test.each([
   [[KAFKA_4_0, KAFKA_3_9], /"topicId"/],
   [[KAFKA_4_0], /INVALID_CONFIG/],
-])('brokers up to metadata.version %j: a topic with message.format.version: %s', (versions, expected) => {
+])('allows message.format.version only while a broker runs Kafka 3.9 (metadata.version up to %j)', (versions, expected) => {
   expect(JSON.stringify(createTopics(worldOf(...versions), [topic('t', { configs: [FORMAT] })]))).toMatch(expected);
 });
 
-test('a topic that has one, without old brokers: it can be sent back, is shown, and can be deleted', () => {
+test('an existing message.format.version can be resubmitted, described and deleted without old brokers', () => {
   const world = worldOf(KAFKA_4_0);
   createTopics(world, [topic('t')]);
   const other = { name: 'some.distribution.setting', value: 'x' };
@@ -60,7 +60,7 @@ test.each([
   ],
   ['message.downconversion.enable', 'true TRUE', '0 x'],
   ['message.timestamp.difference.max.ms', '0 7', '-1 1.0 x'],
-])('%s: takes what Kafka 3.9 takes', (name, good, bad) => {
+])('%s accepts the same values as in Kafka 3.9', (name, good, bad) => {
   const problemOf = (value: string) => FORMER_TOPIC_SETTINGS.get(name)?.values.problemOf(value);
   for (const value of good.split(' ')) expect([value, problemOf(value)]).toEqual([value, null]);
   for (const value of bad.split(' ')) expect([value, problemOf(value)]).toEqual([value, expect.any(String)]);

@@ -21,13 +21,13 @@ function problemOf(settings: Readonly<Record<string, string>>): string | null {
   return changeSettings(world, { resourceType: 'GROUP', resourceName: 'g' }, settings)?.message ?? null;
 }
 
-test('a range of the cluster: takes the place of Kafka’s own', () => {
+test("a range configured for the cluster replaces Kafka's default range", () => {
   expect(problemOf({ [SESSION]: '999' })).toContain('it must be a whole number, 1000 to 20000');
   expect(problemOf({ [SESSION]: '45000' })).toContain('1000 to 20000');
   expect(problemOf({ [SESSION]: '10000' })).toBeNull();
 });
 
-test('a session that ends before the next heartbeat: refused, whichever of the two is set', () => {
+test('rejects a session timeout that ends before the next heartbeat, whichever of the two is set', () => {
   expect(problemOf({ [SESSION]: '5000' })).toBe(`${SESSION} (5000) must be longer than ${HEARTBEAT} (5000)`);
   expect(problemOf({ [SESSION]: '5000', [HEARTBEAT]: '1000' })).toBeNull();
   expect(problemOf({ [HEARTBEAT]: '6000' })).toContain('must be longer');

@@ -14,7 +14,7 @@ function world(): World {
   return world;
 }
 
-test('a list grows past that: refused, and can still grow by less and shrink', () => {
+test('rejects an append that makes a list config too long, but allows smaller appends and removals', () => {
   const one = world();
   const t = { resourceType: 'TOPIC', resourceName: 't' } as const;
   expect(changeSettings(one, t, { [LIST]: replicas(0, 4000) })).toBeNull();
@@ -32,13 +32,13 @@ test.each([
   ['BROKER', '1', 'some.plugin'],
   ['GROUP', 'g', 'errors.deadletterqueue.topic.name'],
   ['CLIENT_METRICS', 'm', 'metrics'],
-] as const)('%s %j: %s: 32,767 bytes are taken, one more is refused', (resourceType, resourceName, name) => {
+] as const)('%s %j accepts 32,767 bytes for %s and rejects one more', (resourceType, resourceName, name) => {
   const resource = { resourceType, resourceName };
   expect(changeSettings(world(), resource, { [name]: 'x'.repeat(32_767) })).toBeNull();
   expect(changeSettings(world(), resource, { [name]: 'é'.repeat(16_384) })?.code).toBe('INVALID_CONFIG');
 });
 
-test('a new topic with such a value: refused', () => {
+test('rejects a new topic with a config value that is too long', () => {
   const configs = [{ name: LIST, value: replicas(0, 7500) }];
   const { reply } = world().run({ kind: 'CreateTopics', topics: [topic('u', { configs })], validateOnly: false });
   expect(reply).toMatchObject({ topics: [{ result: { code: 'INVALID_CONFIG' } }] });

@@ -22,11 +22,11 @@ test.each([
   ['kafka', true, REMOTE, /^done$/],
   ['native', false, REMOTE, /^done$/],
   ['kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
-] as const)('%s brokers, tiered storage %s: a topic created with %j: %s', (kind, hasTiers, settings, expected) => {
+] as const)('with %s brokers and tiered storage %s, checks a new topic with %j for conflicts', (kind, hasTiers, settings, expected) => {
   expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
 });
 
-test('a topic has tiered storage, which the brokers lack: one change puts it right, and others wait for that', () => {
+test('if the brokers lack tiered storage, a topic must turn it off before other changes are accepted', () => {
   const world = worldOf('kafka', { remoteStorageEnable: false });
   created(world, {});
   const [name, value] = ['remote.storage.enable', 'true'];

@@ -79,7 +79,7 @@ describe('after a restore', () => {
     expect(partitionOf(world)).toMatchObject({ leader: 1, isr: [1], replicas: [2, 1], removingReplicas: [] });
   });
 
-  test('the replica with the latest epoch leads, and of several the one with the longest log', () => {
+  test('elects the replica with the latest epoch, and breaks a tie by log length', () => {
     const logEnd = fc.record({ offset: fc.integer({ min: 1, max: 4 }), epoch: fc.nat(2) });
     fc.assert(
       fc.property(fc.tuple(logEnd, logEnd, logEnd), (ends) => {
@@ -162,7 +162,7 @@ describe('after a restore', () => {
     expect(partitionOf(restore(clusterWith([1, 2]), true))).toMatchObject({ ...epochs, leader: 1, isr: [1, 2] });
   });
 
-  test("the metadata does not go to Kafka's controllers before all partitions have leaders", () => {
+  test("does not hand the metadata to Kafka's controllers until all partitions have leaders", () => {
     const world = restore(clusterWith([1]));
     expect(() => refuseRestoredPartitions(world.state)).toThrow('partition t-0 has had no leader since a restore');
     pass(world, { 1: EMPTY, 2: EMPTY, 3: EMPTY });

@@ -15,11 +15,11 @@ const PARTITION: PartitionRecord = partitionRecord({
 });
 
 test.each([
-  ['nobody has every record for sure: is named', {}, 't-0'],
-  ['an eligible replica: is none', { elr: [2] }, null],
-  ['a last leader: is none', { lastKnownElr: [1] }, null],
-  ['a replica in sync: is none', { isr: [1], leader: 1 }, null],
-])('partition without anyone: %s', (_what, content, found) => {
+  ['reports a partition that has no replica known to be complete', {}, 't-0'],
+  ['does not report a partition that has an eligible leader replica', { elr: [2] }, null],
+  ['does not report a partition that has a last known leader', { lastKnownElr: [1] }, null],
+  ['does not report a partition that has an in-sync replica', { isr: [1], leader: 1 }, null],
+])('%s', (_what, content, found) => {
   const state = new MetadataState();
   state.apply({ kind: 'FeatureLevel', name: 'eligible.leader.replicas.version', level: 1 }, 0);
   state.apply({ kind: 'Topic', name: 't', topicId: ONE_UUID }, 1);

@@ -138,7 +138,7 @@ const scenario = fc.record({
   uncleanTopic: fc.boolean(),
 });
 
-test('row elections: a broker leaves: the same changes as one by one', () => {
+test('bulk elections after a broker leaves make the same changes as single elections', () => {
   fc.assert(
     fc.property(scenario, ({ rows, inactive, uncleanTopic }) => {
       const world = worldOf(rows, inactive, uncleanTopic);
@@ -160,7 +160,7 @@ test('row elections: a broker leaves: the same changes as one by one', () => {
   );
 });
 
-test('row elections: elections of each kind over all rows: the same changes as one by one', () => {
+test('bulk elections of each kind make the same changes as single elections', () => {
   fc.assert(
     fc.property(scenario, fc.constantFrom<Election>('ONLINE', 'PREFERRED', 'UNCLEAN'), (given, election) => {
       const world = worldOf(given.rows, given.inactive, given.uncleanTopic);
@@ -177,6 +177,6 @@ test('row elections: elections of each kind over all rows: the same changes as o
   );
 });
 
-test('row elections: masks: the ISR is read over the replica list', () => {
+test('bulk elections read the ISR mask relative to the replica list', () => {
   expect(maskOf([3, 1, 2], [2, 3])).toBe(0b101);
 });

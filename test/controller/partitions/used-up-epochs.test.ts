@@ -32,17 +32,17 @@ function askForIsr(partitionEpoch: number, members: readonly number[]): unknown 
   return (reply as { topics: { partitions: { result: unknown }[] }[] }).topics[0]?.partitions[0]?.result;
 }
 
-test('a change more: refused by name, before a change by the controller itself could find none', () => {
+test('rejects an ISR change near the maximum partition epoch, to leave epochs for the controller', () => {
   expect(askForIsr(2 ** 31 - 2 ** 24, [1])).toMatchObject({
     code: 'OPERATION_NOT_ATTEMPTED',
     message: expect.stringContaining('t-0: it was changed so often'),
   });
 });
 
-test('the last change that may be asked for: made', () => {
+test('accepts the last ISR change below the partition epoch limit', () => {
   expect(askForIsr(2 ** 31 - 2 ** 24 - 1, [1])).toMatchObject({ isr: [1], partitionEpoch: 2 ** 31 - 2 ** 24 });
 });
 
-test('no change: answered with what is there', () => {
+test('returns the current state for an unchanged ISR at the partition epoch limit', () => {
   expect(askForIsr(2 ** 31 - 2 ** 24, [1, 2])).toMatchObject({ isr: [1, 2], partitionEpoch: 2 ** 31 - 2 ** 24 });
 });

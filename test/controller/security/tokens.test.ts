@@ -58,7 +58,7 @@ function tickAll(): void {
   while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
 }
 
-test('created: for oneself, with its secret; the record has all but that', () => {
+test('returns a new token with its secret, and stores it without the secret', () => {
   const { token, hmac } = created();
   const now = world.now.wallMs;
   expect(token).toEqual({
@@ -79,13 +79,13 @@ test.each([
   [5_000, EXPIRY_MS, 5_000],
   [MAX_MS + 1, EXPIRY_MS, MAX_MS],
   [null, EXPIRY_MS, MAX_MS],
-])('created for %s ms: expires after %s, at the latest after %s', (maxLifetimeMs, expiry, most) => {
+])('a token requested for %s ms expires after %s ms and can be renewed up to %s ms', (maxLifetimeMs, expiry, most) => {
   const { token } = created({ maxLifetimeMs });
   expect(token.expiryTimestampMs - token.issueTimestampMs).toBe(expiry);
   expect(token.maxTimestampMs - token.issueTimestampMs).toBe(most);
 });
 
-test('created for another: he owns it; who asked is named', () => {
+test('a token created for another user belongs to that user and records the requester', () => {
   // Brokers may name principals of other types too.
   for (const owner of ['User:carol', 'Group:x'])
     expect(created({ owner }).token).toMatchObject({ owner, requester: 'User:alice' });
@@ -100,12 +100,12 @@ test.each([
   [{ renewers: Array.from({ length: 11 }, () => `User:${'x'.repeat(9_995)}`) }, 'INVALID_REQUEST'],
   [{ requester: of('ANONYMOUS') }, 'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED'],
   [{ requester: of('ANONYMOUS', true) }, 'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED'],
-])('created with %j: refused as %s', (given, code) => {
+])('rejects a token request with %j as %s', (given, code) => {
   expect(create(given)).toMatchObject({ code });
   expect(world.state.delegationTokens.size).toBe(0);
 });
 
-test('without a key: nothing about tokens can be asked, but what is left of them goes', () => {
+test('without a secret key, rejects all token requests but still removes leftover tokens', () => {
   const { token } = created();
   const other = activeWorld({ tokenExpiryCheckIntervalMs: CHECK_MS });
   const asked = { owner: null, renewers: [], maxLifetimeMs: null, validateOnly: false, requester: of('alice') };
@@ -118,7 +118,7 @@ test('without a key: nothing about tokens can be asked, but what is left of them
   expect(other.state.delegationTokens.size).toBe(0);
 });
 
-test('renewed: by its owner and renewers, by id or secret, never beyond its maximum', () => {
+test('the owner and renewers can renew a token by id or secret, up to its maximum lifetime', () => {
   const { token, hmac } = created();
   world.nowMs = 900;
   expect(renew({ hmac }, null)).toBe(EXPIRY_MS);
@@ -134,7 +134,7 @@ test('renewed: by its owner and renewers, by id or secret, never beyond its maxi
   expect(renew({ hmac }, null)).toBe('DELEGATION_TOKEN_EXPIRED');
 });
 
-test('expired: sooner, or at once; by those who may; a mere check changes nothing', () => {
+test('authorized users can expire a token early or at once, and a dry run changes nothing', () => {
   const { token, hmac } = created();
   expect(expire({ hmac }, 300, of('bob'))).toBe(300);
   expect(expire({ hmac }, 2 * MAX_MS)).toBe(MAX_MS);
@@ -146,7 +146,7 @@ test('expired: sooner, or at once; by those who may; a mere check changes nothin
   expect(expire({ hmac }, null)).toBe('DELEGATION_TOKEN_NOT_FOUND');
 });
 
-test('time passes: what has expired is removed at the next look, what has not stays', () => {
+test('the periodic check removes expired tokens and keeps the others', () => {
   created({ maxLifetimeMs: 100 });
   const { token } = created();
   world.nowMs = 101 + CHECK_MS;
@@ -157,7 +157,7 @@ test('time passes: what has expired is removed at the next look, what has not st
   expect(world.state.delegationTokens.size).toBe(0);
 });
 
-test('a new controller: looks at once, and knows tokens by their secrets, however many there are', () => {
+test('a new active controller finds thousands of existing tokens by secret and expires them', () => {
   const all = Array.from({ length: 4_000 }, () => created().hmac);
   world.controller.deactivate();
   const next = activeWorld({ signToken, tokenMaxLifetimeMs: MAX_MS, tokenExpiryTimeMs: EXPIRY_MS });
@@ -171,7 +171,7 @@ test('a new controller: looks at once, and knows tokens by their secrets, howeve
   expect(world.state.delegationTokens.size).toBe(0);
 });
 
-test('described: those that somebody owns or may renew, by owner and age', () => {
+test('describes the tokens that a user owns or may renew, sorted by owner and age', () => {
   const owners = ['User:b', 'User:a'].map((owner) => created({ owner }).token.owner);
   const ask = (asked: readonly string[] | null) => {
     const { reply } = world.run({ kind: 'DescribeDelegationToken', owners: asked });

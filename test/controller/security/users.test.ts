@@ -39,7 +39,7 @@ describe('quotas', () => {
     // Kafka's way to say: no limit.
     [user('a'), 'producer_byte_rate', Number('9223372036854775807')],
     [user('a'), 'consumer_byte_rate', Number('9223372036854775807')],
-  ])('%j %s=%s: written once', (entity, key, value) => {
+  ])('for entity %j, writes %s=%s only once and can remove it', (entity, key, value) => {
     const entries = one(entity, key, value);
     expect(altered(entries, true)).toEqual({ records: [], problems: [null] });
     expect(altered(entries)).toEqual({ records: [{ kind: 'ClientQuota', entity, key, value }], problems: [null] });
@@ -64,13 +64,13 @@ describe('quotas', () => {
     [[...ip('1.2.3.4'), ...user('a')], 'connection_creation_rate', 5, /for all users/],
     [[...user('a'), ...user('b')], 'producer_byte_rate', 5, /each type once/],
     [[], 'producer_byte_rate', 5, /whose quota/],
-  ] as const)('%j %s=%s: refused', (entity, key, value, problem) => {
+  ] as const)('for entity %j, rejects %s=%s', (entity, key, value, problem) => {
     const { records, problems } = altered([...one(entity, key, value), ...one(user('other'), 'producer_byte_rate', 7)]);
     expect(problems).toEqual([expect.stringMatching(problem), null]);
     expect(records).toHaveLength(1);
   });
 
-  test('a host that cannot be resolved: refused, but what is stored for it can be deleted', () => {
+  test('rejects a quota for an unresolvable host, but can delete a stored one', () => {
     const entity = ip('gone.example.com');
     const unknownHosts = ['gone.example.com'];
     const change = (value: number | null) =>
@@ -92,11 +92,11 @@ describe('quotas', () => {
     [user('a'), 'connection_creation_rate'],
     [user('a'), 'never_heard_of'],
     [ip('1.2.3.4'), 'producer_byte_rate'],
-  ])('%j: deletes %s, which is not there: nothing happens', (entity, key) => {
+  ])('for entity %j, deleting the absent quota %s writes nothing', (entity, key) => {
     expect(altered(one(entity, key, null))).toEqual({ records: [], problems: [null] });
   });
 
-  test('described: by parts, with and without others', () => {
+  test('describes the quotas that match a filter, both strictly and loosely', () => {
     const both: QuotaEntity = [...user('a'), { type: 'client-id', name: 'c' }];
     for (const entity of [user('a'), user(null), both]) altered(one(entity, 'producer_byte_rate', 5));
     const found = (name: { readonly is: string } | 'default' | 'any', strict: boolean) => {
@@ -132,7 +132,7 @@ describe('SCRAM credentials', () => {
     return Object.fromEntries(reply.results.map(({ user: name, failure }) => [name, failure?.code ?? null]));
   }
 
-  test('given, changed and taken away; what is wrong with one user refuses no other', () => {
+  test('creates, updates and deletes credentials, and an error for one user does not affect the others', () => {
     const keys = new Uint8Array(64);
     const longer = { mechanism: 'SCRAM-SHA-512', storedKey: keys, serverKey: keys } as const;
     expect(changed([credential('a'), credential('a', longer), credential('b', { iterations: 1 })])).toEqual({
@@ -165,7 +165,7 @@ describe('SCRAM credentials', () => {
     [[credential('a', { iterations: 16_385 })], 'UNACCEPTABLE_CREDENTIAL'],
     [[credential('a', { salt: new Uint8Array(0) })], 'UNACCEPTABLE_CREDENTIAL'],
     [[credential('a', { mechanism: 'SCRAM-SHA-512' })], 'UNACCEPTABLE_CREDENTIAL'],
-  ])('refused %#: %s', (upsertions, code) => {
+  ])('rejects invalid credentials (case %#)', (upsertions, code) => {
     expect(Object.values(changed(upsertions))).toEqual([code]);
     expect(world.state.scramCredentials.size).toBe(0);
   });

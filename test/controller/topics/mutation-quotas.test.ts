@@ -32,7 +32,7 @@ class NaiveBucket {
   }
 }
 
-test('a rate next to nothing: the wait that a client is told fits into the answer', () => {
+test('caps the throttle time of a tiny rate so that it fits into the response', () => {
   const table = new ClientQuotaTable();
   table.change([{ type: 'user', name: 'alice' }], KEY, 1e-6);
   const client = { user: 'alice', clientId: 'app', isStrict: false };
@@ -41,7 +41,7 @@ test('a rate next to nothing: the wait that a client is told fits into the answe
   expect(allowance.throttleMs).toBe(2 ** 31 - 1);
 });
 
-test('any requests at any time: a client gets what a bucket of its own has', () => {
+test('throttles each client as if it had its own token bucket', () => {
   const request = fc.record({
     afterMs: fc.integer({ min: 0, max: 20_000 }),
     partitions: fc.integer({ min: 1, max: 60 }),
@@ -67,7 +67,7 @@ test('any requests at any time: a client gets what a bucket of its own has', () 
   );
 });
 
-test('many clients: those whose quota is whole again are forgotten, others are not', () => {
+test('forgets the clients whose quota has refilled, and keeps the others', () => {
   const table = new ClientQuotaTable();
   table.change([{ type: 'user', name: null }], KEY, 1);
   const quotas = new MutationQuotas(BURST_SECONDS);

@@ -36,7 +36,7 @@ const created = (world: World, fields: Partial<NewTopic> = {}): string =>
   outcome(world, { kind: 'CreateTopics', topics: [{ ...GOOD, ...fields }], validateOnly: false });
 
 test.each<[string, Partial<NewTopic>, RegExp]>([
-  ['that keeps all rules', {}, /^done$/],
+  ['that obeys all rules', {}, /^done$/],
   ['with one replica', { replicationFactor: 1 }, /^POLICY_VIOLATION: .*at least 2 replicas, not 1 \(policies.minRep/],
   ['with one replica by default', { replicationFactor: -1 }, /^POLICY_VIOLATION: .*at least 2 replicas/],
   [
@@ -45,19 +45,19 @@ test.each<[string, Partial<NewTopic>, RegExp]>([
     /^POLICY_VIOLATION: .*at least 2 replicas/,
   ],
   ['with 11 partitions', { partitions: 11 }, /^POLICY_VIOLATION: .*at most 10 partitions, not 11/],
-  ['whose name only begins well', { name: 'team-a1' }, /^POLICY_VIOLATION: .*'team-a1' does not match team-/],
+  ['whose name matches the pattern only at its start', { name: 'team-a1' }, /^POLICY_VIOLATION: .*'team-a1' does not match team-/],
   [
-    'with a fixed setting',
+    'that sets a locked config',
     { configs: [{ name: 'min.insync.replicas', value: '1' }] },
     /^POLICY_VIOLATION: 'min.insync/,
   ],
-  ['with another setting', { configs: [{ name: 'retention.ms', value: '1' }] }, /^done$/],
-  ["of Kafka's brokers", { name: '__consumer_offsets', partitions: 50, replicationFactor: 1 }, /^done$/],
-])('a topic %s: as the rules say', (_, fields, expected) => {
+  ['that sets an unlocked config', { configs: [{ name: 'retention.ms', value: '1' }] }, /^done$/],
+  ['that is internal to Kafka', { name: '__consumer_offsets', partitions: 50, replicationFactor: 1 }, /^done$/],
+])('checks the policies for a new topic %s', (_, fields, expected) => {
   expect(created(worldWith(POLICIES), fields)).toMatch(expected);
 });
 
-test('more partitions: at most what the rule allows', () => {
+test("rejects adding partitions beyond the policy's maximum", () => {
   const world = worldWith(POLICIES);
   created(world, { partitions: 9 });
   const grow = (count: number): string =>
@@ -70,7 +70,7 @@ test('more partitions: at most what the rule allows', () => {
   expect(grow(10)).toBe('done');
 });
 
-test('a fixed setting: no client sets, deletes or leaves it out, and all others can be changed', () => {
+test('clients cannot set, delete or omit a locked config, but can change the others', () => {
   const before = worldWith({ ...POLICIES, fixedSettings: [] });
   created(before, { configs: [{ name: 'min.insync.replicas', value: '2' }] });
   // The rule is new, the topic is not.

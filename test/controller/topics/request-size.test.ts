@@ -10,7 +10,7 @@ const request = (...partitions: number[]) =>
     validateOnly: false,
   }) as const;
 
-test("10,001 partitions on Kafka's brokers: no topic of the request is created", () => {
+test("creates no topic if a request to Kafka's brokers has 10,001 partitions in total", () => {
   const world = worldOf('kafka');
   const { reply, batches } = world.run(request(1, 10_000));
   expect(reply).toMatchObject({ code: 'POLICY_VIOLATION', message: expect.stringContaining('10001 new partitions') });
@@ -21,13 +21,13 @@ test.each([
   ['kafka', {}, [1, 9_999]],
   ['kafka', { maxKafkaPartitionsPerRequest: 10_001 }, [1, 10_000]],
   ['native', {}, [1, 10_000]],
-] as const)('%s brokers, %j: a request for %j partitions is carried out', (kind, options, partitions) => {
+] as const)('with %s brokers and options %j, creates topics of %j partitions in one request', (kind, options, partitions) => {
   const world = worldOf(kind, options);
   world.run(request(...partitions));
   expect(world.state.topics.byName('t1')?.partitionCount).toBe(partitions[1]);
 });
 
-test("more partitions for topics of Kafka's brokers: the new ones count", () => {
+test("counts only the added partitions against the request limit for Kafka's brokers", () => {
   const world = worldOf('kafka');
   world.run(request(9_000, 1));
   const grow = (...counts: number[]): unknown => {

@@ -28,7 +28,7 @@ function place(brokers: readonly UsableBroker[], factor: number, partitions: num
   });
 }
 
-test('placement: clusters of all kinds: distinct brokers, unfenced leaders, racks in turn, fenced brokers last', () => {
+test('places replicas on distinct brokers, alternates racks, and puts fenced brokers last', () => {
   fc.assert(
     fc.property(cluster, fc.nat(), fc.nat(), (brokers, seed, wanted) => {
       const factor = (wanted % brokers.length) + 1;
@@ -57,7 +57,7 @@ test('placement: clusters of all kinds: distinct brokers, unfenced leaders, rack
   );
 });
 
-test('placement: one rack: in each round every broker leads once', () => {
+test('makes every broker of a single rack the leader once per round', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 9 }), fc.nat(), (count, seed) => {
       const brokers = Array.from({ length: count }, (_, brokerId) => ({ brokerId, rack: null, fenced: false }));
@@ -71,7 +71,7 @@ test('placement: one rack: in each round every broker leads once', () => {
   );
 });
 
-test('placement: equal racks: leaders and replicas are balanced', () => {
+test('balances leaders and replicas across racks of equal size', () => {
   const brokers = Array.from({ length: 9 }, (_, brokerId) => ({
     brokerId,
     rack: 'abc'.charAt(brokerId % 3),
@@ -87,12 +87,12 @@ test('placement: equal racks: leaders and replicas are balanced', () => {
   }
 });
 
-test('placement: equal seeds: equal replicas', () => {
+test('places the same replicas for the same seed', () => {
   const brokers = Array.from({ length: 5 }, (_, brokerId) => ({ brokerId, rack: null, fenced: false }));
   expect(place(brokers, 3, 50, 3)).toEqual(place(brokers, 3, 50, 3));
 });
 
-test('placement: too few brokers or none unfenced: refused', () => {
+test('rejects a placement if there are too few brokers or all are fenced', () => {
   const fenced = { brokerId: 1, rack: null, fenced: true };
   expect(placementProblem([fenced], 2)?.code).toBe('INVALID_REPLICATION_FACTOR');
   expect(placementProblem([fenced], 1)?.code).toBe('INVALID_REPLICATION_FACTOR');

@@ -77,7 +77,7 @@ const CASES: readonly Case[] = [
 ];
 
 test.each(CASES)(
-  '$name: five asked for, three may be: two refused by name, and counted',
+  '$name rejects and counts the requests beyond its limit',
   ({ name, limits, ask, code }) => {
     const node = nodeWithBroker(limits);
     const heartbeat = node.registerBroker(102);
@@ -89,7 +89,7 @@ test.each(CASES)(
   },
 );
 
-test.each(['waiting_commands', 'waiting_heartbeats'])('%s: those that wait for their commit count as well', (name) => {
+test.each(['waiting_commands', 'waiting_heartbeats'])('%s also counts the commands that wait for their commit', (name) => {
   const node = nodeWithBroker({ maxWaitingCommands: 3 });
   const heartbeat = node.registerBroker(102);
   const one = (index: number): Command => (name === 'waiting_commands' ? create(`t${index}`) : heartbeat);
@@ -106,7 +106,7 @@ test.each(['waiting_commands', 'waiting_heartbeats'])('%s: those that wait for t
   expect(codeOf(node.submit(one(5))[0])).toBe('nothing yet');
 });
 
-test('uncommitted_bytes: a command that finds no room: UNCOMMITTED_TAIL_FULL, counted, also after the leadership', () => {
+test('rejects and counts a command that does not fit the uncommitted tail, and keeps the count later', () => {
   const limit = 1_000;
   const node = nodeWithBroker({ maxBatchBytes: limit, maxUncommittedBytes: limit });
   expect(boundOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused: 0 });
@@ -127,14 +127,14 @@ test('uncommitted_bytes: a command that finds no room: UNCOMMITTED_TAIL_FULL, co
   expect(boundOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused });
 });
 
-test('uncommitted_bytes: a transaction waits for room: it is not refused', () => {
+test('a transaction waits for space in the uncommitted tail instead of failing', () => {
   const node = nodeWithBroker({ maxBatchBytes: 8_000, maxUncommittedBytes: 20_000 });
   const topic = { name: 'large', partitions: 60_000, replicationFactor: 1, assignments: null, configs: [] };
   node.run({ kind: 'CreateTopics', topics: [topic], validateOnly: false });
   expect(boundOf(node, 'uncommitted_bytes').refused).toBe(0);
 });
 
-test('snapshot_pieces: more at once than are read: OVERLOADED, counted; room again when they are read', () => {
+test('rejects and counts snapshot chunk requests beyond the limit until earlier reads finish', () => {
   const disk = newDisk();
   const { log } = new LogHarness(disk);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
@@ -166,7 +166,7 @@ test('snapshot_pieces: more at once than are read: OVERLOADED, counted; room aga
   expect(answers.bound().inUse).toBe(0);
 });
 
-test('names: each once, and no bound is left out in another role', () => {
+test('lists each limit once, and the same limits in every role', () => {
   const node = new SingleNode();
   const names = node.driver.bounds().map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);

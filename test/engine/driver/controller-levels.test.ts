@@ -12,7 +12,7 @@ const RAISE = {
   validateOnly: false,
 } as const;
 
-test('a controller that has not fetched from this leader: no level is raised until it has', () => {
+test('does not raise a feature level until every controller has fetched from this leader', () => {
   const cluster = new SmallCluster([1, 2, 3], []);
   cluster.until('a leader', () => cluster.leader !== null);
   const first = cluster.leader ?? 0;
@@ -21,7 +21,7 @@ test('a controller that has not fetched from this leader: no level is raised unt
   expect(() => cluster.run(RAISE)).toThrow(`controller ${first} has not been heard of`);
 });
 
-test('all have fetched: it is raised', () => {
+test('raises a feature level once all controllers have fetched', () => {
   const cluster = new SmallCluster([1, 2, 3], []);
   cluster.until('a leader', () => cluster.leader !== null);
   cluster.advance(500);
@@ -30,7 +30,7 @@ test('all have fetched: it is raised', () => {
   expect(levels).toContainEqual(['metadata.version', 33]);
 });
 
-test('what fetches say counts in their epoch, from members alone; a release that says nothing reads 21', () => {
+test("trusts only members' feature ranges from the current epoch, and assumes level 21 if none is sent", () => {
   const raft = raftOf(1, restored([1, 2, 3]));
   const told = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };

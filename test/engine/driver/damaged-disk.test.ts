@@ -43,11 +43,11 @@ class CountingSink implements FollowSink {
   }
 }
 
-describe('damage in the log of a running node', () => {
+describe('corruption in the log of a running node', () => {
   it.each([
     ['from the start', null],
     ['from a position that has to be checked first', { offset: offset(1), epoch: epoch(1) }],
-  ])('follower %s: nothing is served, the node stops with CORRUPT', (_, position) => {
+  ])('stops with CORRUPT and serves nothing when a broker follows the log %s', (_, position) => {
     const node = new SingleNode({}, {}, { tailCacheBytes: 1 });
     for (let broker = 0; broker < 5; broker++) node.addBroker(broker);
     damageFirstBatch(node.disk);
@@ -59,7 +59,7 @@ describe('damage in the log of a running node', () => {
     expect(node.fatal?.message).toMatch(/000\.log is corrupt at byte 0: the checksum of a batch is wrong/);
   });
 
-  it('another controller fetches: nothing is answered, the node stops with CORRUPT', () => {
+  it('stops with CORRUPT and does not respond when another controller fetches', () => {
     const disk = newDisk();
     const harness = new LogHarness(disk, { ...SMALL, tailCacheBytes: 1 });
     for (let batch = 0; batch < 4; batch++) harness.append();
@@ -94,23 +94,23 @@ describe('damage in the log of a running node', () => {
   });
 });
 
-describe('a quorum-state file that is not the newest: the node does not start, for it may vote twice', () => {
+describe('an outdated quorum-state file', () => {
   const remove = (path: string) => (disk: MemoryDisk) => disk.runSync([{ kind: 'remove', path }]);
   it.each([
     ['lost', remove(QUORUM_STATE), 'quorum-state is missing'],
     [
-      'lost with all that was beside it',
+      'lost with the rest of its directory',
       (disk: MemoryDisk) => {
         for (const name of disk.list(LOG_DIRECTORY)) remove(`${LOG_DIRECTORY}/${name}`)(disk);
       },
       'quorum-state is missing, and perhaps a vote with it; a node that has never run since it was formatted is formatted anew',
     ],
     [
-      'put back from an earlier time',
+      'restored from an earlier copy',
       (disk: MemoryDisk, old: Uint8Array) => disk.put(QUORUM_STATE, old),
       'quorum-state knows of epoch 1, but the log holds records of epoch 2',
     ],
-  ])('%s', (_, damage, why) => {
+  ])('refuses to start if the file was %s, since the node could vote twice', (_, damage, why) => {
     const node = new SingleNode();
     const old = node.disk.raw(QUORUM_STATE).slice();
     node.crash();

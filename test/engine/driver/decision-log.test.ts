@@ -28,7 +28,7 @@ function leaderChange(partition: number, leader: number | null): PartitionChange
 
 const MOVES: readonly MetadataRecord[] = [leaderChange(0, 102), leaderChange(1, 103), leaderChange(2, -1)];
 
-test('decision log: a broker is fenced: one line with the reason and its leaders, once that is committed', () => {
+test('logs a fenced broker once, with the reason and the leader changes, after the commit', () => {
   log.wrote([...MOVES, FENCED], offset(14));
   log.stableTo(offset(13));
   expect(lines).toEqual([]);
@@ -51,7 +51,7 @@ test('logs a failed log directory of a broker', () => {
   expect(lines).toEqual([['broker-directory-failed', detail]]);
 });
 
-test('decision log: a transaction: is one decision; an aborted one is none', () => {
+test('logs a transaction as one decision, and does not log an aborted one', () => {
   for (const end of ['AbortTransaction', 'EndTransaction'] as const) {
     log.wrote([{ kind: 'BeginTransaction', name: 'fencing' }], offset(1));
     log.wrote(MOVES, offset(4));
@@ -62,14 +62,14 @@ test('decision log: a transaction: is one decision; an aborted one is none', () 
   expect(lines.map(([event]) => event)).toEqual(['broker-fenced']);
 });
 
-test('decision log: leaders that move by themselves: are counted; ISR changes alone are not told', () => {
+test('logs the number of automatic leader changes, but not changes of the ISR alone', () => {
   log.wrote(MOVES, offset(3));
   log.wrote([leaderChange(0, null)], offset(4));
   log.stableTo(offset(4));
   expect(lines).toEqual([['leaders-moved', { leadersMoved: 2, leadersLost: 1 }]]);
 });
 
-test('decision log: a leader that may lack records: has a line of its own', () => {
+test('logs an unclean election on a line of its own', () => {
   log.wrote([...MOVES, { ...leaderChange(3, 104), leaderRecoveryState: 'RECOVERING' }], offset(4));
   log.stableTo(offset(4));
   expect(lines).toEqual([
@@ -78,7 +78,7 @@ test('decision log: a leader that may lack records: has a line of its own', () =
   ]);
 });
 
-test('decision log: leadership lost before the commit: nothing is told', () => {
+test('logs nothing if leadership is lost before the commit', () => {
   log.wrote([FENCED], offset(1));
   log.clear();
   log.stableTo(offset(9));

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { FlushWatch } from '../../../src/engine/driver/disk-trouble.ts';
 
-test('nothing waits: no deadline', () => {
+test('has no deadline while no flush is pending', () => {
   const watch = new FlushWatch(300);
   watch.asked(10, true);
   expect(watch.deadlineMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a flush that does not end: the deadline runs from its beginning, whatever is asked meanwhile', () => {
+test('measures a stalled flush from its start, even if more flushes are requested', () => {
   const watch = new FlushWatch(300);
   watch.asked(10, false);
   watch.asked(200, false);
   expect(watch.deadlineMs).toBe(310);
 });
 
-test('progress with more to come: the clock starts anew; with nothing left: it stops', () => {
+test('restarts the deadline on progress, and clears it when nothing is pending', () => {
   const watch = new FlushWatch(300);
   watch.asked(10, false);
   watch.progressed(100, false);

@@ -45,7 +45,7 @@ class Recorder implements FollowSink {
 
 const REGISTRATION: RegisterBrokerCommand = registerCommand({ clusterId: 'single-node-cluster', brokerId: 7 });
 
-test('a sole voter: elects itself, takes commands, and has them after a crash', () => {
+test('a sole voter elects itself, accepts commands, and keeps their effects after a crash', () => {
   const node = nodeWithBroker();
   node.run(create('t', 3));
   node.crash();
@@ -53,7 +53,7 @@ test('a sole voter: elects itself, takes commands, and has them after a crash', 
   expect(node.run({ kind: 'ListTopics' }).topics.map((topic) => topic.name)).toEqual(['t']);
 });
 
-test('a reply: only after the flush; an error and a read wait for it as well', () => {
+test('replies, errors and reads all wait for the flush', () => {
   const node = nodeWithBroker();
   const created = node.submit(create('t', 1));
   const refused = node.submit(create('t', 1));
@@ -66,7 +66,7 @@ test('a reply: only after the flush; an error and a read wait for it as well', (
   expect(read[0]?.kind === 'reply' && JSON.stringify(read[0].reply)).toContain('"t"');
 });
 
-test('patience: a command that is not committed in time is of unknown outcome; the state keeps it', () => {
+test('a command that is not committed in time gets OUTCOME_UNKNOWN and stays in the state', () => {
   const node = nodeWithBroker();
   const created = node.submit(create('t', 1));
   node.settleWithoutDisk();
@@ -76,7 +76,7 @@ test('patience: a command that is not committed in time is of unknown outcome; t
   expect(created[0]?.kind === 'failed' && created[0].failure.code).toBe('OUTCOME_UNKNOWN');
 });
 
-test('too many commands: those beyond the bound are refused as overloaded, the others are answered', () => {
+test('rejects commands beyond the limit as overloaded and answers the others', () => {
   const node = nodeWithBroker();
   const results = Array.from({ length: 150 }, (_, i) => node.submit(create(`t${i}`, 1)));
   node.settle();
@@ -85,7 +85,7 @@ test('too many commands: those beyond the bound are refused as overloaded, the o
   expect(codes.filter((code) => code === 'OVERLOADED')).toHaveLength(50);
 });
 
-test('records that cannot be written down: none of them stays, the node resigns, and goes on when it leads again', () => {
+test('rolls back records that cannot be encoded, resigns, and works again once re-elected', () => {
   const node = new SingleNode();
   const results = node.submit({ ...REGISTRATION, rack: 'half of a pair: \ud800' });
   node.settle();
@@ -97,7 +97,7 @@ test('records that cannot be written down: none of them stays, the node resigns,
   expect(node.run(REGISTRATION).brokerEpoch).toBeGreaterThan(0);
 });
 
-test('a large unit: is a transaction whose reply and records come out whole', () => {
+test('writes a large change as a transaction and delivers its reply and records whole', () => {
   const node = nodeWithBroker();
   const before = node.driver.status().stableOffset;
   const reply = node.run(create('large', 25_000));
@@ -108,7 +108,7 @@ test('a large unit: is a transaction whose reply and records come out whole', ()
   expect(stableOffset).toBe(logEndOffset);
 });
 
-test('a crash in the middle of a large unit: nothing of it is there, the name is free', () => {
+test('a crash in the middle of a transaction leaves no trace of it', () => {
   const node = nodeWithBroker();
   const created = node.submit(create('large', 60_000));
   for (let pumped = 0; pumped < 6 && node.disk.pumpOne(); pumped++) node.settleWithoutDisk();
@@ -121,7 +121,7 @@ test('a crash in the middle of a large unit: nothing of it is there, the name is
   node.run(create('after', 1));
 });
 
-test('follow from nothing, a short log: all of it, batch by batch, then what comes', () => {
+test('a new broker receives a short log batch by batch, and then new records', () => {
   const node = nodeWithBroker();
   const recorder = new Recorder();
   node.driver.follow({ position: null, followerName: 'test' }, recorder);
@@ -133,9 +133,9 @@ test('follow from nothing, a short log: all of it, batch by batch, then what com
 });
 
 test.each([
-  ['where a batch begins', 0],
-  ['inside a batch: the batch comes whole', 3],
-])('follow from %s, then what follows; a position of another log is refused', (_where, after) => {
+  ['the start of a batch', 0],
+  ['inside a batch', 3],
+])('a broker can follow the log from %s, but not from a position of another log', (_where, after) => {
   const node = nodeWithBroker();
   const { stableOffset, epoch: now } = node.driver.status();
   node.run(create('t', 5));
@@ -150,7 +150,7 @@ test.each([
   expect(stranger.seen).toEqual(['failed POSITION_OUT_OF_RANGE']);
 });
 
-test('follow from nothing, a long log: a snapshot is taken, whole and readable, then the log from its end', () => {
+test('a new broker of a long log receives a fresh snapshot, and then the log after it', () => {
   const node = nodeWithBroker();
   node.run(create('large', 60_000));
   const recorder = new Recorder();
@@ -168,7 +168,7 @@ test('follow from nothing, a long log: a snapshot is taken, whole and readable, 
   expect(recorder.position).toBe(node.driver.status().stableOffset);
 });
 
-test('a follower that is full: is sent nothing more until it says so', () => {
+test('sends nothing to a broker whose stream is full until it drains', () => {
   const node = nodeWithBroker();
   const recorder = new Recorder();
   recorder.room = 1;
@@ -185,7 +185,7 @@ test('a follower that is full: is sent nothing more until it says so', () => {
   expect(recorder.position).toBeLessThan(node.driver.status().stableOffset);
 });
 
-test('a failed write: the node stops and says what failed; nothing is answered as done', () => {
+test('stops after a failed write, reports the cause, and acknowledges nothing', () => {
   const node = nodeWithBroker();
   node.disk.fault = (op) => (op.kind === 'flush' ? { code: 'IO', message: 'flush 0.log: EIO' } : null);
   const created = node.submit(create('t', 1));
@@ -194,7 +194,7 @@ test('a failed write: the node stops and says what failed; nothing is answered a
   expect(created.filter((result) => result.kind === 'reply')).toEqual([]);
 });
 
-test('orderly stop: commands are refused, followers told, the log closed', () => {
+test('a graceful stop rejects commands, notifies the brokers and closes the log', () => {
   const node = nodeWithBroker();
   const recorder = new Recorder();
   node.driver.follow({ position: null, followerName: 'test' }, recorder);
@@ -207,7 +207,7 @@ test('orderly stop: commands are refused, followers told, the log closed', () =>
   expect(recorder.seen.at(-1)).toBe('failed SHUTTING_DOWN');
 });
 
-test('status: positions: stable never past what is committed', () => {
+test('the stable offset never passes the high watermark', () => {
   const node = new SingleNode();
   const status = node.driver.status();
   expect(status.role).toBe('leader');

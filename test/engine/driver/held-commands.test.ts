@@ -19,7 +19,7 @@ function leaderless(): { readonly small: SmallCluster; readonly answers: Map<num
   return { small, answers };
 }
 
-test('commands during an election: the new leader carries them out, the other controller names it', () => {
+test('a command sent during an election is executed by the winner or redirected to it', () => {
   const { small, answers } = leaderless();
   expect(answers.size).toBe(0);
   small.until('answers', () => answers.size === 2);
@@ -29,7 +29,7 @@ test('commands during an election: the new leader carries them out, the other co
   expect([...answers.values()]).toMatchObject([{ failure: { code: 'NOT_CONTROLLER' }, leader: { id: leader } }]);
 });
 
-test('an election without an end: commands are refused after a moment', () => {
+test('rejects commands after a short wait if the election does not end', () => {
   const { small, answers } = leaderless();
   const [first = 0, second = 0] = small.nodes.keys();
   small.kill(second);

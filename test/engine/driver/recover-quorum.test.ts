@@ -40,7 +40,7 @@ function recover(disk: MemoryDisk): FoldedDirectory {
   return found;
 }
 
-test('looking: nothing of the directory is changed', () => {
+test('planning a recovery does not change the directory', () => {
   const { disk } = nodeWithTopics();
   const before = disk.log.length;
   const plan = planRecovery(foldDirectory(disk), ENDPOINTS);
@@ -48,7 +48,7 @@ test('looking: nothing of the directory is changed', () => {
   expect(plan.found.state.topics.size).toBe(40);
 });
 
-test('done: the same topics and brokers, above every offset and epoch of before', () => {
+test('a recovery keeps topics and brokers, and continues above all earlier offsets and epochs', () => {
   const node = nodeWithTopics();
   const names = topicNames(node);
   const { found, base } = planRecovery(foldDirectory(node.disk), ENDPOINTS);
@@ -66,7 +66,7 @@ test('done: the same topics and brokers, above every offset and epoch of before'
   expect(topicNames(node)).toEqual([...names, 'afterwards'].sort());
 });
 
-test('producer ids: none is given out again that the lost part of the log may have given out', () => {
+test('skips the producer ids that the lost part of the log may have allocated', () => {
   const node = nodeWithTopics();
   const take = (): number => {
     const { brokerEpoch = -1 } = node.driver.inspect().state.brokers.get(1) ?? {};
@@ -79,7 +79,7 @@ test('producer ids: none is given out again that the lost part of the log may ha
   expect(take()).toBeGreaterThan(1_000_000_000);
 });
 
-test('twice: above the first time', () => {
+test('a second recovery continues above the first', () => {
   const { disk } = nodeWithTopics();
   const first = planRecovery(foldDirectory(disk), ENDPOINTS).base;
   recover(disk);
@@ -91,7 +91,7 @@ test('twice: above the first time', () => {
 test.each([
   ['after a crash', false],
   ['after a clean stop', true],
-])('a crash at any operation, %s: it was not done, or it was; nothing is lost either way', (_when, isClosed) => {
+])('a recovery %s is atomic and loses nothing, wherever it is interrupted', (_when, isClosed) => {
   const node = nodeWithTopics();
   const names = topicNames(node);
   if (isClosed) new LogHarness(node.disk, {}).log.close(() => {});
@@ -114,7 +114,7 @@ test.each([
   }
 });
 
-test('a transaction without an end: left out, and said so', () => {
+test('drops an unfinished transaction and reports it', () => {
   const node = nodeWithTopics();
   const { log } = new LogHarness(node.disk, {});
   for (const record of [{ kind: 'BeginTransaction', name: 'half' } as const, { kind: 'NoOp' } as const]) {

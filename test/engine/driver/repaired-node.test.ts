@@ -22,7 +22,7 @@ function hashOf(small: SmallCluster, id: NodeId): string {
   return formatImageHash(imageHash(small.driver(id).inspect().state));
 }
 
-test('damage in the middle of its log: it does not start; repaired, it follows, catches up and votes again', () => {
+test('a node with a corrupt log does not start, but catches up and votes again after a repair', () => {
   const small = new SmallCluster([1, 2, 3], [], { stateHashIntervalRecords: INTERVAL });
   small.until('a leader', () => small.leader !== null);
   small.grow(2 * INTERVAL);
@@ -57,7 +57,7 @@ test('damage in the middle of its log: it does not start; repaired, it follows, 
   expect(hashOf(small, id)).toBe(hashOf(small, small.leader ?? 0));
 });
 
-test('a state that differs: the alarm is over once the repaired node agrees', () => {
+test('the state alarm clears once the repaired node agrees with the others', () => {
   const small = new SmallCluster([1, 2, 3], [], { stateHashIntervalRecords: INTERVAL });
   small.until('a leader', () => small.leader !== null);
   const id = [1, 2, 3].find((each) => each !== small.leader) ?? 0;

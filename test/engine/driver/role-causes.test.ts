@@ -18,14 +18,14 @@ function create(name: string): Parameters<SingleNode['submit']>[0] {
   return { kind: 'CreateTopics', topics: [topic], validateOnly: false };
 }
 
-test('every cause that consensus can have: some story of raft shows it', () => {
+test('every cause of a role change in raft appears in a golden script', () => {
   const stories = readdirSync(SCRIPTS).map((file) => readFileSync(join(SCRIPTS, file), 'utf8'));
   const shown = new Set(stories.flatMap((text) => [...text.matchAll(/ -> \w+: .*\(([a-z-]+)\)$/gm)].map((m) => m[1])));
   const missing = Object.keys(ROLE_CHANGE_CAUSES).filter((cause) => !shown.has(cause));
   expect(missing.sort()).toEqual(OF_THE_DRIVER);
 });
 
-test('a first election: told to the observer with wall time, epoch and leader', () => {
+test('reports the first election with its wall time, epoch and leader', () => {
   const node = new SingleNode();
   expect(told(node)).toEqual([
     'unattached -> prospective: no-leader',
@@ -43,7 +43,7 @@ test('a first election: told to the observer with wall time, epoch and leader', 
   });
 });
 
-test('several changes in one go: each is told with the epoch and leader that it has led to', () => {
+test('reports each of several role changes in one turn with its own epoch and leader', () => {
   const node = new SingleNode();
   const place = (): unknown[] => node.roleChanges.map(({ to, epoch, leaderId }) => [to, epoch, leaderId]);
   expect(place()).toEqual([
@@ -60,7 +60,7 @@ test('several changes in one go: each is told with the epoch and leader that it 
   ]);
 });
 
-test('the disk of a leader stands still: it resigns, slow flush, and another controller leads', () => {
+test('a leader whose disk stalls resigns with the cause slow-flush, and another controller takes over', () => {
   const cluster = new SmallCluster([1, 2, 3], []);
   cluster.until('a leader', () => cluster.leader !== null);
   const slow = cluster.leader ?? 0;
@@ -71,7 +71,7 @@ test('the disk of a leader stands still: it resigns, slow flush, and another con
   expect(causes).toContain('slow-flush');
 });
 
-test('the disk of the only controller stands still: it goes on to lead, as nobody could take over', () => {
+test('a sole controller keeps leading when its disk stalls', () => {
   const node = new SingleNode();
   node.addBroker(1);
   node.roleChanges.length = 0;
@@ -82,7 +82,7 @@ test('the disk of the only controller stands still: it goes on to lead, as nobod
   expect(node.events).toContain('flush-stalled');
 });
 
-test('a full disk: the leader resigns, no space', () => {
+test('a leader whose disk is full resigns with the cause no-space', () => {
   const node = new SingleNode();
   node.addBroker(1);
   node.roleChanges.length = 0;

@@ -7,7 +7,7 @@ type Change = Pick<RoleChange, 'from' | 'to' | 'epoch' | 'reason'>;
 const STANDS: Change = { from: 'unattached', to: 'prospective', epoch: 3 as Epoch, reason: 'no leader' };
 const LOSES: Change = { from: 'prospective', to: 'unattached', epoch: 3 as Epoch, reason: 'refused' };
 
-test('the same round again and again: each change is new once', () => {
+test('treats a role change as new only once while the same cycle repeats', () => {
   const watch = new RoleChangeWatch();
   expect([STANDS, LOSES, STANDS, LOSES, STANDS].map((change) => watch.isNew(change))).toEqual([
     true,
@@ -18,7 +18,7 @@ test('the same round again and again: each change is new once', () => {
   ]);
 });
 
-test('another reason, another role: new', () => {
+test('treats a role change with another reason or role as new', () => {
   const watch = new RoleChangeWatch();
   watch.isNew(LOSES);
   expect(watch.isNew({ ...LOSES, reason: 'no answers in time' })).toBe(true);
@@ -26,7 +26,7 @@ test('another reason, another role: new', () => {
   expect(watch.isNew({ ...LOSES, from: 'candidate' })).toBe(true);
 });
 
-test('another epoch: everything is new again', () => {
+test('treats every role change as new in a new epoch', () => {
   const watch = new RoleChangeWatch();
   watch.isNew(STANDS);
   expect(watch.isNew({ ...STANDS, epoch: 4 as Epoch })).toBe(true);

@@ -17,7 +17,7 @@ const WITH_THEM: Readonly<Record<string, string>> = {
   brokerSessionTimeoutMs: 'timers: {brokerSessionTimeoutMs: 50, brokerHeartbeatIntervalMs: 25}',
 };
 
-test.each(SETTINGS)('%s: %s: %d: a controller starts, leads and answers', (section, name, min) => {
+test.each(SETTINGS)('a controller starts, leads and responds with %s.%s at its minimum of %d', (section, name, min) => {
   const controllers = 'controllers:\n  - {id: 1, dir: d, listeners: {QUORATE: "h:9"}}\n';
   // The lower end of a range follows the upper one.
   const lower = section === 'groups' ? `${name.replace('Max', 'Min')}: ${min}` : `${name}: ${min}`;

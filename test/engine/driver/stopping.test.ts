@@ -18,7 +18,7 @@ class FullSink implements FollowSink {
   }
 }
 
-test('orderly stop: a command that is committed on the way gets its reply', () => {
+test('a command that commits during a graceful stop gets its reply', () => {
   const node = nodeWithBroker();
   const created = node.submit(create('t', 1));
   node.settleWithoutDisk();
@@ -28,7 +28,7 @@ test('orderly stop: a command that is committed on the way gets its reply', () =
   expect(created.map(codeOf)).toEqual(['reply']);
 });
 
-test('orderly stop in a transaction: what came before it is committed and answered, the transaction is void', () => {
+test('a graceful stop during a transaction answers earlier commands and discards the transaction', () => {
   const node = nodeWithBroker({ maxUncommittedBytes: 20_000, maxBatchBytes: 20_000 });
   const created = node.submit(create('t', 1));
   const large = node.submit(create('large', 60_000));
@@ -44,7 +44,7 @@ test('orderly stop in a transaction: what came before it is committed and answer
   expect(node.run({ kind: 'ListTopics' }).topics.map((topic) => topic.name)).toEqual(['t']);
 });
 
-test('orderly stop: who asks again from within the last answer is answered as well', () => {
+test("a graceful stop also answers a command submitted from the last reply's callback", () => {
   const node = nodeWithBroker();
   const results: CommandResult[] = [];
   node.driver.submit({ kind: 'ListTopics' }, (first) => {
@@ -57,7 +57,7 @@ test('orderly stop: who asks again from within the last answer is answered as we
   expect(results.map(codeOf)).toEqual(['NOT_CONTROLLER', 'SHUTTING_DOWN']);
 });
 
-test('orderly stop that time brings about: no timer is left that would keep the process', () => {
+test('a graceful stop that ends by timeout leaves no timer running', () => {
   const node = nodeWithBroker();
   node.submit(create('t', 1));
   node.settleWithoutDisk();
@@ -70,7 +70,7 @@ test('orderly stop that time brings about: no timer is left that would keep the 
   expect(node.wakeAtMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('orderly stop, a disk that fails as the log is closed: the node fails, and says so', () => {
+test('reports a failure if the disk fails while a graceful stop closes the log', () => {
   const node = nodeWithBroker();
   node.disk.fault = (op) => (op.kind === 'write' ? { code: 'IO', message: `write ${op.path}: EIO` } : null);
   node.driver.shutdown();
@@ -79,7 +79,7 @@ test('orderly stop, a disk that fails as the log is closed: the node fails, and 
   expect(node.fatal?.message).toContain('EIO');
 });
 
-test('a fatal error: a follower that has room again is sent nothing more', () => {
+test('sends nothing more to a broker after a fatal error, even if its stream drains', () => {
   const node = nodeWithBroker();
   const sink = new FullSink();
   const handle = node.driver.follow({ position: null, followerName: 'slow' }, sink);

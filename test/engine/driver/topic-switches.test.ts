@@ -16,11 +16,11 @@ function createTopic(node: SingleNode, replicas: readonly number[]): void {
   node.run({ kind: 'CreateTopics', validateOnly: false, topics });
 }
 
-describe('limits:', () => {
+describe('the limit on partitions per request', () => {
   test.each([
     [{}, 'failed'],
     [{ maxPartitionsPerRequest: 10_001 }, 'reply'],
-  ])('%j: 10,001 partitions at once end with: %s', (limits, outcome) => {
+  ])('with limits %j, creating 10,001 partitions at once gives %s', (limits, outcome) => {
     const node = new SingleNode(limits);
     node.run(node.registerBroker(1, 'kafka'));
     const topic = { name: 't', partitions: 10_001, replicationFactor: 1, assignments: null, configs: [] };
@@ -34,7 +34,7 @@ test.each([
   ['', 'INVALID_CONFIG'],
   ['remoteStorageEnable: true', undefined],
   ['remote.log.storage.system.enable: true', undefined],
-])('defaults: {%s}: a topic with tiered storage: %s', (defaults, code) => {
+])('with defaults {%s}, creating a topic with tiered storage gives %s', (defaults, code) => {
   const node = nodeWith(defaults);
   node.run(node.registerBroker(1, 'kafka'));
   const configs = [{ name: 'remote.storage.enable', value: 'true' }];
@@ -48,7 +48,7 @@ test.each([
   ['', 'reply'],
   ['deleteTopicEnable: false', 'failed'],
   ['delete.topic.enable: false', 'failed'],
-])('defaults: {%s}: a deletion ends with: %s', (defaults, outcome) => {
+])('with defaults {%s}, deleting a topic gives %s', (defaults, outcome) => {
   const node = nodeWith(defaults);
   node.addBroker(1);
   createTopic(node, [1]);
@@ -60,7 +60,7 @@ test.each([
 test.each([
   ['', -1],
   ['uncleanLeaderElection: true', 2],
-])('defaults: {%s}: the last in-sync replica is gone: the leader is %d', (defaults, leader) => {
+])('with defaults {%s}, the leader is %d after the last in-sync replica is lost', (defaults, leader) => {
   const node = nodeWith(defaults);
   const [first, second] = [node.registerBroker(1), node.registerBroker(2)];
   for (const heartbeat of [first, second]) node.run(heartbeat);

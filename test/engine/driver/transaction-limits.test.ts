@@ -23,7 +23,7 @@ function bytesBeforeEnd(partitions: number): number {
     .reduce((sum, bytes) => sum + bytes.length - BATCH_HEADER_BYTES, 0);
 }
 
-test('only the end marker finds no room in the uncommitted tail: it waits, as a batch would', () => {
+test('the end marker of a transaction waits for space in the uncommitted tail', () => {
   const node = nodeWithBroker({ maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: bytesBeforeEnd(25_000) });
   const created = node.submit(create('large', 25_000));
   node.settleWithoutDisk();
@@ -33,7 +33,7 @@ test('only the end marker finds no room in the uncommitted tail: it waits, as a 
   expect(node.driver.status().epoch).toBe(1);
 });
 
-test('undone, with no room for the marker that says so: the marker waits, and the next transaction comes after it', () => {
+test('an abort marker waits for space, and the next transaction waits behind it', () => {
   const roomy = new SingleNode({ maxBatchBytes: MAX_BATCH_BYTES });
   roomy.addBroker(101);
   roomy.submit(TOO_LARGE);
@@ -55,7 +55,7 @@ test('undone, with no room for the marker that says so: the marker waits, and th
   expect(node.run({ kind: 'ListTopics' }).topics.map(({ name }) => name)).toEqual(['large']);
 });
 
-test('leadership lost before its end: whoever asked is told', () => {
+test('fails the command of a transaction if leadership is lost before its end', () => {
   const node = nodeWithBroker({ maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 });
   const created = node.submit(create('large', 60_000));
   node.settleWithoutDisk();
@@ -65,7 +65,7 @@ test('leadership lost before its end: whoever asked is told', () => {
   expect(created.map(codeOf)).toEqual(['NOT_CONTROLLER']);
 });
 
-test('it outlasts the patience of its command: whoever asked is told once, and it goes on', () => {
+test('a transaction continues after its command times out, and the caller gets one response', () => {
   const node = nodeWithBroker(
     { maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 },
     { commandTimeoutMs: FLUSH_BOUND_MS / 2 },
@@ -79,7 +79,7 @@ test('it outlasts the patience of its command: whoever asked is told once, and i
   expect(node.run({ kind: 'ListTopics' }).topics.map(({ name }) => name)).toEqual(['large']);
 });
 
-test('it outlasts the patience of a heartbeat that waits for its end: whoever asked is told in time, and nothing is applied', () => {
+test('a heartbeat that times out behind a transaction fails on time and is not applied', () => {
   const node = nodeWithBroker(
     { maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 },
     { commandTimeoutMs: FLUSH_BOUND_MS / 2 },
@@ -96,7 +96,7 @@ test('it outlasts the patience of a heartbeat that waits for its end: whoever as
   expect(node.run({ kind: 'DescribeBrokers', brokerIds: [102] }).brokers).toMatchObject([{ fenced: true }]);
 });
 
-test('heartbeats that wait for its end: no more of them than commands may wait', () => {
+test('limits the heartbeats that wait behind a transaction like waiting commands', () => {
   const node = nodeWithBroker({
     maxBatchBytes: MAX_BATCH_BYTES,
     maxUncommittedBytes: 20_000,

@@ -10,7 +10,7 @@ test.each<VersionRange>([
   { min: -1, max: 1 },
   { min: 0, max: 2 ** 31 },
   { min: 0.5, max: 1 },
-])('kraft.version $min to $max: refused, and the leader leads on', (kraftVersion) => {
+])('rejects a new voter with the invalid kraft.version range $min to $max, and keeps leading', (kraftVersion) => {
   const small = new SmallCluster([1, 2, 3], [NEWCOMER]);
   small.until('a leader', () => small.leader !== null);
   small.grow(5);

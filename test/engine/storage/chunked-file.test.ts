@@ -14,7 +14,7 @@ function fileOf(bytes: Uint8Array): ChunkedFile {
 }
 
 test.each([0, 1, CHUNK - 1, CHUNK, 2 * CHUNK + 7, 3 * CHUNK - 1])(
-  'one byte at %i: found from any place before it',
+  'finds a non-zero byte at position %i from any earlier position',
   (at) => {
     const bytes = new Uint8Array(3 * CHUNK);
     bytes[at] = 1;
@@ -24,6 +24,6 @@ test.each([0, 1, CHUNK - 1, CHUNK, 2 * CHUNK + 7, 3 * CHUNK - 1])(
   },
 );
 
-test('equal bytes that are not zero: found', () => {
+test('finds a non-zero byte in a chunk of identical bytes', () => {
   expect(fileOf(new Uint8Array(CHUNK).fill(7)).nextNonZero(5)).toBe(5);
 });

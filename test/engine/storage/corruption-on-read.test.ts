@@ -59,14 +59,14 @@ function expectRefused(victim: Stored, what: string, damage: (disk: MemoryDisk) 
   }
 }
 
-it('nothing damaged: everything is served', () => {
+it('serves everything from an undamaged log', () => {
   for (const maxBytes of READ_BYTES) {
     const all = stored.map(({ bytes }) => common(bytes));
     expect(readDamaged(() => {}, maxBytes)).toEqual({ contents: all, error: null });
   }
 });
 
-it('a bit flipped, every byte of every batch: refused', () => {
+it('detects a flipped bit in every byte of every batch', () => {
   for (const batch of stored) {
     for (let at = 0; at < batch.length; at += STEP) {
       expectRefused(batch, `byte ${at} of the batch before ${batch.endOffset}`, (disk) => {
@@ -77,7 +77,7 @@ it('a bit flipped, every byte of every batch: refused', () => {
   }
 });
 
-it('a page zeroed, every batch: refused', () => {
+it('detects a zeroed page in every batch', () => {
   for (const batch of stored) {
     expectRefused(batch, `zeros before ${batch.endOffset}`, (disk) => {
       disk.raw(batch.path).fill(0, batch.position, batch.position + 512);
@@ -85,7 +85,7 @@ it('a page zeroed, every batch: refused', () => {
   }
 });
 
-it('the file cut at every batch: refused', () => {
+it('detects a file that is truncated at any batch', () => {
   for (const batch of stored) {
     for (const kept of [0, 30, batch.length - 1]) {
       expectRefused(batch, `cut ${kept} bytes into the batch before ${batch.endOffset}`, (disk) => {
@@ -95,7 +95,7 @@ it('the file cut at every batch: refused', () => {
   }
 });
 
-it('an older batch in the place of another: refused', () => {
+it('detects an older batch in the place of another', () => {
   for (const [index, batch] of stored.entries()) {
     const older = stored[index - 1];
     if (older === undefined) continue;
@@ -105,7 +105,7 @@ it('an older batch in the place of another: refused', () => {
   }
 });
 
-it('an intact batch of the same place in another log: refused', () => {
+it('detects an intact batch from the same position of another log', () => {
   const other = sameShape();
   for (const batch of stored) {
     expectRefused(batch, `foreign batch before ${batch.endOffset}`, (disk) => {
@@ -115,7 +115,7 @@ it('an intact batch of the same place in another log: refused', () => {
   }
 });
 
-it('two segments swapped: refused', () => {
+it('detects two swapped segments', () => {
   const [a = '', b = ''] = segments;
   const [first] = stored;
   if (first === undefined) expect.unreachable('the log is not empty');

@@ -72,7 +72,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
   const { stored, segments } = whole;
 
   it.each(FIELDS)(
-    'bit flipped in the field %s of every batch: refused, or the last group is cut',
+    'a flipped bit in the batch field %s stops the start, or cuts off the last write',
     (field, first, size) => {
       for (const batch of stored) {
         for (let bit = first % bitStep; bit < size * 8; bit += bitStep * STEP) {
@@ -85,7 +85,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     },
   );
 
-  it('bit flipped in a payload, every byte of every batch: refused, or the last group is cut', () => {
+  it('a flipped bit in any payload byte stops the start, or cuts off the last write', () => {
     for (const batch of stored) {
       for (let at = HEADER_BYTES; at < batch.length; at += STEP) {
         const what = `byte ${at} of the batch before ${batch.endOffset}`;
@@ -95,7 +95,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('a segment cut at every byte, the others whole: refused, unless it is the last', () => {
+  it('a truncated segment stops the start unless it is the last one', () => {
     for (const path of segments) {
       const isLast = path === segments.at(-1);
       const contentBytes = Math.max(...stored.filter((batch) => batch.path === path).map((b) => b.position + b.length));
@@ -108,7 +108,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('the log cut at every byte, with all that follows: what is left is whole, or is refused after a clean stop', () => {
+  it('a log truncated at any byte opens as an intact prefix, or is rejected after a clean stop', () => {
     for (const [index, path] of segments.entries()) {
       for (let length = 0; length <= whole.disk.raw(path).length; length += 7 * STEP) {
         const what = `the log cut at byte ${length} of ${path}`;
@@ -120,7 +120,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('pages zeroed: refused, unless only reserved space or what nothing vouches for was hit', () => {
+  it('zeroed pages stop the start unless they hit only reserved space or the last write', () => {
     for (const path of segments) {
       const size = whole.disk.raw(path).length;
       for (const page of PAGES) {
@@ -137,7 +137,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('two segments swapped, every pair: refused', () => {
+  it('any two swapped segments stop the start', () => {
     for (const [i, a] of segments.entries()) {
       for (const b of segments.slice(i + 1)) {
         const verdict = attempt(whole, '.log', `${a} and ${b} swapped`, (disk) => {
@@ -150,7 +150,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('a segment in the place of another, every pair: refused, or what nothing vouches for is cut', () => {
+  it('a segment copied over another stops the start, unless it replaces the last one after a crash', () => {
     for (const from of segments) {
       for (const to of segments) {
         if (from === to) continue;
@@ -161,7 +161,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('a segment missing: refused, unless a snapshot holds what it did or it was the last', () => {
+  it('a missing segment stops the start unless it was the last or a snapshot covers it', () => {
     for (const [index, path] of segments.entries()) {
       const verdict = attempt(whole, '', `${path} is missing`, (disk) => disk.runSync([{ kind: 'remove', path }]));
       const isLast = index === segments.length - 1;
@@ -171,14 +171,14 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('all segments missing: refused after a clean stop', () => {
+  it('the loss of all segments stops the start after a clean stop', () => {
     const verdict = attempt(whole, '', 'no segment is left', (disk) => {
       for (const path of segments) disk.runSync([{ kind: 'remove', path }]);
     });
     expect(verdict).toBe(whole.wasClosed ? 'refused' : 'cut');
   });
 
-  it('a batch overwritten by an older one of the same log: refused', () => {
+  it('a batch overwritten by an older one stops the start', () => {
     for (const [index, batch] of stored.entries()) {
       const older = stored[index - 3];
       if (older === undefined || batch.isLastGroup) continue;
@@ -189,7 +189,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     }
   });
 
-  it('snapshot damaged, every byte: reported while the log has what it held, else refused', () => {
+  it('a corrupt snapshot is only reported if the log covers it, and otherwise stops the start', () => {
     const expected: Verdict = whole.startOffset > 0 ? 'refused' : 'reported';
     const { snapshot } = whole;
     const size = whole.disk.raw(snapshot).length;
@@ -219,7 +219,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
 });
 
 describe('corruption of a snapshot that has replaced the log', () => {
-  it('every byte: refused, for nothing else holds what it did', () => {
+  it('a corrupt byte anywhere stops the start', () => {
     const whole = wholeDirectory({ trimmed: true });
     const { snapshot, segments } = whole;
     for (let at = 0; at < whole.disk.raw(snapshot).length; at += STEP) {
@@ -240,7 +240,7 @@ describe('corruption of small files', () => {
     '__cluster_metadata-0/00000000000000000000-0000000000.checkpoint',
     QUORUM_STATE,
     META_PROPERTIES,
-  ])('%s damaged, every bit, or cut at every byte: refused', (path) => {
+  ])('rejects %s if any bit is flipped or the file is truncated', (path) => {
     const size = whole.disk.raw(path).length;
     const text = new TextDecoder().decode(whole.disk.raw(path));
     for (let at = 0; at < size; at += STEP) {
@@ -258,8 +258,8 @@ describe('corruption of small files', () => {
   });
 });
 
-describe('corruption of the marker of a clean stop', () => {
-  it('marker, every bit, or cut at every byte: the log is refused or whole', () => {
+describe('corruption of the clean-stop marker', () => {
+  it('a corrupt or truncated marker either stops the start or leaves the log intact', () => {
     const whole = wholeDirectory({ closed: true });
     const size = whole.disk.raw(CLEAN_MARKER).length;
     for (let at = 0; at < size; at += STEP) {

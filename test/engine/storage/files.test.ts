@@ -75,7 +75,7 @@ function stateFile(disk: MemoryDisk) {
 }
 
 describe('quorum state file', () => {
-  it('saved: loaded again, in the form Kafka has, with a checksum', () => {
+  it("saves the state in Kafka's format with a checksum, and loads it again", () => {
     const disk = newDisk();
     const { file, told } = stateFile(disk);
     expect(loadQuorumState(disk)).toBeNull();
@@ -88,12 +88,12 @@ describe('quorum state file', () => {
     );
   });
 
-  it('as earlier releases wrote it, without a checksum: read', () => {
+  it('reads a file of an earlier release that has no checksum', () => {
     const text = `{"leaderId":-1,"leaderEpoch":7,"votedId":2,"votedDirectoryId":"${DIRECTORY}","data_version":1}\n`;
     expect(parseQuorumState(text)).toEqual(VOTED);
   });
 
-  it('saved while a write is under way: only the latest is written after it', () => {
+  it('writes only the latest of the states saved during a write', () => {
     const disk = newDisk();
     const { file, told } = stateFile(disk);
     for (let version = 1; version <= 5; version++) file.save(version, { ...VOTED, leaderEpoch: version as Epoch });
@@ -102,7 +102,7 @@ describe('quorum state file', () => {
     expect(loadQuorumState(disk)?.leaderEpoch).toBe(5);
   });
 
-  it('no space: nothing is saved; retried: the latest state is', () => {
+  it('saves nothing on a full disk, and saves the latest state on retry', () => {
     const disk = newDisk();
     const { file, told } = stateFile(disk);
     disk.fault = (op) => (op.kind === 'write' ? { code: 'NO_SPACE', message: 'full' } : null);
@@ -124,7 +124,7 @@ describe('quorum state file', () => {
     expect(loadQuorumState(disk)?.leaderEpoch).toBe(2);
   });
 
-  it('crash at every operation, torn: the old state or the new one', () => {
+  it('a crash or torn write at any operation leaves the old state or the new one', () => {
     for (let ops = 0; ops < 12; ops++) {
       for (let seed = 0; seed < 20; seed++) {
         const disk = newDisk();
@@ -151,7 +151,7 @@ describe('quorum state file', () => {
     [formatQuorumState(VOTED).replace('"votedId":2', '"votedId":3'), 'is not that of its content'],
     [formatQuorumState(VOTED).replace('crc32c', 'crc'), 'it has the keys'],
     [formatQuorumState(VOTED).replace('"data', ' "data'), 'is not that of its content'],
-  ])('text %j: refused', (text, why) => {
+  ])('rejects the content %j', (text, why) => {
     expect(() => parseQuorumState(text)).toThrow(`${QUORUM_STATE} cannot be read: `);
     expect(() => parseQuorumState(text)).toThrow(why);
   });
@@ -160,7 +160,7 @@ describe('quorum state file', () => {
 describe('meta.properties', () => {
   const { properties } = request();
 
-  it('written: read again', () => {
+  it('reads what it has written', () => {
     expect(parseMetaProperties(formatMetaProperties(properties))).toEqual(properties);
     for (const clusterId of ['a=b:c\\d#é', 'MkU3OEVBNTcwNTJENDM2Qk', ' our cluster ', 'groß 集群', '#', '"\t']) {
       const odd = { ...properties, clusterId };
@@ -170,19 +170,19 @@ describe('meta.properties', () => {
     }
   });
 
-  it('as Kafka writes it: read', () => {
+  it('reads a file written by Kafka', () => {
     const text = `#\n#Sat Nov 21 06:00:00 UTC 2026\nnode.id=3\r\nversion=1\ndirectory.id=${DIRECTORY}\ncluster.id=a\\=b\\u00e9\n`;
     expect(parseMetaProperties(text)).toEqual({ clusterId: 'a=bé', nodeId: 3, directoryId: DIRECTORY });
   });
 
-  it("characters beyond ASCII: the id is what Kafka's brokers read", () => {
+  it("reads a non-ASCII cluster id as Kafka's brokers do", () => {
     const disk = new MemoryDisk();
     const text = `cluster.id=groß\nnode.id=3\nversion=1\ndirectory.id=${DIRECTORY}\n`;
     disk.runSync(replaceFileOps(META_PROPERTIES, Buffer.from(text, 'utf8')));
     expect(loadMetaProperties(disk)?.clusterId).toBe('gro\u00c3\u009f');
   });
 
-  it('changed after it was written: corrupt', () => {
+  it('reports a file that was edited as corrupt', () => {
     const text = formatMetaProperties(properties).replace('node.id=3', 'node.id=2');
     expect(() => parseMetaProperties(text)).toThrow('meta.properties is corrupt: its checksum');
   });
@@ -195,15 +195,15 @@ describe('meta.properties', () => {
     [DIRECTORY, 'AAAAAAAAAAAAAAAAAAAAAg', 'is reserved'],
     [DIRECTORY, `${DIRECTORY.slice(0, 21)}B`, 'does not end a canonical uuid'],
     ['cluster.id=', 'cluster=', 'cluster.id is missing'],
-  ])('without a checksum, %s made %s: refused', (from, to, why) => {
+  ])('rejects a file without a checksum in which %s is replaced by %s', (from, to, why) => {
     const text = formatMetaProperties(properties).replace(/^#.*\n/m, '');
     expect(parseMetaProperties(text)).toEqual(properties);
     expect(() => parseMetaProperties(text.replace(from, to))).toThrow(why);
   });
 });
 
-describe('format', () => {
-  it('empty directory: everything that was asked for is there', () => {
+describe('formatting', () => {
+  it('writes all requested files to an empty directory', () => {
     const disk = new MemoryDisk();
     formatDirectory(disk, request());
     const formatted = readFormatted(disk.crash(null));
@@ -222,7 +222,7 @@ describe('format', () => {
     ]);
   });
 
-  it('without first voters: none are written, and those of an earlier broken try go', () => {
+  it('without initial voters, writes none and removes those of an interrupted attempt', () => {
     const disk = new MemoryDisk();
     formatDirectory(disk, request());
     disk.runSync([{ kind: 'remove', path: META_PROPERTIES }]);
@@ -230,7 +230,7 @@ describe('format', () => {
     expect(readFormatted(disk).bootstrapVoters).toBeNull();
   });
 
-  it('crash at every operation: not formatted, or whole', () => {
+  it('a crash at any operation leaves the directory unformatted or complete', () => {
     const whole = new MemoryDisk();
     formatDirectory(whole, request());
     for (let stop = 0; stop <= whole.log.length; stop++) {
@@ -244,7 +244,7 @@ describe('format', () => {
     }
   });
 
-  it('formatted, or holding a log: refused', () => {
+  it('rejects a directory that is formatted or has a log', () => {
     const disk = new MemoryDisk();
     expect(() => readFormatted(disk)).toThrow('not formatted');
     formatDirectory(disk, request());
@@ -257,7 +257,7 @@ describe('format', () => {
     expect(() => formatDirectory(disk, request())).toThrow(expect.objectContaining({ code: 'STORAGE_STATE' }));
   });
 
-  it('bad bootstrap checkpoint: refused', () => {
+  it('rejects an invalid bootstrap checkpoint', () => {
     const disk = new MemoryDisk();
     formatDirectory(disk, request());
     disk.raw(BOOTSTRAP_CHECKPOINT)[70] = 0xee;
@@ -276,7 +276,7 @@ describe('snapshot files', () => {
     disk.pump();
   }
 
-  it('written: listed, readable in chunks, the newest at recovery', () => {
+  it('a written snapshot is listed, can be read in chunks, and is used by recovery', () => {
     const disk = newDisk();
     written(disk, id(4, 1));
     written(disk, id(9, 2));
@@ -301,7 +301,7 @@ describe('snapshot files', () => {
     expect(log.recovered).toMatchObject({ logStartOffset: 9, logEndOffset: 9, latestSnapshotId: id(9, 2) });
   });
 
-  it('crash before publish: nothing is left after the next start', () => {
+  it('the next start removes a snapshot that was not published before a crash', () => {
     const disk = newDisk();
     const writer = new SnapshotWriter(disk, id(4, 1), HEAD);
     writer.add([LEVEL]);
@@ -312,7 +312,7 @@ describe('snapshot files', () => {
     expect(crashed.list(LOG_DIRECTORY)).toEqual([]);
   });
 
-  it('write error: comes out of seal', () => {
+  it('reports a write error when the snapshot is sealed', () => {
     const disk = newDisk();
     const writer = new SnapshotWriter(disk, id(4, 1), HEAD);
     disk.fault = (op) => (op.kind === 'write' ? { code: 'NO_SPACE', message: 'full' } : null);
@@ -324,7 +324,7 @@ describe('snapshot files', () => {
     expect(error).toMatchObject({ code: 'NO_SPACE' });
   });
 
-  it('received from another node: the same bytes; cut or changed: refused', () => {
+  it('stores a received snapshot byte for byte, and rejects a truncated or altered one', () => {
     const from = newDisk();
     written(from, id(9, 2));
     const bytes = from.raw(snapshotPath(id(9, 2)));
@@ -346,7 +346,7 @@ describe('snapshot files', () => {
     expect(() => new SnapshotReceiver(newDisk(), id(9, 2)).add(changed)).toThrow('checksum');
   });
 
-  it('newer than the log, or contradicting it: the log is replaced; within it: kept', () => {
+  it('replaces the log if the snapshot is ahead of it or contradicts it, and otherwise keeps it', () => {
     for (const [snapshotId, replaced] of [
       [id(50, 3), true],
       [id(4, 2), true],
@@ -370,7 +370,7 @@ describe('snapshot files', () => {
     }
   });
 
-  it('it replaces a log that was closed in good order: a crash at any operation, another start goes on at the snapshot', () => {
+  it('continues from a snapshot that replaces a cleanly closed log, after a crash at any operation', () => {
     for (const snapshotId of [id(500, 3), id(4, 2)]) {
       const disk = newDisk();
       const h = new LogHarness(disk);
@@ -391,7 +391,7 @@ describe('snapshot files', () => {
     }
   });
 
-  it('newest bad: the one before it and the log serve; none good and a log that starts later: corruption', () => {
+  it('falls back to an older snapshot if the newest is corrupt, and fails if none covers the log start', () => {
     const disk = newDisk();
     const h = new LogHarness(disk);
     for (let i = 0; i < 30; i++) {

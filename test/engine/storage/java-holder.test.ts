@@ -21,7 +21,7 @@ function hasLock(pid: number, open: string | null): void {
   symlinkSync(join(dir, open), join(dir, String(pid), 'fd', '3'));
 }
 
-test('a process with a lock: holds the directory, unless the file of that number is one of another disk', () => {
+test('finds the process that locks the directory, and ignores the same inode number on another disk', () => {
   expect(javaHolderOf(dir, dir)).toBeNull();
   hasLock(11, '.lock');
   expect(javaHolderOf(dir, dir)).toBe(11);

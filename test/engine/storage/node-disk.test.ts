@@ -60,15 +60,15 @@ const write = (path: string, position: number, ...chunks: number[][]): DiskOp =>
   chunks: chunks.map((chunk) => Uint8Array.from(chunk)),
 });
 
-describe('node disk', () => {
-  it('first metadata that was blown up to far more than memory holds: corrupt, and no more is read than it takes', () => {
+describe('the file system adapter', () => {
+  it('reports a huge bootstrap checkpoint as corrupt without reading all of it', () => {
     format(disk, { clusterId: 'c', nodeId: 1, directoryId: randomUuid(new SeededRandom(1)) });
     expect(readFormatted(disk).bootstrapRecords).toHaveLength(1);
     truncateSync(join(directory, BOOTSTRAP_CHECKPOINT), 2 ** 36);
     expect(() => readFormatted(disk)).toThrow(`${BOOTSTRAP_CHECKPOINT} is not a whole snapshot`);
   });
 
-  it('every operation: done in order', async () => {
+  it('executes operations in order', async () => {
     const error = await run([
       { kind: 'makeDirectory', path: 'd' },
       { kind: 'makeDirectory', path: 'd' },
@@ -91,18 +91,18 @@ describe('node disk', () => {
     expect(disk.readSync('d/b', 3, 2)).toEqual(Uint8Array.of(2, 3));
   });
 
-  it('a removed file that is written again: is a new one', async () => {
+  it('creates a new file when a removed one is written again', async () => {
     await run([write('a', 0, [1, 2, 3]), { kind: 'remove', path: 'a' }, write('a', 0, [7])]);
     expect([...readFileSync(join(directory, 'a'))]).toEqual([7]);
   });
 
-  it('more files than handles: all are written', async () => {
+  it('writes to more files than it keeps open', async () => {
     const ops = Array.from({ length: 30 }, (_, i) => write(`f${i % 10}`, Math.floor(i / 10), [i]));
     expect(await run(ops)).toBeNull();
     expect([...readFileSync(join(directory, 'f7'))]).toEqual([7, 17, 27]);
   });
 
-  it('failure: ends its run, names operation, file and reason; later runs go on; an empty run completes later', async () => {
+  it('a failed operation ends its run with the file and reason, and later runs still work', async () => {
     const failed = run([{ kind: 'truncate', path: 'no/where', size: 1 }, write('a', 0, [1])]);
     const after = run([write('b', 0, [1])]);
     expect(await failed).toMatchObject({ code: 'IO', message: expect.stringMatching(/truncate no\/where: ENOENT/) });
@@ -112,27 +112,27 @@ describe('node disk', () => {
     expect(await read('a', 0, 1)).toMatchObject({ code: 'IO' });
   });
 
-  it('full device: NO_SPACE', async () => {
+  it('reports a full device as NO_SPACE', async () => {
     const dev = new NodeDisk('/dev');
     const error = await new Promise<DiskError | null>((resolve) => dev.run('log', [write('full', 0, [1])], resolve));
     expect(error?.code).toBe('NO_SPACE');
     dev.close();
   });
 
-  it('sync operations: a failure is a typed error naming the file', () => {
+  it('a failed synchronous operation throws a typed error that names the file', () => {
     expect(() => disk.readSync('none', 0, 1)).toThrow(expect.objectContaining({ code: 'KAFKA_STORAGE_ERROR' }));
     disk.runSync([write('a', 1, [5]), { kind: 'flush', path: 'a' }, { kind: 'flushDirectory', path: '' }]);
     expect(disk.readSync('a', 0, 9)).toEqual(Uint8Array.of(0, 5));
   });
 
-  it('size: of nothing: null; below a file: an error by every release of Node', () => {
+  it('the size of a missing file is null, and a path below a file is an error', () => {
     writeFileSync(join(directory, 'plain'), 'ab');
     expect(disk.size('plain')).toBe(2);
     expect(disk.size('none')).toBeNull();
     expect(() => disk.size('plain/below')).toThrow(`stat ${directory}/plain/below: ENOTDIR`);
   });
 
-  it('a log on it: written, rolled, cut, closed, opened again', async () => {
+  it('a log on real files can be written, rolled, truncated, closed and reopened', async () => {
     disk.runSync([{ kind: 'makeDirectory', path: LOG_DIRECTORY }]);
     const open = (): Log => {
       const ignore = (): void => {};
@@ -162,14 +162,14 @@ describe('node disk', () => {
 });
 
 describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) => {
-  it('free: taken; in use: refused, naming directory and process; released: taken again', () => {
+  it('rejects a second lock, naming the directory and process, until the first is released', () => {
     const lock = lockDirectory(directory, method);
     expect(() => lockDirectory(directory, method)).toThrow(`${directory} is in use by process ${process.pid}`);
     lock.release();
     lockDirectory(directory, method).release();
   });
 
-  it('left behind by a process that is gone: taken', () => {
+  it('takes over a lock left by a process that has exited', () => {
     const gone = spawnSync(process.execPath, ['-e', 'process.stdout.write(String(process.pid))'], { encoding: 'utf8' });
     for (const content of [`${gone.stdout} 5\n`, `${process.pid} 5\n`, 'nonsense', '']) {
       writeFileSync(join(directory, '.lock'), content);
@@ -178,7 +178,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
   });
 
   it.runIf(existsSync('/proc/self/stat'))(
-    'left behind by a process whose parent does not collect it: taken',
+    'takes over a lock left by a zombie process',
     async () => {
       const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], { stdio: ['ignore', 'pipe', 'ignore'] });
       const [output] = (await once(parent.stdout, 'data')) as [Buffer];
@@ -194,7 +194,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     },
   );
 
-  it('a copy of a directory that is in use: the lock is of the file, not of what it says: only leaders notice', () => {
+  it('a copy of a locked directory is free with flock, but still locked with a pid file', () => {
     const lock = lockDirectory(directory, method);
     const copy = mkdtempSync(join(tmpdir(), 'quorate-lock-copy-'));
     cpSync(directory, copy, { recursive: true });
@@ -205,7 +205,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     rmSync(copy, { recursive: true });
   });
 
-  it('no space for what is written into it: a typed error, and the directory stays free', () => {
+  it('throws a typed error and leaves the directory unlocked if the disk is full', () => {
     const names = ['.lock', `.lock.${process.pid}`];
     for (const name of names) symlinkSync('/dev/full', join(directory, name));
     // A device is not cut to length before it is written to, as flock's file is.
@@ -218,7 +218,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     lockDirectory(directory, method).release();
   });
 
-  it('directory that is not there: a typed error', () => {
+  it('throws a typed error for a missing directory', () => {
     expect(() => lockDirectory(join(directory, 'none'), method)).toThrow();
   });
 });

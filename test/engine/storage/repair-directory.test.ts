@@ -65,7 +65,7 @@ function contentOf(disk: MemoryDisk, below: string): Map<string, Uint8Array> {
   return new Map(names.map((name) => [name, disk.raw(at(name))]));
 }
 
-test('all of it goes aside, byte by byte; what is left is formatted under the new id, without a vote or a log', () => {
+test('moves all files aside unchanged and formats the directory with a new id, no vote and no log', () => {
   const disk = wholeDirectory().disk;
   const before = contentOf(disk, '');
   const old = loadMetaProperties(disk);
@@ -84,7 +84,7 @@ test('all of it goes aside, byte by byte; what is left is formatted under the ne
 });
 
 test.each([
-  ['whole but for a damage', (_disk: MemoryDisk) => {}],
+  ['with a corrupt file', (_disk: MemoryDisk) => {}],
   [
     'without its quorum state',
     (disk: MemoryDisk) =>
@@ -94,7 +94,7 @@ test.each([
       ]),
   ],
 ])(
-  '%s, power is lost at any moment: the old identity with all it had, or none; gone on with, nothing is missing',
+  'the repair of a directory %s can be resumed after a power loss at any moment',
   (_, prepare) => {
     let ended = false;
     let isBare = 0;
@@ -125,14 +125,14 @@ test.each([
   },
 );
 
-test('first metadata that cannot be read: moved like the rest, and formatted with the default', () => {
+test('moves an unreadable bootstrap checkpoint aside and formats with the default', () => {
   const disk = wholeDirectory().disk;
   disk.runSync([{ kind: 'truncate', path: BOOTSTRAP_CHECKPOINT, size: 20 }]);
   repairDirectory(disk, planRepair(disk, NEW_ID), NOW);
   expect(readFormatted(disk).bootstrapRecords).toMatchObject([{ name: 'metadata.version', level: 21 }]);
 });
 
-test('done, lived on, and then the new identity is lost: refused, since the new id has voted', () => {
+test('refuses to reuse the new directory id of a finished repair, since that id may have voted', () => {
   const { disk } = wholeDirectory();
   const plan = planRepair(disk, NEW_ID);
   repairDirectory(disk, plan, NOW);
@@ -148,7 +148,7 @@ test('done, lived on, and then the new identity is lost: refused, since the new 
   expect(contentOf(disk, plan.asideDirectory)).toEqual(aside);
 });
 
-test('broken off while it was formatted: first metadata that was damaged is still among what was set aside', () => {
+test('keeps the corrupt bootstrap checkpoint among the moved files if the repair is interrupted', () => {
   for (let count = 0, ended = false; !ended; count++) {
     const { disk } = wholeDirectory();
     disk.runSync([{ kind: 'truncate', path: BOOTSTRAP_CHECKPOINT, size: 20 }]);
@@ -160,11 +160,11 @@ test('broken off while it was formatted: first metadata that was damaged is stil
   }
 });
 
-test('a directory that is not formatted: refused', () => {
+test('rejects a directory that is not formatted', () => {
   expect(() => planRepair(new MemoryDisk(), NEW_ID)).toThrow('not formatted');
 });
 
-test('an identity that cannot be read: refused, since nobody knows whose the vote was', () => {
+test('rejects a directory whose meta.properties is unreadable, since the owner of its vote is unknown', () => {
   const disk = wholeDirectory().disk;
   disk.runSync([{ kind: 'write', path: META_PROPERTIES, position: 3, chunks: [new Uint8Array([0])] }]);
   expect(() => planRepair(disk, NEW_ID)).toThrow('corrupt');

@@ -101,8 +101,8 @@ function besides(node: BusyNode, random: SeededRandom): DiskReader {
   };
 }
 
-describe('verify: a directory that is being worked on', () => {
-  it('appends, cuts, snapshots, removals between any two reads: no damage is seen', () => {
+describe('verifying a directory that is in use', () => {
+  it('reports no damage when appends, truncations, snapshots and deletions happen between its reads', () => {
     for (let seed = 0; seed < 120; seed++) {
       const node = new BusyNode(seed);
       for (let steps = 0; steps < 100; steps++) node.step();
@@ -111,7 +111,7 @@ describe('verify: a directory that is being worked on', () => {
     }
   });
 
-  it('a write that ends between any two reads of one walk, and the next one with it: no damage is seen', () => {
+  it('reports no damage when two writes finish between any two of its reads', () => {
     const { disk, stored, segments } = wholeDirectory();
     const path = segments.at(-1) ?? '';
     const begun = disk.clone();
@@ -134,8 +134,8 @@ describe('verify: a directory that is being worked on', () => {
   });
 });
 
-describe('verify: what a start reads over or refuses', () => {
-  it('a snapshot under the name of another end: damage, as for the start', () => {
+describe('verifying files that startup skips or rejects', () => {
+  it('reports a snapshot whose file name does not match its end offset', () => {
     const { disk, snapshot } = wholeDirectory();
     const other = snapshotPath({ offset: at(24), epoch: 2 as Epoch });
     disk.put(other, disk.raw(snapshot).slice());
@@ -146,8 +146,8 @@ describe('verify: what a start reads over or refuses', () => {
   });
 });
 
-describe('a walk over a damaged log', () => {
-  it('a batch bad in the middle: told once, and the walk goes on with the next', () => {
+describe('walking a damaged log', () => {
+  it('reports a corrupt batch once and continues with the next', () => {
     const { disk, stored } = wholeDirectory();
     for (const [index, batch] of stored.slice(0, -4).entries()) {
       const copy = disk.clone();
@@ -165,7 +165,7 @@ describe('a walk over a damaged log', () => {
     }
   });
 
-  it('a group that is only in part on the disk: its beginning is shown, the rest is a tail', () => {
+  it('lists the complete batches of a partly written group and reports the rest as the tail', () => {
     const { disk, stored, segments } = wholeDirectory();
     const path = segments.at(-1) ?? '';
     const [first, second] = stored.slice(-3);

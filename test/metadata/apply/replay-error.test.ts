@@ -72,75 +72,75 @@ function sample(): MetadataState {
 }
 
 const refused: readonly (readonly [name: string, record: MetadataRecord, reason: string])[] = [
-  ['register: a negative id', { ...broker, brokerId: -1 }, 'broker id'],
-  ['register: an epoch that goes back', { ...broker, brokerEpoch: 0 }, 'go back'],
-  ['register: two incarnations, one epoch', { ...broker, brokerEpoch: 1, incarnationId: I2 }, 'incarnations'],
+  ['a registration with a negative broker id', { ...broker, brokerId: -1 }, 'broker id'],
+  ['a registration with an older broker epoch', { ...broker, brokerEpoch: 0 }, 'go back'],
+  ['a second incarnation with the same broker epoch', { ...broker, brokerEpoch: 1, incarnationId: I2 }, 'incarnations'],
   ["register: another broker's directory", { ...broker, brokerId: 2, brokerEpoch: 5 }, 'belongs to broker 1'],
-  ['register: a directory twice', { ...broker, brokerEpoch: 5, logDirs: [D2, D2] }, 'twice'],
-  ['register: a reserved directory', { ...broker, brokerEpoch: 5, logDirs: [ONE_UUID] }, 'reserved'],
-  ['unregister: not registered', { kind: 'UnregisterBroker', brokerId: 9, brokerEpoch: 1 }, 'not registered'],
-  ['unregister: another epoch', { kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: 0 }, 'epoch is 1'],
-  ['registration change: another epoch', registrationChange({ brokerEpoch: 7, fenced: true }), 'epoch is 1'],
-  ['topic: the name exists', { kind: 'Topic', name: 'a.b', topicId: T2 }, 'exists'],
-  ['topic: the id exists', { kind: 'Topic', name: 'b', topicId: T1 }, 'taken'],
-  ['remove topic: unknown', { kind: 'RemoveTopic', topicId: T2 }, 'no topic'],
-  ['partition: unknown topic', { ...partition, topicId: T2, partition: 0 }, 'no such topic'],
-  ['partition: exists', partition, 'next partition'],
-  ['partition: leaves a gap', { ...partition, partition: 2 }, 'next partition'],
-  ['partition: too few directories', { ...partition, partition: 1, directories: [D1] }, 'directories'],
-  ['partition: a replica twice', { ...partition, partition: 1, replicas: [1, 1, 2] }, 'twice'],
+  ['a registration that lists a directory twice', { ...broker, brokerEpoch: 5, logDirs: [D2, D2] }, 'twice'],
+  ['a registration with a reserved directory id', { ...broker, brokerEpoch: 5, logDirs: [ONE_UUID] }, 'reserved'],
+  ['unregistering an unknown broker', { kind: 'UnregisterBroker', brokerId: 9, brokerEpoch: 1 }, 'not registered'],
+  ['unregistering a broker with the wrong epoch', { kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: 0 }, 'epoch is 1'],
+  ['a registration change with the wrong epoch', registrationChange({ brokerEpoch: 7, fenced: true }), 'epoch is 1'],
+  ['a topic whose name exists', { kind: 'Topic', name: 'a.b', topicId: T2 }, 'exists'],
+  ['a topic whose id exists', { kind: 'Topic', name: 'b', topicId: T1 }, 'taken'],
+  ['removing an unknown topic', { kind: 'RemoveTopic', topicId: T2 }, 'no topic'],
+  ['a partition of an unknown topic', { ...partition, topicId: T2, partition: 0 }, 'no such topic'],
+  ['a partition that exists', partition, 'next partition'],
+  ['a partition that leaves a gap', { ...partition, partition: 2 }, 'next partition'],
+  ['a partition with too few directories', { ...partition, partition: 1, directories: [D1] }, 'directories'],
+  ['a partition with a duplicate replica', { ...partition, partition: 1, replicas: [1, 1, 2] }, 'twice'],
   [
-    'partition: no replicas',
+    'a partition without replicas',
     { ...partition, partition: 1, replicas: [], isr: [], directories: [], leader: -1 },
     '1 to 32',
   ],
-  ['partition: ISR beyond the replicas', { ...partition, partition: 1, isr: [1, 9] }, 'ISR'],
-  ['partition: ELR beyond the replicas', { ...partition, partition: 1, elr: [9] }, 'ELR'],
-  ['partition: leader outside the ISR', { ...partition, partition: 1, leader: 3 }, 'not in the ISR'],
-  ['change: unknown partition', { ...change, partition: 1, leader: -1 }, 'has 1 partitions'],
-  ['change: ISR beyond the replicas', { ...change, isr: [1, 9] }, 'ISR'],
-  ['change: the leader falls out of the ISR', { ...change, isr: [2] }, 'not in the ISR'],
-  ['change: the leader falls out of the replicas', { ...change, replicas: [2, 3] }, 'not in the ISR'],
-  ['change: too many directories', { ...change, directories: [D1, D1, D1, D1] }, 'directories'],
-  ['bulk: unknown topic', { ...bulk, topicId: T2 }, 'no such topic'],
-  ['bulk: leaves a gap', { ...bulk, firstPartition: 2 }, 'next partition'],
-  ['bulk: a column too short', { ...bulk, leaders: Int32Array.of(1) }, 'column'],
-  ['bulk: replicas too few', { ...bulk, replicas: Int32Array.of(1, 2) }, 'replicas'],
-  ['bulk: a replica twice', { ...bulk, replicas: Int32Array.of(1, 2, 2, 2) }, 'partition 2'],
-  ['bulk: a directory beyond the dictionary', { ...bulk, directories: Uint16Array.of(0, 0, 0, 1) }, 'dictionary'],
+  ['a partition with a non-replica in its ISR', { ...partition, partition: 1, isr: [1, 9] }, 'ISR'],
+  ['a partition with a non-replica in its ELR', { ...partition, partition: 1, elr: [9] }, 'ELR'],
+  ['a partition whose leader is not in the ISR', { ...partition, partition: 1, leader: 3 }, 'not in the ISR'],
+  ['a change of an unknown partition', { ...change, partition: 1, leader: -1 }, 'has 1 partitions'],
+  ['a change that puts a non-replica in the ISR', { ...change, isr: [1, 9] }, 'ISR'],
+  ['a change that drops the leader from the ISR', { ...change, isr: [2] }, 'not in the ISR'],
+  ['a change that drops the leader from the replicas', { ...change, replicas: [2, 3] }, 'not in the ISR'],
+  ['a change with too many directories', { ...change, directories: [D1, D1, D1, D1] }, 'directories'],
+  ['bulk partitions of an unknown topic', { ...bulk, topicId: T2 }, 'no such topic'],
+  ['bulk partitions that leave a gap', { ...bulk, firstPartition: 2 }, 'next partition'],
+  ['bulk partitions with a short column', { ...bulk, leaders: Int32Array.of(1) }, 'column'],
+  ['bulk partitions with too few replicas', { ...bulk, replicas: Int32Array.of(1, 2) }, 'replicas'],
+  ['bulk partitions with a duplicate replica', { ...bulk, replicas: Int32Array.of(1, 2, 2, 2) }, 'partition 2'],
+  ['bulk partitions with a directory index out of range', { ...bulk, directories: Uint16Array.of(0, 0, 0, 1) }, 'dictionary'],
   [
-    'bulk: ISR counts that lie',
+    'bulk partitions with wrong ISR counts',
     { ...bulk, isr: { counts: Uint8Array.of(1, 1), brokers: Int32Array.of(1) } },
     'ISR members',
   ],
   [
-    'bulk: ISR beyond the replicas',
+    'bulk partitions with a non-replica in an ISR',
     { ...bulk, isr: { counts: Uint8Array.of(1, 1), brokers: Int32Array.of(1, 3) } },
     'ISR',
   ],
-  ['bulk: a leader outside the ISR', { ...bulk, leaders: Int32Array.of(1, 3) }, 'leader 3'],
-  ['bulk: a negative epoch', { ...bulk, leaderEpochs: Int32Array.of(0, -1) }, 'epochs'],
+  ['bulk partitions with a leader outside the ISR', { ...bulk, leaders: Int32Array.of(1, 3) }, 'leader 3'],
+  ['bulk partitions with a negative epoch', { ...bulk, leaderEpochs: Int32Array.of(0, -1) }, 'epochs'],
   [
-    'bulk: nothing',
+    'an empty bulk record',
     { ...bulk, count: 0, replicas: new Int32Array(0), directories: new Uint16Array(0) },
     '0 partitions',
   ],
-  ['bulk change: unknown topic', { ...bulkChange, topicIds: [T2] }, 'no topic'],
-  ['bulk change: unknown partition', { ...bulkChange, partitions: Int32Array.of(1) }, 'no partition 1'],
-  ['bulk change: counts that lie', { ...bulkChange, topicCounts: Uint32Array.of(2) }, 'changes'],
-  ['bulk change: leader outside the ISR', { ...bulkChange, leaders: Int32Array.of(3) }, 'not in the ISR'],
+  ['a bulk change of an unknown topic', { ...bulkChange, topicIds: [T2] }, 'no topic'],
+  ['a bulk change of an unknown partition', { ...bulkChange, partitions: Int32Array.of(1) }, 'no partition 1'],
+  ['a bulk change with wrong counts', { ...bulkChange, topicCounts: Uint32Array.of(2) }, 'changes'],
+  ['a bulk change with a leader outside the ISR', { ...bulkChange, leaders: Int32Array.of(3) }, 'not in the ISR'],
   [
-    'bulk change: the leader falls out of the ISR',
+    'a bulk change that drops the leader from the ISR',
     { ...bulkChange, leaders: null, isr: { counts: Uint8Array.of(1), brokers: Int32Array.of(2) } },
     'not in the ISR',
   ],
   [
-    'bulk change: ISR beyond the replicas',
+    'a bulk change that puts a non-replica in the ISR',
     { ...bulkChange, isr: { counts: Uint8Array.of(1), brokers: Int32Array.of(9) } },
     'replicas',
   ],
   [
-    'bulk change: a partition in two groups',
+    'a bulk change with a partition in two groups',
     {
       ...bulkChange,
       topicIds: [T1, T1],
@@ -151,7 +151,7 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
     'twice',
   ],
   [
-    'bulk change: a partition twice in a group',
+    'a bulk change with a partition twice in a group',
     {
       ...bulkChange,
       topicCounts: Uint32Array.of(2),
@@ -161,18 +161,18 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
     'ascending',
   ],
   [
-    'config: unknown topic',
+    'a config of an unknown topic',
     { kind: 'Config', resourceType: 'TOPIC', resourceName: 'z', name: 'k', value: 'v' },
     'no topic',
   ],
-  ['feature: metadata.version removed', { kind: 'FeatureLevel', name: 'metadata.version', level: 0 }, 'no level'],
-  ['producer ids: go back', { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1_000 }, 'would go'],
-  ['transaction: end without begin', { kind: 'EndTransaction' }, 'no transaction'],
-  ['transaction: abort without begin', { kind: 'AbortTransaction', reason: null }, 'no transaction'],
+  ['removing metadata.version', { kind: 'FeatureLevel', name: 'metadata.version', level: 0 }, 'no level'],
+  ['producer ids that go backwards', { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1_000 }, 'would go'],
+  ['the end of a transaction that has not begun', { kind: 'EndTransaction' }, 'no transaction'],
+  ['the abort of a transaction that has not begun', { kind: 'AbortTransaction', reason: null }, 'no transaction'],
 ];
 
 for (const [name, record, reason] of refused) {
-  test(`${name}: refused, nothing changed`, () => {
+  test(`rejects ${name} and leaves the state unchanged`, () => {
     const state = sample();
     const [dump, hash, undo] = [describeState(state), imageHash(state), state.undo.size];
     expect(() => state.apply(record, 77)).toThrow(ReplayError);
@@ -184,13 +184,13 @@ for (const [name, record, reason] of refused) {
   });
 }
 
-test('transaction: a second begin: refused', () => {
+test('rejects a transaction that begins inside another', () => {
   const state = sample();
   state.apply({ kind: 'BeginTransaction', name: null }, 5);
   expect(() => state.apply({ kind: 'BeginTransaction', name: null }, 6)).toThrow('is open');
   expect(() => state.freeze()).toThrow('outside of transactions');
 });
 
-test('offset: below what is applied: refused', () => {
+test('rejects a record below the applied offset', () => {
   expect(() => sample().apply({ kind: 'NoOp' }, 4)).toThrow('applied already');
 });

@@ -6,7 +6,7 @@ const columns = fc.array(fc.tuple(fc.constantFrom('int32', 'uint16', 'uint8'), f
   maxLength: 12,
 });
 
-test('columns: any given out since the last reset: keep what is written, also when the space has grown', () => {
+test('columns keep their contents until the next reset, even when the space grows', () => {
   fc.assert(
     fc.property(fc.array(columns, { maxLength: 4 }), (rounds) => {
       const space = new ColumnSpace();
@@ -25,7 +25,7 @@ test('columns: any given out since the last reset: keep what is written, also wh
   );
 });
 
-test('reset: the next column lies where the first one did', () => {
+test('reuses the space from its beginning after a reset', () => {
   const space = new ColumnSpace();
   const first = space.int32(100);
   space.reset();

@@ -15,7 +15,7 @@ const listsWithMembers = replicaLists.chain((replicas) =>
   fc.tuple(fc.constant(replicas), fc.shuffledSubarray(replicas)),
 );
 
-test('there and back: random members: the same set in replica order', () => {
+test('converts an ISR to a mask and back to the same members in replica order', () => {
   fc.assert(
     fc.property(listsWithMembers, ([replicas, members]) => {
       const mask = maskOf(replicas, members);
@@ -26,12 +26,12 @@ test('there and back: random members: the same set in replica order', () => {
   );
 });
 
-test('full mask: every length: all members', () => {
+test('the full mask contains all replicas for every list length', () => {
   for (let count = 0; count <= 32; count++) expect(maskSize(fullMask(count))).toBe(count);
   expect(() => fullMask(33)).toThrow();
 });
 
-test('mask of: a stranger or a repetition: refused', () => {
+test('rejects an ISR with a duplicate or a broker that is not a replica', () => {
   expect(maskOf([1, 2], [3])).toBe(-1);
   expect(maskOf([1, 2], [2, 2])).toBe(-1);
   expect(
@@ -42,7 +42,7 @@ test('mask of: a stranger or a repetition: refused', () => {
   ).toBe(0x8000_0000);
 });
 
-test('another replica list: random two lists: the members that are in both', () => {
+test('moving a mask to another replica list keeps the members that are in both lists', () => {
   fc.assert(
     fc.property(listsWithMembers, replicaLists, ([from, members], to) => {
       const mask = remapMask(maskOf(from, members), from, to);

@@ -30,7 +30,7 @@ function fromSnapshot(state: MetadataState): MetadataState {
   return loaded;
 }
 
-test('70,000 directories that came and went: an old process takes what one that starts from a snapshot takes', () => {
+test('after 70,000 directories were used and dropped, a running state accepts what a reloaded one does', () => {
   const old = new MetadataState();
   for (let n = 0; n < 10; n++) {
     const topicId = randomUuid(random);
@@ -51,7 +51,7 @@ test('70,000 directories that came and went: an old process takes what one that 
   expect(imageHash(old)).toEqual(imageHash(young));
 });
 
-test('a topic of 4,096 partitions with 32 replicas, each in a directory of its own: a snapshot has them all', () => {
+test('a snapshot keeps a distinct directory for each of 32 replicas of 4,096 partitions', () => {
   const state = new MetadataState();
   const topicId = randomUuid(random);
   state.apply({ kind: 'Topic', name: 't', topicId }, 0);

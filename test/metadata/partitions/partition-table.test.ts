@@ -29,7 +29,7 @@ function scanAll(
   return found;
 }
 
-test('scans: random steps and any room: what a look at every partition finds', () => {
+test('scanning in steps of any size finds the same partitions as a full scan', () => {
   const cases = fc.tuple(
     fc.integer({ min: 0, max: 2 ** 31 }),
     fc.integer({ min: 1, max: 50 }),
@@ -75,7 +75,7 @@ test('scans: random steps and any room: what a look at every partition finds', (
   );
 });
 
-test('chunks that grow, one or many: the same image, and frozen views stay what they were', () => {
+test('growing the chunks changes neither the image nor the frozen views', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 31 }), (seed) => {
       // With 2^7 rows a chunk is made with 64 and grows once; with 2^16 it grows over and over; with 2^3 never.
@@ -98,7 +98,7 @@ test('chunks that grow, one or many: the same image, and frozen views stay what 
   );
 });
 
-test('rows of a removed topic: only once the removal is stable: used again', () => {
+test('reuses the rows of a deleted topic only after the deletion is stable', () => {
   const state = new MetadataState({ chunkBits: 3 });
   const random = new SeededRandom(1);
   const ids = Array.from({ length: 4 }, () => randomUuid(random));
@@ -129,7 +129,7 @@ test('rows of a removed topic: only once the removal is stable: used again', () 
   expect(state.topics.byName('t3')?.number).toBe(0);
 });
 
-test('freeze: written and released: copied once, then written in place', () => {
+test('copies a frozen chunk once on write, and writes in place after its release', () => {
   const table = new PartitionTable(3);
   const value = {
     replicas: [1],

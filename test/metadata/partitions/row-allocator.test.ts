@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RowAllocator } from '../../../src/metadata/partitions/row-allocator.ts';
 
-test('take and release: random order: no row is given out twice, none is lost', () => {
+test('never allocates a row twice or loses one under random allocations and releases', () => {
   const steps = fc.array(fc.record({ count: fc.integer({ min: 1, max: 40 }), releases: fc.boolean(), pick: fc.nat() }));
   fc.assert(
     fc.property(steps, (plan) => {
@@ -32,7 +32,7 @@ test('take and release: random order: no row is given out twice, none is lost', 
   );
 });
 
-test('take: the rows after a run are free: the run goes on there', () => {
+test('extends a run in place if the rows after it are free', () => {
   const allocator = new RowAllocator();
   const first = allocator.take(4);
   const middle = allocator.take(4);
@@ -42,7 +42,7 @@ test('take: the rows after a run are free: the run goes on there', () => {
   expect(allocator.take(2, 6)).toBe(6);
 });
 
-test('take: a freed run is large enough: it is used before the end grows', () => {
+test('reuses a freed run that is large enough before growing the table', () => {
   const allocator = new RowAllocator();
   const big = allocator.take(1_000);
   allocator.take(1);

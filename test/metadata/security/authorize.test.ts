@@ -17,7 +17,7 @@ function tableOf(acls: readonly Acl[]): AclTable {
   return table;
 }
 
-test("Kafka's authorizer: the same decisions", () => {
+test("makes the same decisions as Kafka's authorizer", () => {
   type Texts = readonly string[];
   const lines = readFileSync(join(import.meta.dirname, '../../kafka/vectors/decisions.txt'), 'utf8')
     .trim()
@@ -81,7 +81,7 @@ function scan(acls: Iterable<StoredAcl>, attempt: Attempt): boolean {
   return about.length > 0 && about.every(({ permissionType }) => permissionType === 'ALLOW');
 }
 
-test('the index: after any additions and removals: decides as a look at every ACL', () => {
+test('the ACL index agrees with a full scan after any additions and removals', () => {
   const attempt = fc.record({ principal, host, operation, resourceType, resourceName: name });
   const some = fc.array(acl, { maxLength: 30 });
   fc.assert(
@@ -120,11 +120,11 @@ test.each([
   ['2001:db8::/32', '2001:db9::5', false],
   ['broker.example', '10.0.0.1', false],
   ['10.0.0.1', '', false],
-])('host %s: %s: %s', (pattern, address, expected) => {
+])('matching the host pattern %s against the address %s gives %s', (pattern, address, expected) => {
   expect(hostFits(pattern, address)).toBe(expected);
 });
 
 test.each(['10.0.0.0/33', '10.0.0/8', '/8', '10.0.0.0/', 'a/8', '1::2::3/8', '::/129', '1:2:3/8', '10.0.0.0/8/8'])(
-  'range %s: refused',
+  'rejects the invalid address range %s',
   (text) => expect(rangeProblem(text)).toContain(text),
 );

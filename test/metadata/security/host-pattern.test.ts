@@ -13,6 +13,6 @@ test.each([
   ['2001:db8::/32', '2001:db8::/32'],
   ['fe80::1%eth0', 'fe80::1%eth0'],
   ['a:name', 'a:name'],
-])('the host %s of an ACL is kept as %s', (host, kept) => {
+])('normalizes the ACL host %s to %s', (host, kept) => {
   expect(canonicalHost(host)).toBe(kept);
 });

@@ -12,7 +12,7 @@ function* cutEverywhere(bytes: Buffer): Generator<Buffer[]> {
     for (let b = a + 1; b < bytes.length; b++) yield [bytes.subarray(0, a), bytes.subarray(a, b), bytes.subarray(b)];
 }
 
-test.each([true, false])('reads frames that are cut at any byte (with a budget: %s)', async (hasBudget) => {
+test.each([true, false])('reads frames that are split at any byte (with a budget: %s)', async (hasBudget) => {
   for (const pieces of cutEverywhere(Buffer.from('\0\0\0\x03\0abc\0\0\0\0\x02\0\0\0\x02\x01de'))) {
     const socket = Object.assign(new PassThrough(), { setNoDelay: () => {} }) as unknown as Socket;
     const frames: string[] = [];
@@ -24,7 +24,7 @@ test.each([true, false])('reads frames that are cut at any byte (with a budget: 
   }
 });
 
-test('finds the ends of gRPC messages that are cut at any byte', () => {
+test('finds the ends of gRPC messages that are split at any byte', () => {
   for (const pieces of cutEverywhere(Buffer.from('\0\0\0\0\x03abc\0\0\0\0\0\0\0\0\0\x02de'))) {
     const meter = new MessageMeter(100);
     for (const piece of pieces) meter.push(piece);

@@ -57,7 +57,7 @@ describe.each([
     expect(await connect({ caFile: store('truststore-ec.p12') })).toContain('does not match');
   });
 
-  test('accepts it if the check of host names is off', async () => {
+  test('accepts a certificate for another host if host name verification is off', async () => {
     expect(await connect({ caFile: store('truststore-ec.p12'), checkHostName: false })).toContain(ANSWER);
   });
 

@@ -51,7 +51,7 @@ function writeToOneThatHasEnded(peer: ResettingPeer, stream: ClientDuplexStream<
   });
 }
 
-test('a stream ends: who is told so resets the one beside it, and the process goes on', async () => {
+test('survives when the error handler of one stream cancels another', async () => {
   const { peer, streams } = await connected();
   const [first, second] = streams;
   const ends = streams.map((stream) => new Promise<Error>((resolve) => stream.once('error', resolve)));
@@ -63,7 +63,7 @@ test('a stream ends: who is told so resets the one beside it, and the process go
   ]);
 });
 
-test('a stream ends: who is told so closes the connection, and the process goes on', async () => {
+test('survives when the error handler of a stream closes the connection', async () => {
   const { peer, channel, streams } = await connected();
   const ended = new Promise<Error>((resolve) => streams[1].once('error', resolve));
   streams[0].once('error', () => channel.close());
@@ -71,7 +71,7 @@ test('a stream ends: who is told so closes the connection, and the process goes 
   expect((await ended).message).toBe('1 CANCELLED: Cancelled on client');
 });
 
-test.each(['dns', 'unix', 'ipv4', 'ipv6', 'controller-1'])('a host called %s: is reached', async (host) => {
+test.each(['dns', 'unix', 'ipv4', 'ipv6', 'controller-1'])('connects to a host called %s', async (host) => {
   const peer = await ResettingPeer.start();
   cleanUps.push(() => peer.close());
   const names = new NameLookups(async (name) => (name === host ? ['127.0.0.1'] : []));
@@ -82,7 +82,7 @@ test.each(['dns', 'unix', 'ipv4', 'ipv6', 'controller-1'])('a host called %s: is
   expect(await new Promise((resolve) => stream.once('data', resolve))).toEqual(Buffer.from('A'));
 });
 
-test('a name that nobody knows: the call fails and says so', async () => {
+test('fails a call to an unknown host name with a clear error', async () => {
   const names = new NameLookups(async () => {
     throw Object.assign(new Error('getaddrinfo ENOTFOUND nowhere'), { code: 'ENOTFOUND' });
   });
@@ -93,7 +93,7 @@ test('a name that nobody knows: the call fails and says so', async () => {
   expect(error.message).toContain('the name nowhere is not known here');
 });
 
-test('a proxy in the environment: is not asked', async () => {
+test('ignores a proxy set in the environment', async () => {
   const proxy = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
   cleanUps.push(() => proxy.close());
@@ -104,7 +104,7 @@ test('a proxy in the environment: is not asked', async () => {
   await connected();
 });
 
-test('a machine that drops packets: whoever gives up leaves no socket behind', async () => {
+test('leaves no socket open after giving up on a host that drops packets', async () => {
   const deaf = await DeafListener.start();
   cleanUps.push(() => deaf.close());
   await until(() => connectingSockets() > 0, 'the first connection to be dropped');

@@ -23,7 +23,7 @@ class Names {
 
 const PATIENT = { patienceMs: 3_600_000 };
 
-test('name lookups: many ask for one name: it is looked up once, and all have the answer', async () => {
+test('resolves a name once for many concurrent callers', async () => {
   const names = new Names();
   const lookups = new NameLookups(names.ask, PATIENT);
   const all = Array.from({ length: 5 }, () => lookups.addressesOf('one'));
@@ -35,7 +35,7 @@ test('name lookups: many ask for one name: it is looked up once, and all have th
   expect(names.asked).toEqual(['one', 'other']);
 });
 
-test('name lookups: an answer has come: the next one asks anew', async () => {
+test('resolves a name again after the previous lookup has finished', async () => {
   const names = new Names();
   const lookups = new NameLookups(names.ask, PATIENT);
   const first = lookups.addressesOf('one');
@@ -46,7 +46,7 @@ test('name lookups: an answer has come: the next one asks anew', async () => {
   expect(await second).toEqual(['10.0.0.2']);
 });
 
-test('name lookups: a name that was known hangs: its last addresses, and no second lookup', async () => {
+test('returns the last known addresses while a lookup hangs, without starting another', async () => {
   const names = new Names();
   const lookups = new NameLookups(names.ask, { patienceMs: 1 });
   const first = lookups.addressesOf('one');
@@ -56,7 +56,7 @@ test('name lookups: a name that was known hangs: its last addresses, and no seco
   expect(names.asked).toEqual(['one', 'one']);
 });
 
-test('name lookups: the name service fails: the last addresses; it knows the name no more: that is told', async () => {
+test('falls back to the last addresses if DNS fails, but reports a name that no longer exists', async () => {
   const names = new Names();
   const lookups = new NameLookups(names.ask, PATIENT);
   const unknown = lookups.addressesOf('one');
@@ -73,13 +73,13 @@ test('name lookups: the name service fails: the last addresses; it knows the nam
   await expect(gone).rejects.toMatchObject({ code: 'UNREACHABLE', message: expect.stringContaining('the name one') });
 });
 
-test.each(['10.0.0.1', '::1', 'fe80::1%eth0'])('name lookups: the address %s: needs none', async (address) => {
+test.each(['10.0.0.1', '::1', 'fe80::1%eth0'])('does not look up the literal address %s', async (address) => {
   const names = new Names();
   expect(await new NameLookups(names.ask).addressesOf(address)).toEqual([address]);
   expect(names.asked).toEqual([]);
 });
 
-test('name lookups: more names than are allowed: refused, the others are not disturbed', async () => {
+test('rejects lookups beyond the limit without affecting the others', async () => {
   const names = new Names();
   const lookups = new NameLookups(names.ask, { ...PATIENT, maxNames: 2 });
   const taken = [lookups.addressesOf('one'), lookups.addressesOf('two')];

@@ -43,22 +43,22 @@ async function served(
   return { messages, told };
 }
 
-test('a client that may take part: what it sends with its greeting is served', async () => {
+test('serves the messages that an authorized client sends with its greeting', async () => {
   expect(await served(null)).toEqual({ messages: ['epoch: a message'], told: greeting });
 });
 
-test('a client that may not: it is told why, and nothing that it sends is served', async () => {
+test('tells an unauthorized client why it is rejected, and serves none of its messages', async () => {
   const { messages, told } = await served('this client is not let in');
   expect(told).toContain('this client is not let in');
   expect(messages).toEqual([]);
 });
 
-test('a stream that the greeting does not allow, or a message that is too large: the client is told so', async () => {
+test('returns an error for a stream that the greeting does not allow or a message that is too large', async () => {
   expect((await served(null, false)).told).toContain('MALFORMED_MESSAGE: a connection that begins with QPR1');
   expect((await served(null, true, 8)).told).toContain('MESSAGE_TOO_LARGE: a message has 9 bytes, the limit is 8');
 });
 
-test('a client that asks for signs of life without reading them: they do not pile up', () => {
+test('does not queue up ping responses for a client that does not read them', () => {
   const socket = new Duplex({ read: () => {}, write: () => {} });
   Object.assign(socket, { setNoDelay: () => {}, setTimeout: () => {}, destroySoon: () => socket.destroy() });
   const streams = new FramedStreams();

@@ -44,7 +44,7 @@ const frame = fc.record({
   message: fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ minLength: 20_000, maxLength: 40_000 })),
 });
 
-test('frames of any size, however the bytes arrive: come whole and in order', async () => {
+test('delivers frames of any size whole and in order, however the bytes are split', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(frame, { maxLength: 6 }),
@@ -73,7 +73,7 @@ test('frames of any size, however the bytes arrive: come whole and in order', as
   );
 });
 
-test('what is no frame, or too large for one: ends the connection, and says so', async () => {
+test('closes the connection with an error on an invalid or oversized frame', async () => {
   const wrong = [
     [[0, 0, 0, 1, 99, 0], 'not a frame'],
     [[255, 255, 255, 255, 0], 'a message has 4294967295 bytes'],

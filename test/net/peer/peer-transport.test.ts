@@ -154,7 +154,7 @@ async function votesOnly(): Promise<readonly Endpoint[]> {
   );
 }
 
-test('a request that a former release does not know: fails; the stream stands, and what it knows is answered', async () => {
+test('a request that an older release does not know fails without breaking the stream', async () => {
   const { inbox, transport } = node();
   const endpoints = await votesOnly();
   const failed = inbox.next('requestFailed');
@@ -166,7 +166,7 @@ test('a request that a former release does not know: fails; the stream stands, a
   expect(inbox.count('connectionLost')).toBe(0);
 });
 
-test('a request of a later release: answered as not known, with nothing disturbed on its stream', async () => {
+test('answers a request of a newer release as unknown without disturbing the stream', async () => {
   const { inbox, transport, server } = await served();
   inbox.onRequest = (replyTo) => transport.respond(replyTo, VOTED, []);
   const client = new Client(`127.0.0.1:${server.port}`, credentials.createInsecure());
@@ -193,7 +193,7 @@ test('a request of a later release: answered as not known, with nothing disturbe
   stream.removeAllListeners('error').on('error', () => {});
 });
 
-test('a fetch: answered with stored batches: arrives with the batches checked', async () => {
+test('delivers a fetch response with its batches verified', async () => {
   const [a, b] = [node(), await served()];
   const batches = someBatches(2, 7);
   b.inbox.onRequest = (replyTo) =>
@@ -211,7 +211,7 @@ test('a fetch: answered with stored batches: arrives with the batches checked', 
   expect(b.inbox.heard[0]).toMatchObject({ kind: 'request', request: FETCH });
 });
 
-test('a vote: while a fetch is parked: is answered past it', async () => {
+test('answers a vote request while a fetch is waiting', async () => {
   const [a, b] = [node(), await served()];
   b.inbox.onRequest = (replyTo, request) => {
     if (request.kind === 'Vote') b.transport.respond(replyTo, VOTED, []);
@@ -222,14 +222,14 @@ test('a vote: while a fetch is parked: is answered past it', async () => {
   expect(await answer).toMatchObject({ correlationId: 2, response: VOTED });
 });
 
-test('nothing: is called back from within a request, even when it cannot be sent', async () => {
+test('never calls back synchronously, even if a request cannot be sent', async () => {
   const { inbox, transport } = node();
   transport.request(2, [], correlation(1), VOTE);
   expect(inbox.heard).toEqual([]);
   expect(await inbox.next('requestFailed')).toMatchObject({ to: 2, correlationId: 1 });
 });
 
-test('nobody listens: the request fails soon, and no connection was lost', async () => {
+test('fails a request quickly if nobody listens, and reports no lost connection', async () => {
   const { inbox, transport } = node();
   const wire = new Wire(1);
   await wire.listen();
@@ -254,7 +254,7 @@ test('fails the parked fetch and reports the loss once, without a timeout, when 
   expect(a.inbox.count('connectionLost')).toBe(1);
 });
 
-test('a connection breaks and can be made again at once: the fetch fails, nothing else is said', async () => {
+test('fails the fetch but reports no loss if a broken connection can be reopened at once', async () => {
   const { a, b, wire } = await parkedFetch({ reconnectTimeoutMs: HOUR_MS });
   const failed = a.inbox.next('requestFailed');
   wire.cut();
@@ -266,7 +266,7 @@ test('a connection breaks and can be made again at once: the fetch fails, nothin
   expect(a.inbox.count('connectionLost')).toBe(0);
 });
 
-test('a node that accepts but says nothing: reconnecting ends in its time', async () => {
+test('times out reconnecting to a node that accepts connections but stays silent', async () => {
   const { a, wire } = await parkedFetch();
   const lost = a.inbox.next('connectionLost');
   wire.close();
@@ -276,7 +276,7 @@ test('a node that accepts but says nothing: reconnecting ends in its time', asyn
   await lost;
 });
 
-test('a node that is gone and comes back: is reached again', async () => {
+test('reconnects to a node that restarts', async () => {
   const [a, b] = [node(), await served()];
   const { port } = b.server;
   b.inbox.onRequest = (replyTo) => b.transport.respond(replyTo, VOTED, []);
@@ -293,7 +293,7 @@ test('a node that is gone and comes back: is reached again', async () => {
   expect(await answer).toMatchObject({ correlationId: 2 });
 });
 
-test('a node that has moved: is reached at its new address', async () => {
+test('reaches a node at its new address', async () => {
   const [a, b, c] = [node(), await served(), await served()];
   for (const { inbox, transport } of [b, c]) {
     inbox.onRequest = (replyTo) => transport.respond(replyTo, VOTED, []);
@@ -307,14 +307,14 @@ test('a node that has moved: is reached at its new address', async () => {
   expect(a.inbox.count('connectionLost')).toBe(0);
 });
 
-test('more requests than the bound: the next one fails, the others stay', async () => {
+test('fails a request beyond the limit and keeps the pending ones', async () => {
   const [a, b] = [node({ maxRequestsPerPeer: 2 }), await served()];
   const failed = a.inbox.next('requestFailed');
   for (const id of [1, 2, 3]) a.transport.request(2, b.endpoints, correlation(id), VOTE);
   expect(await failed).toMatchObject({ correlationId: 3 });
 });
 
-test('an answer after its stream has gone: is dropped', async () => {
+test('drops a response whose stream has closed', async () => {
   const [a, b] = [node(), await served()];
   const arrived = b.inbox.next('request');
   a.transport.request(2, b.endpoints, correlation(1), VOTE);
@@ -326,7 +326,7 @@ test('an answer after its stream has gone: is dropped', async () => {
   expect(a.inbox.count('response')).toBe(0);
 });
 
-test('a large answer: as large as a fetch may be: arrives whole', async () => {
+test('delivers a fetch response of the maximum size whole', async () => {
   const [a, b] = [node(), await served()];
   const batches = someBatches(60_000);
   b.inbox.onRequest = (replyTo) =>

@@ -22,7 +22,7 @@ import { aRaftRequest, aRaftResponse, someBatches } from './arbitraries.ts';
 
 const number = fc.nat(2 ** 32 - 1);
 
-test('requests: any: come back as they went', () => {
+test('any request round-trips', () => {
   fc.assert(
     fc.property(aRaftRequest, (request) => {
       expect(decodeRaftRequest(encodeRaftRequest(request))).toEqual(request);
@@ -30,7 +30,7 @@ test('requests: any: come back as they went', () => {
   );
 });
 
-test('responses: any: come back as they went', () => {
+test('any response round-trips', () => {
   fc.assert(
     fc.property(aRaftResponse, (response) => {
       expect(plain(decodeRaftResponse(encodeRaftResponse(response)))).toEqual(plain(response));
@@ -38,7 +38,7 @@ test('responses: any: come back as they went', () => {
   );
 });
 
-test('frames: any: keep the number and the message, on the stream of their kind', () => {
+test('a frame keeps its correlation id and message on the stream for its kind', () => {
   fc.assert(
     fc.property(aRaftRequest, aRaftResponse, number, (request, response, correlationId) => {
       const requestFrame = encodeRequestFrame(correlationId, request);
@@ -54,27 +54,27 @@ test('frames: any: keep the number and the message, on the stream of their kind'
 });
 
 test.each([
-  ['more state hashes than are told', { stateHashes: Array.from({ length: 65 }, () => ({ hash: 'h' })) }],
-  ['a state hash as long as none is', { stateHashes: [{ hash: 'h'.repeat(65) }] }],
+  ['too many state hashes', { stateHashes: Array.from({ length: 65 }, () => ({ hash: 'h' })) }],
+  ['a state hash that is too long', { stateHashes: [{ hash: 'h'.repeat(65) }] }],
   [
-    'more endpoints than a node has',
+    'too many endpoints',
     { endpoints: Array.from({ length: 17 }, () => ({ name: 'A', host: 'h', port: 1 })) },
   ],
-  ['a host that no name is as long as', { endpoints: [{ name: 'A', host: 'h'.repeat(256), port: 1 }] }],
-  ['a listener with such a name', { endpoints: [{ name: 'A'.repeat(256), host: 'h', port: 1 }] }],
-])('requests: %s: are refused, for they would be kept', (_what, fetch) => {
+  ['a host name that is too long', { endpoints: [{ name: 'A', host: 'h'.repeat(256), port: 1 }] }],
+  ['a listener name that is too long', { endpoints: [{ name: 'A'.repeat(256), host: 'h', port: 1 }] }],
+])('rejects a request with %s', (_what, fetch) => {
   const head = { clusterId: 'c', replicaId: 1, directoryId: uuidToBytes(ZERO_UUID) };
   const bytes = sent('RaftRequest', { ...head, fetch: { maxBytes: 1, ...fetch } });
   expect(() => decodeRaftRequest(bytes)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
 });
 
-test('requests: of a cluster with an id as long as none is: are refused, for it would go into the log', () => {
+test('rejects a request whose cluster id is too long', () => {
   const head = { clusterId: 'c'.repeat(1001), replicaId: 1, directoryId: uuidToBytes(ZERO_UUID) };
   const bytes = sent('RaftRequest', { ...head, readOffset: {} });
   expect(() => decodeRaftRequest(bytes)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
 });
 
-test('frames: a request on the other stream: is refused', () => {
+test('rejects a request on the wrong stream', () => {
   fc.assert(
     fc.property(aRaftRequest, (request) => {
       const other = raftStreamOf(request.kind) === 'fetch' ? 'epoch' : 'fetch';
@@ -83,7 +83,7 @@ test('frames: a request on the other stream: is refused', () => {
   );
 });
 
-test('fetch answers: records beside the message: arrive as checked batches, in order', () => {
+test('decodes the records of a fetch response as verified batches in order', () => {
   const batches = someBatches(3, 7);
   const bytes = encodeRaftResponse(
     fetchAnswer({ kind: 'records', fetchOffset: offset(7), endOffset: offset(10), maxBytes: 1000 }),
@@ -93,7 +93,7 @@ test('fetch answers: records beside the message: arrive as checked batches, in o
   expect(plain(decoded)).toEqual(plain(fetchAnswer({ kind: 'batches', batches })));
 });
 
-test('fetch answers: a small batch out of a large buffer: does not hold on to the buffer', () => {
+test('a small batch does not keep a large receive buffer alive', () => {
   const bytes = encodeRaftResponse(fetchAnswer({ kind: 'batches', batches: someBatches(1) }));
   const buffer = new Uint8Array(100_000);
   buffer.set(bytes, 500);
@@ -102,7 +102,7 @@ test('fetch answers: a small batch out of a large buffer: does not hold on to th
   expect(content?.kind === 'batches' ? content.batches[0]?.bytes.buffer.byteLength : 0).toBeLessThan(1000);
 });
 
-test('fetch answers: a batch with a flipped bit: is malformed', () => {
+test('rejects a fetch response whose batch has a flipped bit', () => {
   const [batch] = someBatches(1);
   const flipped = new Uint8Array(batch?.bytes ?? []);
   flipped[flipped.length - 1] = (flipped[flipped.length - 1] ?? 0) ^ 1;
@@ -111,7 +111,7 @@ test('fetch answers: a batch with a flipped bit: is malformed', () => {
   expect(() => decodeRaftResponse(bytes)).toThrow(expect.objectContaining({ code: 'MALFORMED_MESSAGE' }));
 });
 
-test('garbage: any bytes: a message or a typed error, nothing else', () => {
+test('random bytes decode to a message or a typed error', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       for (const read of [decodeRaftRequest, decodeRaftResponse]) typedErrorOrValue(() => read(bytes));
@@ -120,7 +120,7 @@ test('garbage: any bytes: a message or a typed error, nothing else', () => {
   );
 });
 
-test('garbage: a message with one byte changed or cut off: a message or a typed error', () => {
+test('an altered or truncated message decodes to a message or a typed error', () => {
   fc.assert(
     fc.property(aRaftRequest, fc.nat(), fc.nat(255), fc.boolean(), (request, at, byte, cut) => {
       const bytes = new Uint8Array(encodeRaftRequest(request));
@@ -137,8 +137,8 @@ test.each([
   ['a directory id of 15 bytes', { directoryId: new Uint8Array(15), fetch: {} }, /directory id must have 16 bytes/],
   ['no directory id', { fetch: {} }, /directory id is missing/],
   ['a negative replica id', { replicaId: -1, fetch: {} }, /must not be negative/],
-  ['a vote without voter', { directoryId: uuidToBytes(ZERO_UUID), vote: {} }, /voter is missing/],
-])('requests: %s: is refused by name', (_case, fields, problem) => {
+  ['a vote that names no voter', { directoryId: uuidToBytes(ZERO_UUID), vote: {} }, /voter is missing/],
+])('rejects a request with %s and names the fault', (_case, fields, problem) => {
   const bytes = sent('RaftRequest', fields);
   expect(() => decodeRaftRequest(bytes)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
   expect(() => decodeRaftRequest(bytes)).toThrow(problem);

@@ -89,17 +89,17 @@ function end(socket: Socket): Promise<string> {
 const KAFKA = '\x00\x00\x00\x20\x00\x12\x00\x05 and so on, for long';
 const HTTP2 = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
-describe('plain text', () => {
+describe('a plaintext port', () => {
   test.each([
     ['grpc', HTTP2],
     ['kafka', KAFKA],
-  ] as const)('a client that speaks %s: is handed over with all it has said', async (taker, text) => {
+  ] as const)('hands a client that speaks %s to its handler with all bytes received so far', async (taker, text) => {
     const { port, taken } = await open();
     (await connected(port)).write(text, 'latin1');
     expect(await taken).toEqual({ taker, certificateProblem: null, text });
   });
 
-  test('first bytes one by one: are waited for', async () => {
+  test('waits for the first bytes if they arrive one by one', async () => {
     const { port, taken } = await open();
     const socket = await connected(port);
     socket.setNoDelay(true);
@@ -109,12 +109,12 @@ describe('plain text', () => {
     expect(await taken).toEqual({ taker: 'grpc', certificateProblem: null, text: HTTP2 });
   });
 
-  test('a client that says nothing: is cut off when its time is up', async () => {
+  test('disconnects a silent client after the timeout', async () => {
     const { port } = await open({ patienceMs: LITTLE_PATIENCE_MS });
     expect(await end(await connected(port))).toBe('');
   });
 
-  test('a client that goes after two bytes: is let go', async () => {
+  test('releases a client that disconnects after two bytes', async () => {
     const { port } = await open();
     const socket = await connected(port);
     const ended = end(socket);
@@ -122,25 +122,25 @@ describe('plain text', () => {
     expect(await ended).toBe('');
   });
 
-  test('a browser: is told what this port speaks', async () => {
+  test('tells a browser which protocols the port speaks', async () => {
     const { port } = await open();
     const socket = await connected(port);
     socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n');
     expect(await end(socket)).toMatch(/^HTTP\/1\.1 400 [\s\S]*gRPC and Kafka's protocol/);
   });
 
-  test('a client that speaks TLS: is cut off and told of once', async () => {
+  test('disconnects a TLS client and logs it once', async () => {
     const { port } = await open();
     for (let i = 0; i < 2; i++) await end(connect({ port: port.number, host: '127.0.0.1' }));
     expect(lines).toEqual([expect.objectContaining({ code: 'TLS_ON_PLAIN_PORT' })]);
   });
 
-  test('a name: is bound at each of its addresses', async () => {
+  test('binds every address of a host name', async () => {
     const { port } = await open({ host: 'localhost' });
     (await connected(port, '127.0.0.1')).destroy();
   });
 
-  test('a port in use: is refused with its address', async () => {
+  test('reports a port that is in use with its address', async () => {
     const { port } = await open();
     await expect(open({ port: port.number })).rejects.toThrow(
       `cannot listen on 127.0.0.1:${port.number}: the address is in use`,
@@ -148,17 +148,17 @@ describe('plain text', () => {
   });
 });
 
-describe('TLS', () => {
+describe('a TLS port', () => {
   const trusting = (): { ca: Buffer } => ({ ca: readFileSync(certificates.path('ca.crt')) });
 
-  test('a Kafka client without a certificate where one is asked for: arrives with what is wrong', async () => {
+  test('hands over a Kafka client that lacks a required certificate, along with the problem', async () => {
     const { port, taken } = await open({ tls: source, mutual: true });
     connect({ port: port.number, host: '127.0.0.1', ...trusting() }).write(KAFKA, 'latin1');
     expect(await taken).toEqual({ taker: 'kafka', certificateProblem: 'it showed no certificate', text: KAFKA });
   });
 
   test(
-    'a client whose certificate is for servers only: arrives as a certificateProblem, and why is said',
+    'hands over a client with a server-only certificate, along with the problem',
     async () => {
       const authority = await newAuthority('Authority');
       const usage = [{ name: 'extKeyUsage', serverAuth: true }];
@@ -178,7 +178,7 @@ describe('TLS', () => {
   );
 
   test(
-    'only the issuing authority is known, not the one above it: both sides believe each other',
+    'both sides accept each other if they trust only the intermediate authority',
     async () => {
       const issuing = await issuingAuthority(await newAuthority('Root'));
       const files = {
@@ -194,19 +194,19 @@ describe('TLS', () => {
     KEYS_TIMEOUT_MS,
   );
 
-  test('a gRPC client where no certificate is asked for: nothing is wrong with it', async () => {
+  test('accepts a gRPC client without a certificate if none is required', async () => {
     const { port, taken } = await open({ tls: source });
     connect({ port: port.number, host: '127.0.0.1', ALPNProtocols: ['h2'], ...trusting() }).write(HTTP2);
     expect(await taken).toEqual({ taker: 'grpc', certificateProblem: null, text: HTTP2 });
   });
 
-  test('a client that says nothing: is cut off when its time is up', async () => {
+  test('disconnects a silent client after the timeout', async () => {
     const { port } = await open({ tls: source, patienceMs: LITTLE_PATIENCE_MS });
     await end(await connected(port));
     expect(lines).toEqual([expect.objectContaining({ code: 'ERR_TLS_HANDSHAKE_TIMEOUT' })]);
   });
 
-  test('closed: a handshake under way: ends with it', async () => {
+  test('closing the port ends a handshake in progress', async () => {
     const { port } = await open({ tls: source });
     const socket = await connected(port);
     port.close();

@@ -25,7 +25,7 @@ const said = (exchange: SaslExchange, text: string): SaslStep => exchange.next(B
 const told = (step: SaslStep): string => ('bytes' in step ? Buffer.from(step.bytes).toString() : step.why);
 
 describe('SCRAM', () => {
-  test('the example of RFC 7677: the same messages', () => {
+  test('produces the messages of the example in RFC 7677', () => {
     const exchange = standard();
     expect(told(said(exchange, `n,,n=user,r=${NONCE}`))).toBe(
       `r=${NONCE}${SERVER_NONCE},s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096`,
@@ -36,12 +36,12 @@ describe('SCRAM', () => {
   });
 
   test.each([
-    ['another proof', FINAL.replace('dHzb', 'eHzb'), 'the password is wrong'],
+    ['a wrong proof', FINAL.replace('dHzb', 'eHzb'), 'the password is wrong'],
     ['a shorter proof', FINAL.replace(/p=.*/, 'p=dHzb'), 'the password is wrong'],
     ['the nonce of another exchange', FINAL.replace('hNlF', 'hNlG'), 'its proof belongs to another exchange'],
     ['channel binding', FINAL.replace('biws', 'cD10bHM='), 'its proof belongs to another exchange'],
     ['nothing', '', 'what it sent is no last message of SCRAM-SHA-256'],
-  ])('last message with %s: is refused', (_, text, why) => {
+  ])('rejects a final message with %s', (_, text, why) => {
     const exchange = standard();
     said(exchange, `n,,n=user,r=${NONCE}`);
     expect(said(exchange, text)).toEqual({ kind: 'refused', user: 'user', why });
@@ -54,16 +54,16 @@ describe('SCRAM', () => {
     `n,,n=us=er,r=${NONCE}`,
     `n,,m=ext,n=user,r=${NONCE}`,
     `n,,n=,r=${NONCE}`,
-  ])('first message %j: is refused', (text) => {
+  ])('rejects the first message %j', (text) => {
     expect(said(standard(), text)).toMatchObject({ kind: 'refused', user: null });
   });
 
-  test('somebody who wants to act for another user: is refused', () => {
+  test('rejects a client that wants to act as another user', () => {
     const why = 'it wants to act for another user';
     expect(said(standard(), `n,a=root,n=user,r=${NONCE}`)).toEqual({ kind: 'refused', user: 'user', why });
   });
 
-  test('a user that does not exist: is asked like any other, always for the same, and refused at the end', () => {
+  test('gives an unknown user a stable challenge and rejects it only at the end', () => {
     const first = [1, 2].map(() => {
       const exchange = new ScramExchange('SCRAM-SHA-256', () => null, SERVER_NONCE);
       const text = told(said(exchange, `n,,n=nobody,r=${NONCE}`));
@@ -74,7 +74,7 @@ describe('SCRAM', () => {
     expect(first[0]).toBe(first[1]);
   });
 
-  test('tokenauth: the name is looked up as that of a token', () => {
+  test('looks the name up as a token id if tokenauth is set', () => {
     const asked: unknown[] = [];
     const of = (extensions: string): void => {
       const find = (...args: unknown[]): null => {
@@ -96,7 +96,7 @@ describe('PLAIN', () => {
       plainExchange((user) => (user === 'alice' ? ['secret'] : [])),
       text,
     );
-  test('the right password: is let in, also when she names herself twice', () => {
+  test('accepts the right password, also if the authorization id repeats the user name', () => {
     for (const text of ['\0alice\0secret', 'alice\0alice\0secret'])
       expect(step(text)).toMatchObject({ kind: 'accepted', identity: { user: 'alice' } });
   });
@@ -107,7 +107,7 @@ describe('PLAIN', () => {
     ['root\0alice\0secret', 'it wants to act for another user'],
     ['alice\0secret', 'what it sent is no message of PLAIN'],
     ['\0alice\0sec\0ret', 'what it sent is no message of PLAIN'],
-  ])('%j: %s', (text, why) => {
+  ])('rejects %j because %s', (text, why) => {
     expect(step(text)).toMatchObject({ kind: 'refused', why });
   });
 });
@@ -138,7 +138,7 @@ describe('client and server', () => {
   };
   const controller = { name: 'controller', password: 'of controllers' };
 
-  test('any name and password: get in with their own, by each mechanism', async () => {
+  test('any user can log in with the right password by each mechanism', async () => {
     const text = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 20 }).filter((made) => !made.includes('\0'));
     await fc.assert(
       fc.asyncProperty(text, text, async (name, password) => {
@@ -154,7 +154,7 @@ describe('client and server', () => {
     );
   });
 
-  test('the user of the controllers: gets in by SCRAM before there is any metadata, and whatever it says of him', async () => {
+  test("the controllers' user can log in by SCRAM whatever the metadata holds, or without metadata", async () => {
     const users = new KnownUsers([], controller, () => source);
     const mechanism = 'SCRAM-SHA-512';
     expect(await meet(users, mechanism, controller.name, controller.password)).toMatchObject({ kind: 'accepted' });
@@ -163,7 +163,7 @@ describe('client and server', () => {
     await expect(meet(users, mechanism, controller.name, 'other')).rejects.toThrow('the password is wrong');
   });
 
-  test('a server that does not know the password itself: is not believed', async () => {
+  test('the client rejects a server that cannot prove that it knows the password', async () => {
     const exchange = standard();
     const answers = introduce({ mechanism: 'SCRAM-SHA-256', name: 'user', password: 'pencil' }, async (message) => {
       const step = exchange.next(message);

@@ -59,13 +59,13 @@ async function logIn(
   return exchange.next(Buffer.from(`${withoutProof},p=${proof}`));
 }
 
-test('its id and secret: as its owner, until it expires', async () => {
+test("a token id and secret log in as the token's owner until it expires", async () => {
   const identity = { user: 'alice', validForMs: 4_000, byToken: true };
   expect(await logIn(ID, HMAC)).toMatchObject({ kind: 'accepted', identity });
   expect(await logIn(ID, HMAC)).toMatchObject({ kind: 'accepted', identity });
 });
 
-test('another secret, an unknown token, one that has expired or gone, one as a user: refused', async () => {
+test('rejects a wrong secret, an unknown, expired or deleted token, and a token sent as a user', async () => {
   const refused = { kind: 'refused' };
   expect(await logIn(ID, `${HMAC}x`)).toMatchObject({ ...refused, why: 'the password is wrong' });
   expect(await logIn('nobody', HMAC)).toMatchObject(refused);
@@ -80,7 +80,7 @@ test('another secret, an unknown token, one that has expired or gone, one as a u
   delegationTokens.remove({ tokenId: ID });
   expect(await logIn(ID, HMAC)).toMatchObject(refused);
 });
-test('a client that takes its time: has what is left of the token then, and nothing after its end', async () => {
+test("a slow login gets only the token's remaining lifetime, and fails after it expires", async () => {
   const waitUntil = (ms: number) => (): void => {
     nowMs = ms;
   };

@@ -14,7 +14,7 @@ async function issue(...hosts: string[]): Promise<X509Certificate> {
   return new X509Certificate((await issuing.issue({ commonName: 'one', hosts, validFrom, validTo })).certificate);
 }
 
-test('an authority that another tool has made: its name and its key are named as it names them', async () => {
+test('issues certificates that verify against an authority created by another tool', async () => {
   const [authority, one] = [new X509Certificate(issuing.own.certificate), await issue()];
   expect(authority.subject).toBe('O=Müller & Söhne\nCN=Issuing');
   expect([one.issuer, one.checkIssued(authority), one.verify(authority.publicKey)]).toEqual([
@@ -24,7 +24,7 @@ test('an authority that another tool has made: its name and its key are named as
   ]);
 });
 
-test('hosts with letters beyond ASCII: stand in the form in which they are looked up', async () => {
+test('writes non-ASCII host names in the ASCII form that DNS uses', async () => {
   const one = await issue('müller.example', '*.müller.example', 'Plain.example');
   expect(one.subjectAltName).toBe('DNS:xn--mller-kva.example, DNS:*.xn--mller-kva.example, DNS:Plain.example');
   expect(one.checkHost('xn--mller-kva.example')).toBe('xn--mller-kva.example');

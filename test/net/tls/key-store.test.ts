@@ -20,25 +20,25 @@ const readOwn = (name: string, password = 'changeit', keyPassword: string | null
 };
 
 describe.each(['rsa', 'ec'])('key stores with keys of type %s', (type) => {
-  test('made by keytool: the key, its chain, and what is there to be believed', () => {
+  test('reads the key, its chain and the trusted certificates from a keytool store', () => {
     const store = read(`keytool-${type}.p12`);
     expect(store?.readKey(null)).toContain('BEGIN PRIVATE KEY');
     expect(subjects(store?.chain)).toEqual([`O=${type},CN=one`, `CN=ca ${type}`]);
     expect(subjects(store?.trusted)).toEqual([`CN=ca ${type}`, `O=${type},CN=one`]);
   });
 
-  test('made by openssl: the key and its chain; nothing but its own certificate is believed, as in Java', () => {
+  test('reads the key and chain from an openssl store, and trusts only its own certificate, like Java', () => {
     const store = read(`openssl-${type}.p12`);
     expect(subjects(store?.chain)).toEqual([`O=${type},CN=one`, `CN=ca ${type}`]);
     expect(subjects(store?.trusted)).toEqual([`O=${type},CN=one`]);
   });
 
-  test('a trust store: no key', () => {
+  test('finds no key in a trust store', () => {
     expect(read(`truststore-${type}.p12`)?.chain).toEqual([]);
     expect(() => read(`truststore-${type}.p12`)?.readKey(null)).toThrow('has no private key: is it a trust store?');
   });
 
-  test('key store and trust store, each with its password: do for TLS', () => {
+  test('a key store and a trust store with separate passwords work for TLS', () => {
     const own = join(STORES, `keytool-${type}.p12`);
     const ca = referenceToStore(join(STORES, `truststore-${type}.p12`), 'changeit');
     const files = { certificateFile: own, keyFile: own, keyPassword: 'changeit', caFile: ca };
@@ -48,7 +48,7 @@ describe.each(['rsa', 'ec'])('key stores with keys of type %s', (type) => {
   });
 });
 
-test('another password, or none: refused, and none is shown', () => {
+test('rejects a wrong or missing password without printing it', () => {
   expect(() => read('keytool-ec.p12', 'hunter2')).toThrow(
     'the key store keytool-ec.p12 cannot be read: the password is wrong',
   );
@@ -102,7 +102,7 @@ test.each(['unicode.jks', 'unicode.p12', 'unicode-legacy.p12'])('opens %s with a
   expect(readOwn(name, 'grüße§€').certificate?.subject).toContain('CN=one');
 });
 
-describe.each(['keytool-rsa.jks', 'key-password.p12'])('a key with a password of its own in %s', (name) => {
+describe.each(['keytool-rsa.jks', 'key-password.p12'])('a key with its own password in %s', (name) => {
   test('is read with that password', () => {
     expect(readOwn(name, 'changeit', 'key-secret').certificate?.subject).toContain('CN=one');
   });
@@ -126,7 +126,7 @@ test('reads a PKCS12 trust store that has no password', () => {
   expect(subjects(read('no-password.p12', null)?.trusted)).toEqual(['CN=ca ec']);
 });
 
-test('calls a PKCS12 store that is cut off damaged, and does not blame the password', () => {
+test('reports a truncated PKCS12 store as damaged, not as a wrong password', () => {
   const bytes = readFileSync(join(STORES, 'keytool-ec.p12')).subarray(0, 1000);
   expect(() => readKeyStore(bytes, 'cut.p12', 'changeit')).toThrow('cut.p12 cannot be read: it is damaged');
 });
@@ -137,7 +137,7 @@ test('rejects a JCEKS store with the command that converts it', () => {
   );
 });
 
-test('certificates within the configuration: are used, and no message shows them', () => {
+test('uses certificates given inline in the configuration, and keeps them out of messages', () => {
   const [pem = ''] = read('truststore-ec.p12')?.trusted ?? [];
   const files = { certificateFile: null, keyFile: null, keyPassword: null };
   expect(readTlsFiles({ ...files, caFile: referenceToText(pem) }, Date.now()).context.ca).toBe(pem);

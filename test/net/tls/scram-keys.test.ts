@@ -5,14 +5,14 @@ import { keysOf, newKeys } from '../../../src/net/sasl/scram-keys.ts';
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 
-test('keys: of the password "pencil": as the standard has them', () => {
+test('derives the keys that the standard gives for the password "pencil"', () => {
   const salted = pbkdf2Sync('pencil', Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64'), 4096, 32, 'sha256');
   const { storedKey, serverKey } = keysOf('SCRAM-SHA-256', salted);
   expect(base64(storedKey)).toBe('WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=');
   expect(base64(serverKey)).toBe('wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=');
 });
 
-test('new keys: the same password twice: another salt, other keys', async () => {
+test('uses a new salt each time, so the same password gives different keys', async () => {
   const [a, b] = await Promise.all([1, 2].map(() => newKeys('SCRAM-SHA-512', 'secret', 4096)));
   expect(a?.storedKey).toHaveLength(64);
   expect(a?.storedKey).not.toEqual(b?.storedKey);

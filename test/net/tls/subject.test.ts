@@ -9,12 +9,12 @@ const NAMES: readonly (readonly [der: string, text: string])[] = JSON.parse(
   readFileSync(new URL('java-names.json', import.meta.url), 'utf8'),
 );
 
-test.each(NAMES)('name %s: as Java writes it', (der, text) => {
+test.each(NAMES)('formats the DER name %s as Java does', (der, text) => {
   expect(nameText(Buffer.from(der, 'hex'))).toBe(text);
 });
 
 test(
-  'the subject of a certificate: most specific part first',
+  'formats a certificate subject with the most specific part first',
   async () => {
     const names = [
       { name: 'organizationName', value: 'Acme, Inc.' },

@@ -22,17 +22,17 @@ beforeAll(async () => {
 }, KEYS_TIMEOUT_MS);
 afterAll(() => certificates.remove());
 
-test('certificate, key and authorities: read and summed up', async () => {
+test('reads and summarizes the certificate, key and authorities', async () => {
   const { context, certificate } = readTlsFiles(await certificates.files('one'), Date.now());
   expect(certificate).toMatchObject({ subject: 'CN=one', issuer: 'CN=Test authority' });
   expect(context).toMatchObject({ minVersion: 'TLSv1.2', cert: expect.stringContaining('BEGIN CERTIFICATE') });
 });
 
-test('no files: what Node believes, and no certificate', () => {
+test("uses Node's default authorities and no certificate if no files are given", () => {
   expect(readTlsFiles(NONE, Date.now())).toMatchObject({ context: { minVersion: 'TLSv1.2' }, certificate: null });
 });
 
-test('key with a password: read with it, refused with another one, and never quoted', async () => {
+test('reads an encrypted key, rejects a wrong password, and never prints the password', async () => {
   const { certificate, key } = await certificates.issue('secret');
   const options = { type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'right' } as const;
   const files = certificates.put('secret', { certificate, key: String(createPrivateKey(key).export(options)) });
@@ -43,12 +43,12 @@ test('key with a password: read with it, refused with another one, and never quo
   expect(() => readTlsFiles(files, Date.now())).toThrow('or it has a password, which is not given');
 });
 
-test('a certificate without a subject: read like any other', async () => {
+test('reads a certificate without a subject', async () => {
   const files = certificates.put('nameless', await namelessCertificate(foreign));
   expect(readTlsFiles(files, Date.now()).certificate).toMatchObject({ subject: '', issuer: 'CN=Foreign authority' });
 });
 
-test('a certificate for servers only: does for a server, and is refused where a client shows it too', async () => {
+test('accepts a server-only certificate for a server, but not if it is also the client certificate', async () => {
   const usage = (purpose: object): Promise<CertificateAndKey> =>
     madeElsewhere(foreign, [{ name: 'commonName', value: 'x' }], [{ name: 'extKeyUsage', ...purpose }]);
   const serving = certificates.put('serving', await usage({ serverAuth: true }));
@@ -62,7 +62,7 @@ test('a certificate for servers only: does for a server, and is refused where a 
   expect(readTlsFiles(any, Date.now()).certificate?.subject).toBe('CN=any');
 });
 
-test('what is wrong: is said with the file', async () => {
+test('names the file in each error', async () => {
   const files = await certificates.files('two');
   const other = certificates.put('other', await issued(foreign, 'other'));
   const expired = await certificates.files('expired', 'expired', -1);

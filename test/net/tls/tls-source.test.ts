@@ -42,7 +42,7 @@ function replace(name: string): TlsFiles {
   return certificates.put('node', pair);
 }
 
-test('files replaced: the new ones are used and told of', async () => {
+test('reloads replaced files and logs it', async () => {
   const contexts: unknown[] = [];
   source.onReload((context) => contexts.push(context));
   replace('second');
@@ -51,7 +51,7 @@ test('files replaced: the new ones are used and told of', async () => {
   expect(contexts).toEqual([source.context]);
 });
 
-test('bad files: refused once, the old ones stay, and good ones are taken after them', async () => {
+test('logs invalid files once, keeps the old ones, and loads valid ones later', async () => {
   const before = source.context;
   const { certificateFile } = files;
   certificates.write('node.crt', 'half a certif');
@@ -62,7 +62,7 @@ test('bad files: refused once, the old ones stay, and good ones are taken after 
   expect(told).toEqual([`refused ${certificateFile} holds no certificate in PEM form`, 'reloaded CN=third']);
 });
 
-test('a key that TLS does not take: refused, the old one stays in use', async () => {
+test('keeps the old key if TLS rejects the new one', async () => {
   const contexts: unknown[] = [];
   source.onReload((context) => contexts.push(createSecureContext(context)));
   const { certificateFile } = files;
@@ -76,7 +76,7 @@ test('a key that TLS does not take: refused, the old one stays in use', async ()
   ]);
 });
 
-test('a certificate that is not valid yet: refused once, and taken when its time has come', async () => {
+test('logs a certificate that is not yet valid once, and loads it when it becomes valid', async () => {
   const validFrom = new Date(Date.now() + 3_600_000);
   const early = await certificates.issue('early', 1, validFrom);
   certificates.put('node', early);
@@ -87,7 +87,7 @@ test('a certificate that is not valid yet: refused once, and taken when its time
   expect(told).toEqual([expect.stringContaining('is valid only from'), 'reloaded CN=early']);
 });
 
-test('same content written again: not told of', async () => {
+test('logs nothing if the files are rewritten with the same content', async () => {
   replace('second');
   await until(() => told.length === 1, 'a reload');
   replace('second');

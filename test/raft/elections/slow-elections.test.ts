@@ -22,7 +22,7 @@ function epochOf(cluster: Cluster): number {
   return Math.max(...cluster.running.map((node) => node.up.status().epoch));
 }
 
-test('votes that take longer than an election: a leader all the same, after few epochs', () => {
+test('elects a leader within a few epochs when votes take longer than the election timeout', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000 }), (seed) => {
       const { cluster } = started(seed);
@@ -33,7 +33,7 @@ test('votes that take longer than an election: a leader all the same, after few 
   );
 });
 
-test('no election can end in time: the controllers say why', () => {
+test('the controllers log the reason when no election can finish in time', () => {
   const { cluster, standstills } = started(1);
   const [leader] = runSlowly(cluster, { messageMs: 1, writeMs: 1 }, 1_000) ? cluster.leaders : [];
   if (leader === undefined) throw new Error('nobody leads');
@@ -42,7 +42,7 @@ test('no election can end in time: the controllers say why', () => {
   expect(new Set(standstills)).toEqual(new Set([expect.stringContaining('too slow for the time-outs')]));
 });
 
-test('patience: as usual for two elections, then twice as long each time, with a bound, until there is a leader', () => {
+test('doubles the election timeout after two failed elections, up to a limit, until there is a leader', () => {
   const patience = new ElectionPatience();
   const factors = [1, 2, 3, 4, 5, 6, 7, 100].map(() => {
     patience.noteEpoch();
@@ -53,7 +53,7 @@ test('patience: as usual for two elections, then twice as long each time, with a
   expect(patience.factor).toBe(1);
 });
 
-test('patience: three lost elections within a minute are no accident', () => {
+test('detects three lost elections within a minute', () => {
   const patience = new ElectionPatience();
   expect([0, 50_000, 70_000, 100_000, 200_000].map((nowMs) => patience.noteLost(nowMs))).toEqual([
     false,

@@ -26,20 +26,20 @@ function wellLed(): Raft {
   return raft;
 }
 
-test('epochs of others: however far ahead: taken', () => {
+test("accepts a peer's epoch even if it is far ahead", () => {
   expect(credible(0, 2 ** 30)).toBe(true);
 });
 
-test('epochs of others: 2^32 - 1, 2^31, the last one: not taken by who is far behind', () => {
+test('a node at a low epoch rejects epochs at or beyond the maximum', () => {
   for (const epoch of [2 ** 32 - 1, 2 ** 31, MAX_EPOCH]) expect(credible(5, epoch)).toBe(false);
 });
 
-test('epochs of others: among the last ones: taken by who is as far, up to the last', () => {
+test('a node near the maximum epoch accepts epochs up to the maximum', () => {
   expect(credible(MAX_EPOCH - 2, MAX_EPOCH - 1)).toBe(true);
   expect(credible(MAX_EPOCH, MAX_EPOCH + 1)).toBe(false);
 });
 
-test('epochs of others: a request of an impossible one: refused, told of, and nothing has changed', () => {
+test('rejects and logs a request with an impossible epoch, and changes nothing', () => {
   for (const request of [voteRequest(2, 2 ** 32 - 1), begin(2, 2 ** 32 - 1), end(2, 2 ** 32 - 1)]) {
     const { raft } = follower();
     ask(raft, request);
@@ -52,7 +52,7 @@ test('epochs of others: a request of an impossible one: refused, told of, and no
   }
 });
 
-test('epochs of others: an answer of an impossible one: told of and ignored, and asked again after a pause', () => {
+test('logs and ignores a response with an impossible epoch, and retries after a pause', () => {
   const { raft, answer } = follower();
   expect(answer({ epoch: (2 ** 32 - 1) as Epoch })).toMatchObject([{ kind: 'refusedReplica', replica: { id: 2 } }]);
   expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3 });
@@ -60,14 +60,14 @@ test('epochs of others: an answer of an impossible one: told of and ignored, and
   expect(raft.takeEffects()).toMatchObject([{ kind: 'request', request: { kind: 'Fetch', epoch: 3 } }]);
 });
 
-test('epochs of others: a snapshot of an epoch that the leader has not got to: not fetched', () => {
+test("does not fetch a snapshot whose epoch is newer than the leader's", () => {
   const { answer } = follower();
   const snapshotId = { offset: offset(90), epoch: 4 as Epoch };
   expect(answer({ content: { kind: 'snapshot', snapshotId } })).toMatchObject([{ kind: 'refusedReplica' }]);
 });
 
-describe('who is no voter', () => {
-  test('who is no voter: a newer epoch while the leader lives: not taken', () => {
+describe('messages from non-voters', () => {
+  test("a follower ignores a non-voter's newer epoch while the leader is alive", () => {
     for (const request of [voteRequest(4, 9), begin(4, 9), end(4, 9)]) {
       const raft = wellLed();
       ask(raft, request, 2);
@@ -76,20 +76,20 @@ describe('who is no voter', () => {
     }
   });
 
-  test("who is no voter: another disk under a voter's id: not taken either", () => {
+  test("rejects a vote request that has a voter's id but another directory id", () => {
     const raft = wellLed();
     ask(raft, voteRequest(3, 9, { replica: { id: 3, directoryId: directoryOf(4) } }), 2);
     expect(errorsOf(raft)).toEqual(['VOTER_NOT_FOUND']);
   });
 
-  test('who is no voter: a newer epoch at the leader: it leads on', () => {
+  test('the leader keeps leading when a non-voter sends a newer epoch', () => {
     const raft = soleLeader();
     ask(raft, voteRequest(4, 9));
     expect(errorsOf(raft)).toEqual(['VOTER_NOT_FOUND']);
     expect(raft.status()).toMatchObject({ role: 'leader', epoch: 1 });
   });
 
-  test('who is no voter as far as this one knows: it has its vote once the leader has fallen silent', () => {
+  test('grants a vote to an unknown candidate once the leader has gone silent', () => {
     const raft = wellLed();
     const standing = { lastOffset: offset(9), lastOffsetEpoch: 3 as Epoch };
     ask(raft, voteRequest(4, 9, standing), 402);
@@ -98,7 +98,7 @@ describe('who is no voter', () => {
     expect(errorsOf(raft)).toEqual(['NONE']);
   });
 
-  test('who is no voter, and cannot come back from a newer epoch: the leader goes beyond that after 10 s', () => {
+  test('the leader moves past the epoch of a non-voter that has been ahead of it for 10 s', () => {
     const raft = soleLeader();
     for (let ms = 0; ms <= 10_000; ms += 500) {
       ask(raft, fetchRequest(4, { epoch: 9 as Epoch, lastFetchedEpoch: 1 as Epoch }), ms);
@@ -110,14 +110,14 @@ describe('who is no voter', () => {
     expect(raft.status()).toMatchObject({ role: 'leader', epoch: 10 });
   });
 
-  test('who is a voter: a newer epoch while the leader lives: taken, for a majority would vote for it', () => {
+  test("adopts a voter's newer epoch even while the leader is alive", () => {
     const raft = wellLed();
     ask(raft, voteRequest(3, 9), 2);
     expect(raft.status().epoch).toBe(9);
   });
 });
 
-test('lists and addresses: a log that says that nobody votes: not followed', () => {
+test('does not follow a log whose voter set is empty', () => {
   const { raft, answer } = follower();
   const control = [{ kind: 'Voters', voters: [], removed: [] }] as const;
   const batch = { baseOffset: offset(5), endOffset: offset(6), epoch: 3 as Epoch, control, bytes: new Uint8Array(1) };
@@ -125,7 +125,7 @@ test('lists and addresses: a log that says that nobody votes: not followed', () 
   expect(raft.status().voters.length).toBe(3);
 });
 
-test('lists and addresses: a replica that wants a vote and has no port: gets none', () => {
+test('does not add a joining replica as a voter if its endpoint has no port', () => {
   const raft = soleLeader();
   const endpoints = [{ name: 'QUORATE', host: 'node2', port: 0 }];
   ask(raft, fetchRequest(2, { joins: true, endpoints }));

@@ -20,7 +20,7 @@ function askInVain(node: Locations, times: number, everyMs: number): (number | u
   return Array.from({ length: times }, (_, i) => node.ask(2, KNOWN, i * everyMs)[0]?.port);
 }
 
-test('locations: nobody answers: each place has its turn, again and again', () => {
+test('tries each address of a node in turn while none responds', () => {
   const node = locations();
   node.says(2, SAID);
   const asked = Array.from({ length: 7 }, () => {
@@ -31,7 +31,7 @@ test('locations: nobody answers: each place has its turn, again and again', () =
   expect(asked).toEqual([1, 2, 3, 1, 2, 3, 1]);
 });
 
-test('locations: one place answers: it is kept until it falls silent', () => {
+test('keeps using an address until it stops responding', () => {
   const node = locations();
   node.failed(2, LOGGED, KNOWN);
   node.answered(2, CONFIGURED);
@@ -40,15 +40,15 @@ test('locations: one place answers: it is kept until it falls silent', () => {
   expect(node.find(2, KNOWN)).toBe(LOGGED);
 });
 
-test('locations: packets vanish, and each round ends before a question can fail: the next place has its turn', () => {
+test('moves to the next address when packets are lost and each round ends before its request fails', () => {
   expect(askInVain(locations(), 5, 250)).toEqual([1, 1, 2, 2, 1]);
 });
 
-test('locations: questions given up now and then say nothing', () => {
+test('keeps the address when requests are abandoned only occasionally', () => {
   expect(askInVain(locations(), 5, 10_000)).toEqual([1, 1, 1, 1, 1]);
 });
 
-test('locations: a late failure at a place that was left counts against that one alone', () => {
+test('a late failure counts only against the address that the request was sent to', () => {
   const node = locations();
   node.failed(2, LOGGED, KNOWN);
   node.ask(2, KNOWN, 0);
@@ -56,6 +56,6 @@ test('locations: a late failure at a place that was left counts against that one
   expect(node.find(2, KNOWN)).toBe(CONFIGURED);
 });
 
-test('locations: a node that nobody knows is nowhere', () => {
+test('has no address for an unknown node', () => {
   expect(locations().find(7, [])).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { ReadRounds } from '../../../src/raft/reads/read-rounds.ts';
 const VOTERS = [1, 2, 3];
 const SELF = 1;
 
-test('a majority names it: confirmed, and all before it', () => {
+test('confirms a round and all earlier ones when a majority echoes it', () => {
   const reads = new ReadRounds();
   const first = reads.open();
   expect(reads.count(VOTERS, SELF)).toBe(0);
@@ -17,14 +17,14 @@ test('a majority names it: confirmed, and all before it', () => {
   expect(reads.count(VOTERS, SELF)).toBe(2);
 });
 
-test('reads join a round until an answer has named it', () => {
+test('new reads join a round until a fetch response has carried it', () => {
   const reads = new ReadRounds();
   expect([reads.open(), reads.open()]).toEqual([1, 1]);
   reads.name();
   expect(reads.open()).toBe(2);
 });
 
-test('a read joins no round that a sole voter has confirmed: a second voter may have been added since', () => {
+test('a read does not join a round that a sole voter confirmed, since a voter may have been added', () => {
   const reads = new ReadRounds();
   reads.open();
   const confirmed = reads.count([SELF], SELF);
@@ -32,7 +32,7 @@ test('a read joins no round that a sole voter has confirmed: a second voter may 
   expect(reads.count([SELF, 2], SELF)).toBe(confirmed);
 });
 
-test('an echo of what was never named, or was before: no news', () => {
+test('ignores an echo of a round that was never sent or was already echoed', () => {
   const reads = new ReadRounds();
   reads.open();
   reads.name();
@@ -42,7 +42,7 @@ test('an echo of what was never named, or was before: no news', () => {
   expect(reads.note(2, 0)).toBe(false);
 });
 
-test('a sole voter needs nobody; a leader that is no voter counts the others only', () => {
+test('a sole voter confirms a round alone, and a non-voting leader counts only the voters', () => {
   const sole = new ReadRounds();
   const round = sole.open();
   expect(sole.count([SELF], SELF)).toBe(round);
@@ -55,7 +55,7 @@ test('a sole voter needs nobody; a leader that is no voter counts the others onl
   expect(removed.count([2, 3], SELF)).toBe(1);
 });
 
-test('who waits is to hear of a round that it has not named, as long as it is open', () => {
+test('notifies a waiting follower of a read round until the round is confirmed', () => {
   const reads = new ReadRounds();
   expect(reads.isAsking({ readRound: 0 })).toBe(false);
   reads.open();

@@ -12,7 +12,7 @@ function voterOn(directoryId: typeof present): Voter {
   return { id: 3, directoryId, endpoints: [], kraftVersion: { min: 0, max: 1 } };
 }
 
-test('a replaced directory is no observer once its node votes with the new one and has left it', () => {
+test('does not list a replaced directory as an observer after its node votes with the new one', () => {
   const table = new ReplicaTable({ maxObservers: 10, observerSessionMs: 300_000, fetchTimeoutMs: 400 });
   const directories = (voter: Voter, nowMs: number) =>
     table.observers([voter], nowMs).map(({ directoryId }) => directoryId);

@@ -33,8 +33,8 @@ function snapshotRequest(changes: Partial<FetchSnapshotRequest> = {}): FetchSnap
   };
 }
 
-describe('snapshot transfer: the leader', () => {
-  test('a piece: named for the driver to read, at most as much as was asked for', () => {
+describe('snapshot transfer on the leader', () => {
+  test('asks the driver to read a chunk of at most the requested size', () => {
     const raft = soleLeader({ maxFetchBytes: 500 });
     ask(raft, snapshotRequest({ position: 7 }));
     const content = { kind: 'slice', snapshotId: ID, position: 7, maxBytes: 500 };
@@ -45,15 +45,15 @@ describe('snapshot transfer: the leader', () => {
     ['an old epoch', { epoch: 0 as Epoch }, 'FENCED_LEADER_EPOCH'],
     ['a newer epoch', { epoch: 2 as Epoch }, 'UNKNOWN_LEADER_EPOCH'],
     ['another cluster', { clusterId: 'other' }, 'INCONSISTENT_CLUSTER_ID'],
-    ['no bytes', { maxBytes: 0 }, 'INVALID_REQUEST'],
-    ['what formatting left', { snapshotId: { offset: offset(0), epoch: 0 as Epoch } }, 'SNAPSHOT_NOT_FOUND'],
-  ])('%s: refused', (_what, changes, error) => {
+    ['zero bytes', { maxBytes: 0 }, 'INVALID_REQUEST'],
+    ['the bootstrap snapshot', { snapshotId: { offset: offset(0), epoch: 0 as Epoch } }, 'SNAPSHOT_NOT_FOUND'],
+  ])('rejects a request for %s', (_what, changes, error) => {
     const raft = soleLeader();
     ask(raft, snapshotRequest(changes));
     expect(responses(raft.takeEffects())).toMatchObject([{ response: { error, content: { kind: 'none' } } }]);
   });
 
-  test('a node that does not lead: refused', () => {
+  test('rejects a request if the node is not the leader', () => {
     const raft = raftOf(1, restored([1, 2, 3]));
     ask(raft, snapshotRequest({ epoch: 0 as Epoch }));
     expect(responses(raft.takeEffects())).toMatchObject([{ response: { error: 'NOT_LEADER_OR_FOLLOWER' } }]);
@@ -80,8 +80,8 @@ function piece(position: number, length: number, snapshotId = ID): Pick<FetchSna
   return { content: { kind: 'bytes', snapshotId, position, sizeBytes: 9, bytes: new Uint8Array(length) } };
 }
 
-describe('snapshot transfer: the follower', () => {
-  test('piece by piece: the next is asked for when the driver wants it', () => {
+describe('snapshot transfer on the follower', () => {
+  test('requests the next chunk only when the driver asks for it', () => {
     const { raft, reply } = receiver();
     expect(reply(piece(0, 4))).toMatchObject([{ kind: 'snapshotBytes', position: 0, sizeBytes: 9 }]);
     raft.step({ kind: 'tick' }, 100);
@@ -90,7 +90,7 @@ describe('snapshot transfer: the follower', () => {
     expect(reply(piece(4, 5), 101)).toMatchObject([{ kind: 'snapshotBytes', position: 4 }]);
   });
 
-  test('the leader answers: it is alive, however long the transfer takes', () => {
+  test('counts each response as contact with the leader, however long the transfer takes', () => {
     const { raft, reply } = receiver();
     for (let at = 0; at < 5; at++) {
       reply(piece(at, 1), 300 * (at + 1));
@@ -100,24 +100,24 @@ describe('snapshot transfer: the follower', () => {
   });
 
   test.each([
-    ['another place', piece(3, 4)],
+    ['another position', piece(3, 4)],
     ['another snapshot', piece(0, 4, { ...ID, offset: offset(91) })],
     ['nothing', {}],
-  ])('%s: not taken, and asked for again after a pause', (_what, changes) => {
+  ])('discards a chunk of %s and retries after a pause', (_what, changes) => {
     const { raft, reply } = receiver();
     expect(reply(changes)).toEqual([]);
     raft.step({ kind: 'tick' }, 21);
     expect(raft.takeEffects()).toMatchObject([{ request: { kind: 'FetchSnapshot', position: 0 } }]);
   });
 
-  test('gone at the leader: back to fetching, after a pause', () => {
+  test('returns to fetching after a pause if the leader no longer has the snapshot', () => {
     const { raft, reply } = receiver();
     expect(reply({ error: 'SNAPSHOT_NOT_FOUND' })).toEqual([]);
     raft.step({ kind: 'tick' }, 21);
     expect(raft.takeEffects()).toMatchObject([{ request: { kind: 'Fetch', fetchOffset: 5 } }]);
   });
 
-  test('a new leader: what the driver still wants of the old one is not asked for', () => {
+  test("does not ask a new leader for chunks of the old leader's snapshot", () => {
     const { raft } = receiver();
     raft.takeEffects();
     const replica = { id: 3, directoryId: directoryOf(3) };
@@ -133,7 +133,7 @@ describe('snapshot transfer: the follower', () => {
     expect(raft.takeEffects()).toEqual([]);
   });
 
-  test('received: the log begins where it ends, with its voters, and the next fetch vouches for it', () => {
+  test('restarts the log at the end of a received snapshot and adopts its voters', () => {
     const { raft } = receiver();
     raft.takeEffects();
     expect(raft.snapshotReceived(ID, bootstrap([1, 2, 4]), 2)).toBe(1);
@@ -146,7 +146,7 @@ describe('snapshot transfer: the follower', () => {
     expect(raft.status().voters.map(({ id }) => id)).toEqual([1, 2, 4]);
   });
 
-  test('received, but the log has come to hold all of it: it stays', () => {
+  test('keeps the log if it already contains everything in the received snapshot', () => {
     const { raft, answer } = follower();
     const held = { offset: offset(5), epoch: 2 as Epoch };
     answer({ content: { kind: 'snapshot', snapshotId: held } });
@@ -155,7 +155,7 @@ describe('snapshot transfer: the follower', () => {
     expect(raft.takeEffects()).toMatchObject([{ request: { kind: 'Fetch', fetchOffset: 5 } }]);
   });
 
-  test('received, and the log is as long, but of another epoch: it is replaced', () => {
+  test('replaces a log that is as long as the received snapshot but has another epoch', () => {
     const { raft } = follower();
     expect(raft.snapshotReceived({ offset: offset(5), epoch: 3 as Epoch }, bootstrap([1]), 2)).toBe(1);
     expect(raft.status().logStartOffset).toBe(5);

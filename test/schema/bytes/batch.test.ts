@@ -40,8 +40,8 @@ function concat(...pieces: readonly Uint8Array[]): Uint8Array {
   return Uint8Array.from(pieces.flatMap((piece) => [...piece]));
 }
 
-describe('batch', () => {
-  it('any records: decoded as they were sealed', () => {
+describe('batches', () => {
+  it('any records round-trip through a sealed batch', () => {
     fc.assert(
       fc.property(
         fc.array(anyRecord, { minLength: 1, maxLength: 5 }),
@@ -66,7 +66,7 @@ describe('batch', () => {
     );
   });
 
-  it('header: golden bytes: as frozen', () => {
+  it('the header matches the golden bytes', () => {
     const hex = Array.from(sealed([NO_OP], { prevBodyCrc: 0x01020304 }), (byte) =>
       byte.toString(16).padStart(2, '0'),
     ).join('');
@@ -75,7 +75,7 @@ describe('batch', () => {
     expect(hex).toBe(headerCrc + local + bodyCrc + common);
   });
 
-  it('one byte changed, every byte: refused', () => {
+  it('rejects a batch with any byte changed', () => {
     const bytes = sealed([NO_OP, { kind: 'FeatureLevel', name: 'a', level: 1 }]);
     for (let at = 0; at < bytes.length; at++) {
       const copy = bytes.slice();
@@ -84,13 +84,13 @@ describe('batch', () => {
     }
   });
 
-  it('cut at every byte: refused', () => {
+  it('rejects a batch truncated at any byte', () => {
     const bytes = sealed([NO_OP]);
     for (let end = 1; end < bytes.length; end++)
       expect(() => splitBatches(bytes.subarray(0, end))).toThrow(QuorateError);
   });
 
-  it('durable end: written anew: only the local part changes', () => {
+  it('stamping the durable end offset changes only the local part of the header', () => {
     const bytes = sealed([NO_OP]);
     const stamped = bytes.slice();
     stampDurableEnd(stamped, 9 as never);
@@ -99,7 +99,7 @@ describe('batch', () => {
     expect(readBatchHeader(bytes).durableEndOffset).toBe(7);
   });
 
-  it('split: contiguous batches: with their control records', () => {
+  it('splits contiguous batches and returns their control records', () => {
     const first = sealed([NO_OP]);
     const payload = encodeControlRecords([{ kind: 'KRaftVersion', kraftVersion: 1 }]);
     const prevBodyCrc = readBatchHeader(first).bodyCrc;
@@ -114,12 +114,12 @@ describe('batch', () => {
   it.each([
     ['a gap', { baseOffset: 12 }],
     ['an older epoch', { baseOffset: 11, epoch: 2 }],
-    ['another chain', { baseOffset: 11, prevBodyCrc: 5 }],
-  ])('split: %s: refused', (_, more) => {
+    ['a broken checksum chain', { baseOffset: 11, prevBodyCrc: 5 }],
+  ])('rejects consecutive batches with %s', (_, more) => {
     expect(() => splitBatches(concat(sealed([NO_OP]), sealed([NO_OP], more)))).toThrow(QuorateError);
   });
 
-  it('header that promises other records than there are: refused', () => {
+  it('rejects a header that does not match the records', () => {
     const payload = encodeRecords([NO_OP]);
     expect(() => decodeBatch(sealed([NO_OP], { recordCount: 2, offsetSpan: 2, payload }))).toThrow(
       'promises other records',
@@ -127,7 +127,7 @@ describe('batch', () => {
     expect(() => decodeBatch(sealed([NO_OP], { offsetSpan: 2, payload }))).toThrow('promises other records');
   });
 
-  it('random bytes: a typed error', () => {
+  it('random bytes give a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (bytes) => {
         expect(() => splitBatches(bytes)).toThrow(QuorateError);
@@ -135,7 +135,7 @@ describe('batch', () => {
     );
   });
 
-  it('random payload under good checksums: a typed error or a value', () => {
+  it('a random payload with valid checksums gives a value or a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 60 }), fc.boolean(), (payload, control) => {
         const bytes = sealed([NO_OP], { payload, control });
@@ -153,8 +153,8 @@ describe('batch', () => {
   });
 });
 
-describe('unfold', () => {
-  it('bulk record: as many singles as it spans, which say the same', () => {
+describe('expanding bulk records', () => {
+  it('expands bulk partitions to one equivalent record per offset', () => {
     fc.assert(
       fc.property(partitions, (bulk) => {
         const singles = unfoldRecord(bulk);
@@ -182,7 +182,7 @@ describe('unfold', () => {
     );
   });
 
-  it('bulk changes: one single each, null where nothing changes', () => {
+  it('expands bulk changes to one record each, with null for unchanged fields', () => {
     fc.assert(
       fc.property(partitionChanges, (bulk) => {
         const singles = unfoldRecord(bulk);
@@ -199,7 +199,7 @@ describe('unfold', () => {
     );
   });
 
-  it('batch: every single at its own offset', () => {
+  it('gives every expanded record of a batch its own offset', () => {
     fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const decoded = decodeBatch(sealed(records));

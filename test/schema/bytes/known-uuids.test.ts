@@ -3,7 +3,7 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, uuidToBytes } from '../../../src/base/uuid.ts';
 import { KnownUuids } from '../../../src/schema/bytes/known-uuids.ts';
 
-test('uuids that share a place: each is read as what it is, the first time and again', () => {
+test('reads uuids correctly when they collide in the cache', () => {
   const random = new SeededRandom(1);
   const known = new KnownUuids();
   const uuids = Array.from({ length: 3_000 }, () => randomUuid(random));

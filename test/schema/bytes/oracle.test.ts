@@ -58,8 +58,8 @@ function numbersOf(fields: Fields): Numbers {
   return Object.fromEntries(numbers);
 }
 
-describe('records.proto as another reader sees it', () => {
-  it('any payload: re-encoded by protobufjs: gives the same records', () => {
+describe('compatibility of records.proto with protobufjs', () => {
+  it('a payload re-encoded by protobufjs gives the same records', () => {
     fc.assert(
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const again = Records.encode(Records.decode(encodeRecords(records))).finish();
@@ -69,7 +69,7 @@ describe('records.proto as another reader sees it', () => {
     );
   });
 
-  it('any control payload: re-encoded by protobufjs: the same bytes', () => {
+  it('a control payload re-encoded by protobufjs gives the same bytes', () => {
     fc.assert(
       fc.property(fc.array(controlRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const payload = encodeControlRecords(records);
@@ -78,7 +78,7 @@ describe('records.proto as another reader sees it', () => {
     );
   });
 
-  it('declared records: all fields of the .proto file, by name and number', () => {
+  it('the declared records have all fields of the .proto file, by name and number', () => {
     const kinds = root.lookupType('quorate.v1.Record').fieldsById;
     for (const [kind, [number, fields]] of Object.entries(RECORDS)) {
       const type = kinds[number]?.resolve().resolvedType as protobuf.Type;
@@ -86,7 +86,7 @@ describe('records.proto as another reader sees it', () => {
     }
   });
 
-  it('single records: by their names in the .proto file', () => {
+  it('protobufjs reads single records under their names in the .proto file', () => {
     const topicId = uuidFromBytes(Uint8Array.from({ length: 16 }, (_, i) => i));
     const records: MetadataRecord[] = [
       { kind: 'Topic', name: 'a', topicId },
@@ -102,7 +102,7 @@ describe('records.proto as another reader sees it', () => {
     ]);
   });
 
-  it('bulk partitions: columns undone by the rules of the .proto file: the same values', () => {
+  it('decoding bulk partitions by the rules in the .proto file gives the same values', () => {
     fc.assert(
       fc.property(partitions, (record) => {
         const [plain] = read(encodeRecords([record]));
@@ -126,7 +126,7 @@ describe('records.proto as another reader sees it', () => {
     );
   });
 
-  it('bulk changes: columns undone by the rules of the .proto file: the same values', () => {
+  it('decoding bulk changes by the rules in the .proto file gives the same values', () => {
     fc.assert(
       fc.property(partitionChanges, (record) => {
         const [plain] = read(encodeRecords([record]));
@@ -153,7 +153,7 @@ describe('records.proto as another reader sees it', () => {
     );
   });
 
-  it('bulk sizes: a few bytes a partition', () => {
+  it('bulk records take only a few bytes per partition', () => {
     const sizes = {
       create10: encodeRecord(roundRobin(10)).length / 10,
       create1000: encodeRecord(roundRobin(1000)).length / 1000,

@@ -20,8 +20,8 @@ function onlyTyped(attempt: () => unknown): void {
   }
 }
 
-describe('records codec', () => {
-  it('metadata records: any list: comes back as it was', () => {
+describe('the record codec', () => {
+  it('any list of metadata records round-trips', () => {
     fc.assert(
       fc.property(fc.array(anyRecord, { maxLength: 6 }), (records) => {
         expect(decodeRecords(encodeRecords(records))).toEqual(records);
@@ -30,7 +30,7 @@ describe('records codec', () => {
     );
   });
 
-  it('metadata records: one alone: comes back as it was', () => {
+  it('any single metadata record round-trips', () => {
     fc.assert(
       fc.property(anyRecord, (record) => {
         expect(decodeRecord(encodeRecord(record))).toEqual(record);
@@ -38,7 +38,7 @@ describe('records codec', () => {
     );
   });
 
-  it('control records: any list: comes back as it was', () => {
+  it('any list of control records round-trips', () => {
     fc.assert(
       fc.property(fc.array(controlRecord, { maxLength: 4 }), (records) => {
         expect(decodeControlRecords(encodeControlRecords(records))).toEqual(records);
@@ -47,24 +47,24 @@ describe('records codec', () => {
     );
   });
 
-  it('decoded columns: the payload is overwritten: they do not change', () => {
+  it('decoded columns do not change when the payload is overwritten', () => {
     const payload = encodeRecords([change([0, 1, 2])]);
     const decoded = decodeRecords(payload);
     payload.fill(0xff);
     expect(decoded).toEqual([change([0, 1, 2])]);
   });
 
-  it('texts: a byte order mark and a NUL: kept', () => {
+  it('preserves a byte order mark and a NUL in a string', () => {
     const record: MetadataRecord = { kind: 'Topic', name: '\uFEFFa\u0000b', topicId: T1 };
     expect(decodeRecord(encodeRecord(record))).toEqual(record);
   });
 
-  it('texts: half of a surrogate pair: refused, not replaced', () => {
+  it('rejects a string with a lone surrogate instead of replacing it', () => {
     const record: MetadataRecord = { kind: 'Topic', name: 'a\uD800', topicId: T1 };
     expect(() => encodeRecord(record)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
   });
 
-  it('payload: random bytes: a typed error or a value', () => {
+  it('random bytes give a value or a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         onlyTyped(() => decodeRecords(bytes));
@@ -74,7 +74,7 @@ describe('records codec', () => {
     );
   });
 
-  it('payload: a few bytes changed, cut or added: a typed error or a value', () => {
+  it('a payload with a few bytes changed, removed or added gives a value or a typed error', () => {
     fc.assert(
       fc.property(
         fc.array(anyRecord, { minLength: 1, maxLength: 3 }),
@@ -94,13 +94,13 @@ describe('records codec', () => {
     );
   });
 
-  it('payload: every cut of a record: refused, but at its end and start', () => {
+  it('rejects a record truncated at any byte', () => {
     const payload = encodeRecords([change([0, 5, 6])]);
     for (let end = 1; end < payload.length; end++)
       expect(() => decodeRecords(payload.subarray(0, end))).toThrow(QuorateError);
   });
 
-  it('columns: counts far beyond the bytes that are there: refused before anything is allocated', () => {
+  it('rejects column counts far beyond the payload size before allocating memory', () => {
     // A PartitionsRecord that claims 2^31 - 1 partitions with 2^31 - 1 replicas each.
     const claim = [0x18, 255, 255, 255, 255, 7, 0x20, 255, 255, 255, 255, 7];
     const body = [0x0a, 16, ...new Array(16).fill(1), ...claim, 0x32, 16, ...new Array(16).fill(2), 0x2a, 2, 0, 0];
@@ -108,7 +108,7 @@ describe('records codec', () => {
     expect(() => decodeRecords(bytes)).toThrow('a column has fewer than');
   });
 
-  it('record: unknown kind: refused', () => {
+  it('rejects a record of an unknown kind', () => {
     expect(() => decodeRecords(Uint8Array.of(0x0a, 3, 0xf2, 5, 0))).toThrow('record kind 94 is no metadata record');
     expect(() => decodeRecords(encodeControlRecords([{ kind: 'KRaftVersion', kraftVersion: 1 }]))).toThrow(
       QuorateError,
@@ -116,7 +116,7 @@ describe('records codec', () => {
     expect(() => decodeControlRecords(encodeRecords([{ kind: 'NoOp' }]))).toThrow(QuorateError);
   });
 
-  it('record: unknown field inside: skipped', () => {
+  it('skips an unknown field in a record', () => {
     // FeatureLevel "a" = 7 and fields 20 (varint), 21 (8 bytes), 22 (text), 23 (4 bytes) of a later release.
     const later = [0xa0, 1, 255, 255, 255, 255, 255, 255, 255, 255, 255, 1, 0xa9, 1, 1, 2, 3, 4, 5, 6, 7, 8];
     const fields = [0x0a, 1, 0x61, ...later, 0xb2, 1, 2, 0x62, 0x63, 0xbd, 1, 1, 2, 3, 4, 0x10, 7];
@@ -127,7 +127,7 @@ describe('records codec', () => {
     });
   });
 
-  it('golden bytes: a few records: as frozen', () => {
+  it('sample records match the golden bytes', () => {
     const hex = (record: MetadataRecord): string => toHex(encodeRecords([record]));
     expect(hex({ kind: 'NoOp' })).toBe('0a03aa0100');
     expect(hex({ kind: 'FeatureLevel', name: 'metadata.version', level: 21 })).toBe(

@@ -40,7 +40,7 @@ function concat(parts: readonly Uint8Array[]): Uint8Array {
 const SMALL = concat(pieces(HEAD, [[{ kind: 'NoOp' }], [{ kind: 'FeatureLevel', name: 'x', level: 2 }]]));
 
 describe('snapshot format', () => {
-  it('any content in chunks of any size: comes back as it was', () => {
+  it('any content round-trips in chunks of any size', () => {
     const batches = fc.array(fc.array(anyRecord, { minLength: 1, maxLength: 3 }), { maxLength: 4 });
     fc.assert(
       fc.property(
@@ -65,11 +65,11 @@ describe('snapshot format', () => {
     );
   });
 
-  it('equal content: equal bytes', () => {
+  it('equal content gives equal bytes', () => {
     expect(concat(pieces(HEAD, [[{ kind: 'NoOp' }]]))).toEqual(concat(pieces(HEAD, [[{ kind: 'NoOp' }]])));
   });
 
-  it('one bit flipped, every byte: refused', () => {
+  it('rejects a snapshot with a flipped bit in any byte', () => {
     for (let at = 0; at < SMALL.length; at++) {
       const copy = SMALL.slice();
       copy[at] = (copy[at] ?? 0) ^ 4;
@@ -77,12 +77,12 @@ describe('snapshot format', () => {
     }
   });
 
-  it('cut at every byte: refused', () => {
+  it('rejects a snapshot truncated at any byte', () => {
     for (let end = 0; end < SMALL.length; end++)
       expect(() => decoded(SMALL.subarray(0, end), 64)).toThrow(QuorateError);
   });
 
-  it('bytes after the footer, another epoch, a batch left out, no header: refused', () => {
+  it('rejects trailing bytes, a wrong epoch, a missing batch and a missing header', () => {
     const [start, one, end] = pieces(HEAD, [[{ kind: 'NoOp' }]]) as [Uint8Array, Uint8Array, Uint8Array];
     expect(() => decoded(concat([SMALL, Uint8Array.of(0)]), 1000)).toThrow('after the footer');
     expect(() => decoded(SMALL, 1000, 5)).toThrow('a batch of epoch 4 in a snapshot of 5');

@@ -56,8 +56,8 @@ function withOthers(record: MetadataRecord): MetadataRecord {
   return isSecret ? { ...record, value: 'another password' } : record;
 }
 
-describe('a log for those who may only read', () => {
-  it('any batches: the same records at the same offsets, in a chain that holds, with marks for secrets', () => {
+describe('the redacted log for read-only clients', () => {
+  it('redacts secrets but keeps the records, their offsets and a valid checksum chain', () => {
     fc.assert(
       fc.property(batches, (contents) => {
         const filter = new WithoutSecrets();
@@ -71,7 +71,7 @@ describe('a log for those who may only read', () => {
     );
   });
 
-  it('other secrets: give the same bytes, checksums of later batches included', () => {
+  it('logs that differ only in their secrets give identical bytes and checksums', () => {
     const secret: MetadataRecord = {
       kind: 'Config',
       resourceType: 'BROKER',
@@ -89,7 +89,7 @@ describe('a log for those who may only read', () => {
     );
   });
 
-  it('a snapshot in pieces of any size: a whole one, with marks for secrets', () => {
+  it('redacts a snapshot in chunks of any size and keeps it valid', () => {
     fc.assert(
       fc.property(batches, fc.integer({ min: 1, max: 700 }), (contents, size) => {
         const [filter, decoder] = [new WithoutSecrets(), new SnapshotDecoder(4)];
@@ -104,13 +104,13 @@ describe('a log for those who may only read', () => {
     );
   });
 
-  it('bytes that do not check out: refused, not given a new checksum', () => {
+  it('rejects corrupt bytes instead of giving them a new checksum', () => {
     const [bytes = new Uint8Array()] = logOf([[{ kind: 'NoOp' }]]);
     bytes[bytes.length - 1] = (bytes.at(-1) ?? 0) ^ 1;
     expect(() => new WithoutSecrets().batch(bytes)).toThrow('the checksum of a batch is wrong');
   });
 
-  it('what is a secret: passwords and keys by the name of the setting, and no deletion of one', () => {
+  it('recognizes passwords and keys by config name, and does not redact their deletion', () => {
     const config = (name: string, value: string | null): MetadataRecord => ({
       ...{ kind: 'Config', resourceType: 'BROKER', resourceName: '', name, value },
     });

@@ -24,7 +24,7 @@ function offsetsOf(hashes: StateHashes): number[] {
   return hashes.kept.map((hash) => hash.offset);
 }
 
-test('a multiple of the interval: the state at the end of the batch that crosses it, whatever comes after', () => {
+test('hashes the state at the end of the batch that crosses a multiple of the interval', () => {
   const state = new MetadataState();
   const hashes = new StateHashes(STILL, 4);
   apply(hashes, state, [level('a', 1), level('b', 1), level('c', 1)]);
@@ -38,7 +38,7 @@ test('a multiple of the interval: the state at the end of the batch that crosses
   expect(then).not.toBe(formatImageHash(imageHash(state)));
 });
 
-test('a transaction across a multiple: hashed at its end', () => {
+test('hashes the state at the end of a transaction that crosses a multiple of the interval', () => {
   const state = new MetadataState();
   const hashes = new StateHashes(STILL, 4);
   apply(hashes, state, [
@@ -55,7 +55,7 @@ test('a transaction across a multiple: hashed at its end', () => {
   expect(offsetsOf(hashes)).toEqual([6]);
 });
 
-test('not stable yet: kept to itself until it is', () => {
+test('does not publish a hash until its offset is stable', () => {
   const state = new MetadataState();
   const hashes = new StateHashes(STILL, 2);
   apply(hashes, state, [level('a', 1), level('b', 1)]);
@@ -65,7 +65,7 @@ test('not stable yet: kept to itself until it is', () => {
   expect([offsetsOf(hashes), hashes.version]).toEqual([[2], 1]);
 });
 
-test.each(['before it is hashed', 'after it is hashed'])('rolled back %s: as if it had never been', (when) => {
+test.each(['before it is hashed', 'after it is hashed'])('forgets a state that is rolled back %s', (when) => {
   const state = new MetadataState({ undo: true });
   const hashes = new StateHashes(STILL, 2);
   apply(hashes, state, [level('a', 1), level('b', 1)]);
@@ -77,7 +77,7 @@ test.each(['before it is hashed', 'after it is hashed'])('rolled back %s: as if 
   expect(hashes.kept).toMatchObject([{ offset: 2, hash: formatImageHash(imageHash(state)) }]);
 });
 
-test('only the last ones are kept', () => {
+test('keeps only the most recent hashes', () => {
   const state = new MetadataState();
   const hashes = new StateHashes(STILL, 1);
   for (let n = 1; n <= 20; n++) {
@@ -87,7 +87,7 @@ test('only the last ones are kept', () => {
   expect(offsetsOf(hashes)).toEqual([13, 14, 15, 16, 17, 18, 19, 20]);
 });
 
-test('a large state: in slices, and the one that comes meanwhile is passed over', () => {
+test('hashes a large state in slices, and skips a hash that falls due meanwhile', () => {
   const state = new MetadataState();
   let nowMs = 0;
   const hashes = new StateHashes({ monotonicMs: () => nowMs++, wallMs: () => 0 }, 2);

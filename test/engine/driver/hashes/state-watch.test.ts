@@ -39,7 +39,7 @@ function differences(small: SmallCluster): string[] {
   );
 }
 
-test('equal states: compared at common offsets, no alarm', () => {
+test('compares equal states at common offsets and raises no alarm', () => {
   const small = cluster([4]);
   small.grow(5 * INTERVAL);
   small.settled();
@@ -47,7 +47,7 @@ test('equal states: compared at common offsets, no alarm', () => {
   expect(differences(small)).toEqual([]);
 });
 
-test('a follower whose state is bent: named, in the log and in the description', () => {
+test('names a follower whose state differs, in the log and in the quorum description', () => {
   const small = cluster();
   const [bent, other] = followersOf(small);
   const leader = leaderOf(small);
@@ -66,7 +66,7 @@ test('a follower whose state is bent: named, in the log and in the description',
   );
 });
 
-test('the leader itself: named, not its followers', () => {
+test("names the leader, not its followers, if the leader's state differs", () => {
   const small = cluster();
   const leader = leaderOf(small);
   bend(small, leader);
@@ -76,7 +76,7 @@ test('the leader itself: named, not its followers', () => {
   expect(differences(small).at(-1)).toContain(`and ${leader} leads`);
 });
 
-test('an observer: named; the voters are not', () => {
+test("names an observer, not the voters, if the observer's state differs", () => {
   const small = cluster([4]);
   small.settled();
   bend(small, 4);
@@ -85,7 +85,7 @@ test('an observer: named; the voters are not', () => {
   expect(small.describe().stateAlarm).toMatchObject({ hasMajority: true, suspects: [4] });
 });
 
-test('two that differ while the third is away: nobody is right; the third settles it', () => {
+test('cannot tell which of two differing voters is right until the third returns', () => {
   const small = cluster();
   const [bent, away] = followersOf(small);
   const leader = leaderOf(small);
@@ -99,7 +99,7 @@ test('two that differ while the third is away: nobody is right; the third settle
   expect(small.describe().stateAlarm).toMatchObject({ hasMajority: true, suspects: [bent] });
 });
 
-test('a restart that makes the state anew from the log: it agrees at the same offset, and the alarm is over', () => {
+test('clears the alarm when a restarted node rebuilds its state and agrees at the same offset', () => {
   const small = cluster();
   const [bent] = followersOf(small);
   bend(small, bent);
@@ -111,7 +111,7 @@ test('a restart that makes the state anew from the log: it agrees at the same of
   expect(small.describe().stateAlarm).toBeNull();
 });
 
-test('a suspect that is away: the alarm stays, whatever the others agree on', () => {
+test('keeps the alarm while the suspect is down, even if the others agree', () => {
   const small = cluster();
   const [bent] = followersOf(small);
   bend(small, bent);
@@ -123,7 +123,7 @@ test('a suspect that is away: the alarm stays, whatever the others agree on', ()
   expect(small.describe().stateAlarm).toMatchObject({ suspects: [bent] });
 });
 
-test('a state that is right again: the alarm stays until a later offset shows it', () => {
+test('keeps the alarm for a corrected state until the hashes agree at a later offset', () => {
   const small = cluster();
   const [bent] = followersOf(small);
   bend(small, bent);
@@ -137,7 +137,7 @@ test('a state that is right again: the alarm stays until a later offset shows it
   expect(small.events(leaderOf(small)).some(({ event }) => event === 'states-agree-again')).toBe(true);
 });
 
-test('another leader: finds the difference again from what all of them hold', () => {
+test('a new leader detects the difference again from the hashes that the nodes keep', () => {
   const small = cluster();
   const [bent, next] = followersOf(small);
   bend(small, bent);
@@ -150,7 +150,7 @@ test('another leader: finds the difference again from what all of them hold', ()
   expect(small.describe().stateAlarm).toMatchObject({ hasMajority: true, suspects: [bent] });
 });
 
-test('a leader that is overthrown: what it had hashed of its uncommitted end is forgotten', () => {
+test('a deposed leader forgets the hashes of its uncommitted records', () => {
   const small = cluster();
   const [a, b] = followersOf(small);
   const old = leaderOf(small);

@@ -17,8 +17,8 @@ function namesIn(result: CommandResult | undefined): string {
   return `${names} at ${result.reply.readFrom?.endOffset}`;
 }
 
-describe('local reads: at the active controller', () => {
-  test('nothing uncommitted: at once, without the disk, up to the end of the log', () => {
+describe('local reads at the active controller', () => {
+  test('answers at once, up to the end of the log, if nothing is uncommitted', () => {
     const node = nodeWithBroker();
     node.run(create('t'));
     const read = node.submit(LOCAL);
@@ -27,7 +27,7 @@ describe('local reads: at the active controller', () => {
     expect(read[0]?.kind === 'reply' && read[0].reply).toMatchObject({ readFrom: { nodeId: 1, msSinceLeader: 0 } });
   });
 
-  test('an uncommitted topic: the answer that shows it waits for its commit', () => {
+  test('delays a response that shows an uncommitted topic until it is committed', () => {
     const node = nodeWithBroker();
     node.submit(create('t'));
     node.settleWithoutDisk();
@@ -38,7 +38,7 @@ describe('local reads: at the active controller', () => {
     expect(namesIn(read[0])).toBe(`t at ${node.driver.status().stableOffset}`);
   });
 
-  test('a transaction under way: the answer shows all of it or nothing', () => {
+  test('shows all or nothing of a transaction in progress', () => {
     const node = nodeWithBroker();
     node.submit(create('large', 60_000));
     const read = node.submit(LOCAL);
@@ -47,7 +47,7 @@ describe('local reads: at the active controller', () => {
     expect(shown?.length === 0 || shown?.[0]?.partitions === 60_000).toBe(true);
   });
 
-  test('the node stops: what waits is told', () => {
+  test('fails the waiting reads when the node stops', () => {
     const node = nodeWithBroker();
     node.submit(create('t'));
     node.settleWithoutDisk();
@@ -138,8 +138,8 @@ class HandMade {
   }
 }
 
-describe('local reads: by hand', () => {
-  test('a standby: answers from what it has applied, up to what it has read', () => {
+describe('local reads, driven step by step', () => {
+  test('a standby answers from its applied state and reports the offset', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 7, topics: ['a'] });
     const read = node.ask();
@@ -148,7 +148,7 @@ describe('local reads: by hand', () => {
     expect(node.reads.size).toBe(0);
   });
 
-  test('a question whose answer could not be sent: refused, once', () => {
+  test('rejects a read exactly once if its response would be too large', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: null });
     const read = node.ask();
@@ -157,7 +157,7 @@ describe('local reads: by hand', () => {
     expect(node.reads.size).toBe(0);
   });
 
-  test('a standby in the middle of a transaction: not before its end', () => {
+  test('a standby does not answer in the middle of a transaction', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 9, applied: 7, appliedThrough: 7, topics: ['half'], openTransactionOffset: 6 });
     const read = node.ask();
@@ -168,7 +168,7 @@ describe('local reads: by hand', () => {
     expect(namesIn(read[0])).toBe('whole at 9');
   });
 
-  test('leadership lost before the commit: the answer is made anew from what is left', () => {
+  test('rebuilds the response from the rolled-back state if leadership is lost before the commit', () => {
     const node = new HandMade();
     Object.assign(node, { active: true, stable: 5, applied: 6, topics: ['kept', 'lost'] });
     const read = node.ask();
@@ -179,7 +179,7 @@ describe('local reads: by hand', () => {
     expect(namesIn(read[0])).toBe('kept at 5');
   });
 
-  test('too many: refused at once; no commit in time: told so', () => {
+  test('rejects reads beyond the limit at once, and times out those whose commit is late', () => {
     const node = new HandMade();
     Object.assign(node, { active: true, stable: 5, applied: 6 });
     const [first, second, third] = [node.ask(), node.ask(), node.ask()];
@@ -197,8 +197,8 @@ describe('local reads: by hand', () => {
 
 const PROVEN: ListTopicsCommand = { kind: 'ListTopics' };
 
-describe('long answers', () => {
-  test('a standby: made anew after a roll back, and what was frozen is given back', () => {
+describe('large responses', () => {
+  test('a standby rebuilds the response after a rollback and releases the frozen view', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 8, appliedThrough: 8, topics: ['new', 'a'], pauses: 9 });
     const parts: unknown[][] = [];
@@ -216,7 +216,7 @@ describe('long answers', () => {
     expect(node.frozen).toBe(0);
   });
 
-  test('a standby: patience ends while the answer is being made: what was frozen is given back', () => {
+  test('a standby releases the frozen view if the read times out while the response is built', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: ['a'], pauses: 9 });
     const read = node.ask();
@@ -229,7 +229,7 @@ describe('long answers', () => {
     expect(node.frozen).toBe(0);
   });
 
-  test('the active controller: goes on with commands meanwhile', () => {
+  test('the active controller keeps executing commands while it builds a response', () => {
     const node = nodeWithBroker();
     node.run(create('large', 2_000));
     const answered: string[] = [];
@@ -249,8 +249,8 @@ describe('long answers', () => {
   });
 });
 
-describe('reads at a follower: by hand', () => {
-  test('asks the leader once for all that wait, and answers when it has applied that much', () => {
+describe('reads at a follower, driven step by step', () => {
+  test('asks the leader once for all waiting reads, and answers after applying up to that offset', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: ['old'] });
     const [first, second] = [node.ask(PROVEN), node.ask(PROVEN)];
@@ -265,7 +265,7 @@ describe('reads at a follower: by hand', () => {
     expect(node.asked).toBe(1);
   });
 
-  test('one that comes while the leader is being asked: waits for the next question', () => {
+  test('a read that arrives during a request to the leader waits for the next request', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: ['a'] });
     const early = node.ask(PROVEN);
@@ -280,7 +280,7 @@ describe('reads at a follower: by hand', () => {
     expect(namesIn(late[0])).toBe('a at 5');
   });
 
-  test('the leader has nothing to say: those that waited for it are sent away, local ones are not', () => {
+  test('fails the waiting reads, but not local ones, if the leader returns no offset', () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, openTransactionOffset: 3 });
     const [proven, local] = [node.ask(PROVEN), node.ask(LOCAL)];
@@ -290,7 +290,7 @@ describe('reads at a follower: by hand', () => {
     expect(node.reads.size).toBe(1);
   });
 
-  test('there is no leader any more: sent away at once', () => {
+  test('fails a read at once if there is no leader', () => {
     const node = new HandMade();
     node.hasLeader = false;
     const read = node.ask(PROVEN);
@@ -298,7 +298,7 @@ describe('reads at a follower: by hand', () => {
     expect(namesIn(read[0])).toBe('NOT_CONTROLLER');
   });
 
-  test('an offset that was told: stays good although the leader is lost then', () => {
+  test("still uses the leader's read offset if the leader is lost afterwards", () => {
     const node = new HandMade();
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: ['a', 'b'] });
     const read = node.ask(PROVEN);
@@ -310,7 +310,7 @@ describe('reads at a follower: by hand', () => {
     expect(namesIn(read[0])).toBe('a b at 8');
   });
 
-  test('it does not get that far in time: told so', () => {
+  test('fails a read if the follower does not reach the offset in time', () => {
     const node = new HandMade();
     const read = node.ask(PROVEN);
     node.turn();

@@ -58,7 +58,7 @@ class Bench {
   }
 }
 
-test('piece by piece: asked for from where it is, named and reported once it is whole', () => {
+test('requests a snapshot chunk by chunk, and publishes it once it is complete', () => {
   const bench = new Bench();
   const id = idOf(90);
   const bytes = snapshot(id);
@@ -72,7 +72,7 @@ test('piece by piece: asked for from where it is, named and reported once it is 
   expect(bench.disk.crash(null).list(LOG_DIRECTORY)).toHaveLength(1);
 });
 
-test('asked for again, whoever leads by then: it goes on where it was', () => {
+test('resumes an interrupted download, even from another leader', () => {
   const bench = new Bench();
   const id = idOf(90);
   const bytes = snapshot(id);
@@ -85,7 +85,7 @@ test('asked for again, whoever leads by then: it goes on where it was', () => {
   expect(bench.received).toEqual([id]);
 });
 
-test('another one is offered: nothing of the first is kept', () => {
+test('discards a partial download when another snapshot is offered', () => {
   const bench = new Bench();
   bench.receiving.begin(idOf(90));
   bench.give(idOf(90), snapshot(idOf(90)), 0, 100);
@@ -100,10 +100,10 @@ test('another one is offered: nothing of the first is kept', () => {
 });
 
 test.each([
-  ['bad bytes', (bytes: Uint8Array): Uint8Array => bytes.map((byte, at) => (at === 80 ? byte ^ 1 : byte))],
-  ['an end before the footer', (bytes: Uint8Array): Uint8Array => bytes.subarray(0, -1)],
+  ['corrupt bytes', (bytes: Uint8Array): Uint8Array => bytes.map((byte, at) => (at === 80 ? byte ^ 1 : byte))],
+  ['a missing footer', (bytes: Uint8Array): Uint8Array => bytes.subarray(0, -1)],
   ['bytes after the footer', (bytes: Uint8Array): Uint8Array => Uint8Array.of(...bytes, 1)],
-])('%s: dropped, and begun anew after a while', (_what, change) => {
+])('discards a download with %s and restarts it after a pause', (_what, change) => {
   const bench = new Bench();
   const id = idOf(90);
   const bad = change(snapshot(id));
@@ -118,7 +118,7 @@ test.each([
   expect(bench.asked).toEqual(['90 from 0', '90 from 0']);
 });
 
-test('another size than before, or a place that is not where it is: dropped', () => {
+test('discards a download if the size changes or a chunk has the wrong position', () => {
   for (const size of [9999, null]) {
     const bench = new Bench();
     const id = idOf(90);
@@ -130,7 +130,7 @@ test('another size than before, or a place that is not where it is: dropped', ()
   }
 });
 
-test('the disk has no room: dropped, and said', () => {
+test('discards a download and reports it when the disk is full', () => {
   const bench = new Bench();
   const id = idOf(90);
   const bytes = snapshot(id);
@@ -141,7 +141,7 @@ test('the disk has no room: dropped, and said', () => {
   expect([bench.abandoned, bench.received, bench.reports]).toEqual([1, [], ['snapshot-transfer-failed']]);
 });
 
-test('much waits for the disk: no more is asked for until it has been written', () => {
+test('stops requesting chunks while too many wait to be written', () => {
   const bench = new Bench();
   const id = idOf(90);
   const bytes = snapshot(id, 10, 'x'.repeat(1024 * 1024));
@@ -155,7 +155,7 @@ test('much waits for the disk: no more is asked for until it has been written', 
   expect(bench.asked).toHaveLength(2);
 });
 
-test('the log has overtaken it: dropped', () => {
+test('discards a download once the log has passed the snapshot', () => {
   const bench = new Bench();
   const id = idOf(90);
   bench.receiving.begin(id);

@@ -66,7 +66,7 @@ class Bench {
   }
 }
 
-test('a newer one: the older one goes, and the log that both hold; the newer one is offered', () => {
+test('a new snapshot replaces the old one and the log that it covers', () => {
   const bench = new Bench();
   bench.add(40);
   bench.tidy(0);
@@ -80,7 +80,7 @@ test('a newer one: the older one goes, and the log that both hold; the newer one
   expect(bench.offers.at(-1)).toEqual([idOf(80), bench.log.log.startOffset]);
 });
 
-test('retention: so much log stays', () => {
+test('keeps the configured amount of log before a snapshot', () => {
   const bench = new Bench(3000);
   bench.add(90);
   bench.tidy(0);
@@ -88,7 +88,7 @@ test('retention: so much log stays', () => {
   expect(bench.log.log.startOffset).toBeGreaterThan(0);
 });
 
-test('one that is being sent: stays, with the log from its end on, until a while after its last piece', () => {
+test('keeps a snapshot and the log after it until a grace period after the last chunk was sent', () => {
   const bench = new Bench();
   bench.add(40);
   bench.tidy(0);
@@ -105,7 +105,7 @@ test('one that is being sent: stays, with the log from its end on, until a while
   expect(bench.log.log.startOffset).toBeGreaterThan(60);
 });
 
-test('a disk that takes its time with a piece: stays meanwhile, and until a while after', () => {
+test('keeps a snapshot while a slow disk reads a chunk, and for a grace period afterwards', () => {
   const bench = new Bench();
   bench.add(40);
   bench.tidy(0);
@@ -120,7 +120,7 @@ test('a disk that takes its time with a piece: stays meanwhile, and until a whil
   expect(bench.snapshots).toEqual([80]);
 });
 
-test('read: its end is empty, beyond it and what is not there are refused by name', () => {
+test('returns no bytes at the end of a snapshot, and an error beyond it or for an unknown one', () => {
   const bench = new Bench();
   bench.add(40);
   expect(bench.read(40, 3)).toEqual({ sizeBytes: 4, bytes: Uint8Array.of(4) });
@@ -129,7 +129,7 @@ test('read: its end is empty, beyond it and what is not there are refused by nam
   expect(bench.read(41, 0)).toMatchObject({ code: 'SNAPSHOT_NOT_FOUND' });
 });
 
-test('read: the file has gone: said by name', () => {
+test('returns an error if the snapshot file has disappeared', () => {
   const bench = new Bench();
   bench.add(40);
   bench.disk.runSync([{ kind: 'remove', path: snapshotPath(idOf(40)) }]);
@@ -140,7 +140,7 @@ test('read: the file has gone: said by name', () => {
   expect(bench.store.latestIsBad).toBe(false);
 });
 
-test('found at the start: the newest stays', () => {
+test('keeps the newest of the snapshots found at startup', () => {
   const { disk, log } = new Bench();
   for (const end of [40, 80])
     disk.runSync([{ kind: 'write', path: snapshotPath(idOf(end)), position: 0, chunks: [Uint8Array.of(1)] }]);

@@ -90,7 +90,7 @@ function statusOf({ log }: LogHarness): RaftStatus {
   };
 }
 
-test('the others have committed what this node has not flushed: no name before the own log is that long', () => {
+test('does not publish a snapshot until the local log is flushed up to its end', () => {
   const bench = new Bench();
   bench.fillLog();
   bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
@@ -107,7 +107,7 @@ test('the others have committed what this node has not flushed: no name before t
   expect(bench.taken).toHaveLength(1);
 });
 
-test('a log that other controllers began: a newcomer waits until an epoch that was begun here is committed', () => {
+test('waits with the snapshot of an inherited log until an epoch of this cluster is committed', () => {
   const bench = new Bench(1);
   bench.raftEpoch = 5;
   bench.harness.append();
@@ -131,7 +131,7 @@ test('a log that other controllers began: a newcomer waits until an epoch that w
   expect(bench.taken).toHaveLength(2);
 });
 
-test('a slow disk: waits for it by the clock, not by asking for one turn after the other', () => {
+test('waits for a slow disk with a timer instead of spinning', () => {
   const bench = new Bench();
   const value = 'v'.repeat(200_000);
   for (let i = 0; i < 100; i++) {
@@ -155,7 +155,7 @@ test('a slow disk: waits for it by the clock, not by asking for one turn after t
   expect(bench.taker.nextDeadlineMs).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('the newest one cannot be read any more: another one is taken, and then no more', () => {
+test('takes exactly one new snapshot if the newest becomes unreadable', () => {
   const bench = new Bench();
   const turns = (): void => {
     for (let turn = 0; turn < 10; turn++) {

@@ -95,7 +95,7 @@ class Bench {
   }
 }
 
-test('the log has overtaken one while it was made durable: what the state has not applied stays in the log', () => {
+test('keeps the unapplied log if the log passes a snapshot while it is being flushed', () => {
   const bench = new Bench();
   bench.state.advanceTo(40);
   bench.receive(idOf(90));
@@ -110,7 +110,7 @@ test('the log has overtaken one while it was made durable: what the state has no
   expect(log.startOffset).toBeLessThanOrEqual(90);
 });
 
-test('a newer one comes while one is being made the state, and the log has overtaken it: the state gets made', () => {
+test('finishes loading a snapshot even if a newer one arrives that the log has already passed', () => {
   const bench = new Bench();
   bench.generation = 1;
   bench.receive(idOf(1000));

@@ -20,13 +20,13 @@ function filled(disk: MemoryDisk, batches: number, options = SMALL): { h: LogHar
   return { h, content };
 }
 
-it('new directory: opens empty', () => {
+it('opens a new directory as an empty log', () => {
   const { log, report } = new LogHarness(newDisk());
   expect([log.startOffset, log.endOffset, log.durableEndOffset]).toEqual([0, 0, 0]);
   expect(report).toMatchObject({ clean: false, files: 0, batches: 0, cutBytes: 0 });
 });
 
-it('append: readable at once, durable after the flush', () => {
+it('an appended batch is readable at once and durable after the flush', () => {
   const disk = newDisk();
   const h = new LogHarness(disk, WIDE);
   const bytes = h.append(2);
@@ -40,7 +40,7 @@ it('append: readable at once, durable after the flush', () => {
   expect(contentOf(new LogHarness(disk.crash(null), WIDE).log, disk)).toEqual([common(bytes)]);
 });
 
-it('group commit: what is appended during a flush: goes with the next, one write and one flush', () => {
+it('groups the batches appended during a flush into one write and one flush', () => {
   const disk = newDisk();
   const { h } = filled(disk, 1, WIDE);
   h.append();
@@ -60,7 +60,7 @@ it('group commit: what is appended during a flush: goes with the next, one write
   expect(h.persisted.map(({ endOffset }) => endOffset)).toEqual([1, 2, 4]);
 });
 
-it('group commit: a batch names what was durable when its group was begun', () => {
+it('each batch records the durable end offset at the start of its group', () => {
   const disk = newDisk();
   const { h } = filled(disk, 1, WIDE);
   const first = h.append();
@@ -70,7 +70,7 @@ it('group commit: a batch names what was durable when its group was begun', () =
   expect([first, second, third].map((bytes) => readBatchHeader(bytes).durableEndOffset)).toEqual([1, 2, 2]);
 });
 
-it('segments: many batches: roll by size, and everything is read back, from disk and after a restart', () => {
+it('rolls segments by size and reads everything back, also after a restart', () => {
   const disk = newDisk();
   const { h, content } = filled(disk, 40);
   expect(disk.list(LOG_DIRECTORY).filter((name) => name.endsWith('.log')).length).toBeGreaterThan(4);
@@ -82,7 +82,7 @@ it('segments: many batches: roll by size, and everything is read back, from disk
   expect(second.report).toMatchObject({ batches: 40, cutBytes: 0, clean: false });
 });
 
-it('segments: a new one: nothing in it is reported before its directory entry is durable', () => {
+it('reports nothing in a new segment as durable before its directory entry is', () => {
   const disk = newDisk();
   const h = new LogHarness(disk);
   const opened = disk.log.length;
@@ -93,7 +93,7 @@ it('segments: a new one: nothing in it is reported before its directory entry is
   expect(kinds).toEqual(['preallocate', 'flush', 'flushDirectory', 'write', 'flush']);
 });
 
-it('recovery: epochs and voters: as they were appended', () => {
+it('recovers the epochs and voters that were appended', () => {
   const disk = newDisk();
   const h = new LogHarness(disk, WIDE);
   const control = { kind: 'control', baseOffset: at(0), endOffset: at(3), epoch: 2 as Epoch } as const;
@@ -120,7 +120,7 @@ it('recovery: epochs and voters: as they were appended', () => {
   expect(recovered).toMatchObject({ logStartOffset: 0, logEndOffset: 6, latestSnapshotId: null });
 });
 
-it('truncate: every batch end: memory and disk agree, and the log goes on from there', () => {
+it('truncates at any batch end in memory and on disk, and appends from there', () => {
   const sample = filled(newDisk(), 14);
   const ends = [0, ...splitAll(sample.content)];
   for (const [index, end] of ends.entries()) {
@@ -147,7 +147,7 @@ it('truncate: every batch end: memory and disk agree, and the log goes on from t
   }
 });
 
-it('truncate: a batch of another place lies where the cut is looked for: CORRUPT, with file and byte', () => {
+it('reports CORRUPT with file and byte if truncation finds a misplaced batch', () => {
   const disk = newDisk();
   const { h } = filled(disk, 14, { ...SMALL, segmentBytes: 100_000, indexIntervalBytes: 100_000 });
   const [path] = disk.list(LOG_DIRECTORY).filter((name) => name.endsWith('.log'));
@@ -162,7 +162,7 @@ it('truncate: a batch of another place lies where the cut is looked for: CORRUPT
   );
 });
 
-it('truncate: during a flush: the completion keeps its old generation, then the cut is reported with the new one', () => {
+it('a truncation during a flush reports the flush in the old generation and itself in the new one', () => {
   const disk = newDisk();
   const { h } = filled(disk, 2, WIDE);
   h.append();
@@ -178,7 +178,7 @@ it('truncate: during a flush: the completion keeps its old generation, then the 
   expect(h.log.durableEndOffset).toBe(4);
 });
 
-it('truncate: only what waits: nothing on disk is touched, the new generation is reported', () => {
+it('truncating only unwritten batches does not touch the disk, but starts a new generation', () => {
   const disk = newDisk();
   const { h } = filled(disk, 2, WIDE);
   h.append();
@@ -189,7 +189,7 @@ it('truncate: only what waits: nothing on disk is touched, the new generation is
   expect(h.persisted.at(-1)).toEqual({ generation: 7, endOffset: 3 });
 });
 
-it('stored batches: taken over byte for byte but for their local part; a foreign chain is refused', () => {
+it("appends a leader's batches unchanged but for the local header, and rejects those of another log", () => {
   const leader = filled(newDisk(), 6, WIDE);
   const batches = leader.h.log.readCached(at(0), leader.h.log.endOffset, 10_000) ?? [];
   const disk = newDisk();
@@ -206,7 +206,7 @@ it('stored batches: taken over byte for byte but for their local part; a foreign
   expect(() => follower.log.append(stored(wrong), 1, 1)).toThrow(expect.objectContaining({ code: 'CORRUPT' }));
 });
 
-it('no space: refused at reservation, nothing half-written, goes on when there is space again', () => {
+it('writes nothing if reserving space fails, and continues when space is free again', () => {
   const disk = newDisk();
   const { h, content } = filled(disk, 3, WIDE);
   disk.fault = (op) => (op.kind === 'preallocate' ? { code: 'NO_SPACE', message: 'full' } : null);
@@ -236,7 +236,7 @@ it('no space: refused at reservation, nothing half-written, goes on when there i
   expect(contentOf(h.log, disk)).toEqual(content);
 });
 
-it('no space: for a new segment, then a cut: no stray file is left behind', () => {
+it('leaves no stray file if the log is truncated after a new segment found no space', () => {
   const disk = newDisk();
   const { h } = filled(disk, 5);
   disk.fault = (op) => {
@@ -259,7 +259,7 @@ it('no space: for a new segment, then a cut: no stray file is left behind', () =
   expect(new LogHarness(reopened).log.endOffset).toBe(h.log.endOffset);
 });
 
-it.each(['write', 'flush'] as const)('disk error: a failed %s: reported once, nothing is done any more', (kind) => {
+it.each(['write', 'flush'] as const)('reports a failed %s once and does no further I/O', (kind) => {
   const disk = newDisk();
   const { h } = filled(disk, 2, WIDE);
   disk.fault = (op) => (op.kind === kind ? { code: 'IO', message: 'EIO' } : null);
@@ -276,7 +276,7 @@ it.each(['write', 'flush'] as const)('disk error: a failed %s: reported once, no
   expect(h.log.durableEndOffset).toBe(3);
 });
 
-it('close: leaves a marker that the first write afterwards removes', () => {
+it('closing leaves a marker that the next write removes', () => {
   const disk = newDisk();
   const { h } = filled(disk, 3, WIDE);
   h.append();
@@ -298,7 +298,7 @@ it('close: leaves a marker that the first write afterwards removes', () => {
   expect(new LogHarness(disk.crash(null), WIDE).report.clean).toBe(false);
 });
 
-it('removeBefore: whole segments go, never the last; reads before the new start are out of range', () => {
+it('removeBefore deletes whole segments but never the last, and earlier reads are out of range', () => {
   const disk = newDisk();
   const { h, content } = filled(disk, 30);
   const start = h.log.removeBefore(at(25));
@@ -315,7 +315,7 @@ it('removeBefore: whole segments go, never the last; reads before the new start 
   expect(h.log.removeBefore(h.log.endOffset)).toBeLessThan(h.log.endOffset);
 });
 
-it('removeBefore: a log that starts past 0 without a snapshot: refused at the next start', () => {
+it('refuses to open a log that starts after offset 0 without a snapshot', () => {
   const disk = newDisk();
   const { h } = filled(disk, 30);
   h.log.removeBefore(at(25));
@@ -323,7 +323,7 @@ it('removeBefore: a log that starts past 0 without a snapshot: refused at the ne
   expect(() => new LogHarness(disk)).toThrow('no snapshot holds what was before');
 });
 
-it('restartAt: drops everything, what is under way included, and goes on at the snapshot', () => {
+it('restartAt drops everything, including pending writes, and continues at the snapshot', () => {
   const disk = newDisk();
   const { h } = filled(disk, 20);
   h.append(2, 8);
@@ -338,7 +338,7 @@ it('restartAt: drops everything, what is under way included, and goes on at the 
   expect(contentOf(h.log, disk)).toEqual([common(bytes)]);
 });
 
-it('read: reaches up to a write that is under way: stops before it', () => {
+it('a read stops before a write that is in progress', () => {
   const disk = newDisk();
   const { h, content } = filled(disk, 20, { ...WIDE, tailCacheBytes: 300 });
   h.append(1, 9);
@@ -353,7 +353,7 @@ it('read: reaches up to a write that is under way: stops before it', () => {
   expect(found).toEqual(content.slice(0, found.length));
 });
 
-it('read: overtaken by a cut: gives what is in the log now', () => {
+it('a read that races with a truncation returns the current content of the log', () => {
   const disk = newDisk();
   const { h, content } = filled(disk, 30);
   let result: ReadResult | null = null;

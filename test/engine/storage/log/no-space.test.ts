@@ -55,7 +55,7 @@ function afterPowerLoss(disk: MemoryDisk): string[] {
   return contentOf(new LogHarness(left, OPTIONS).log, left);
 }
 
-it.each(['write', 'flush'] as const)('a refused %s: said, kept, and written as a whole when there is space', (kind) => {
+it.each(['write', 'flush'] as const)('reports a %s that fails on a full disk, and writes everything once there is space', (kind) => {
   const disk = newDisk();
   const { h, content } = written(disk, 3);
   fill(disk, [kind], 0.5);
@@ -77,7 +77,7 @@ it.each(['write', 'flush'] as const)('a refused %s: said, kept, and written as a
   expect(afterPowerLoss(disk)).toEqual(content);
 });
 
-it('stopped in good order with half a batch on the disk: no damage is seen at the next start', () => {
+it('a clean stop with half a batch on disk is not seen as corruption at the next start', () => {
   const disk = newDisk();
   const { h, content } = written(disk, 3);
   fill(disk, ['write'], 0.7);
@@ -91,7 +91,7 @@ it('stopped in good order with half a batch on the disk: no damage is seen at th
   expect(contentOf(new LogHarness(disk, OPTIONS).log, disk)).toEqual(content);
 });
 
-it('refused anywhere, with cuts, stops and crashes between: nothing durable is lost, and all is written in the end', () => {
+it('loses nothing durable when a full disk is mixed with truncations, stops and crashes', () => {
   const kinds: DiskOp['kind'][] = ['write', 'flush', 'preallocate', 'truncate', 'remove', 'flushDirectory'];
   const seen = { refused: 0, closed: 0, crashed: 0, cut: 0 };
   for (let seed = 0; seed < 200; seed++) {

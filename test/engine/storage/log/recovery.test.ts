@@ -52,7 +52,7 @@ function outcome(disk: MemoryDisk, options = ONE_SEGMENT): string[] | string {
   }
 }
 
-it('a whole control batch whose record is not known: refused, with file and position', () => {
+it('rejects an intact control batch with an unknown record, naming the file and position', () => {
   const { disk, ends } = small();
   const { log } = new LogHarness(disk, ONE_SEGMENT);
   const batch = { ...UNKNOWN_CONTROL, baseOffset: log.endOffset, durableEndOffset: log.endOffset };
@@ -61,7 +61,7 @@ it('a whole control batch whose record is not known: refused, with file and posi
   expect(outcome(disk)).toContain(problem);
 });
 
-it('a group whose flush failed, in the cache alone: written again, so that power loss after the restart takes nothing', () => {
+it('rewrites a group whose flush failed, so that a power loss after the restart loses nothing', () => {
   const { disk } = small(3);
   const h = new LogHarness(disk, ONE_SEGMENT);
   for (let i = 0; i < 3; i++) h.append();
@@ -77,7 +77,7 @@ it('a group whose flush failed, in the cache alone: written again, so that power
   expect(outcome(disk.crash(null))).toEqual(found);
 });
 
-it('what is written again at a start: the last group alone, and nothing after a clean stop', () => {
+it('rewrites only the last group at startup, and nothing after a clean stop', () => {
   const { disk, ends } = small(3);
   const writes = (): object[] => disk.log.splice(0).filter(({ kind }) => kind === 'write');
   writes();
@@ -90,7 +90,7 @@ it('what is written again at a start: the last group alone, and nothing after a 
   expect(writes()).toEqual([]);
 });
 
-it('a batch lost in the middle of the last group: cut before it', () => {
+it('truncates the log before a batch that is missing from the last group', () => {
   const { disk, content, ends } = small(3);
   const h = new LogHarness(disk, ONE_SEGMENT);
   const [first, second] = [h.append(), h.append(), h.append()];
@@ -101,7 +101,7 @@ it('a batch lost in the middle of the last group: cut before it', () => {
   expect(outcome(disk)).toEqual([...content, common(first ?? new Uint8Array())]);
 });
 
-it('a batch of the same place in another log: corruption', () => {
+it('treats a batch from the same position of another log as corruption', () => {
   const { disk, ends } = small(5);
   const other = newDisk();
   const h = new LogHarness(other, ONE_SEGMENT);
@@ -114,7 +114,7 @@ it('a batch of the same place in another log: corruption', () => {
   expect(outcome(disk)).toMatch(/does not follow the one before it/);
 });
 
-it('corruption: nothing on the disk is changed', () => {
+it('changes nothing on disk when it finds corruption', () => {
   const { disk, ends } = small();
   const raw = disk.raw(FIRST);
   raw[(ends[0] ?? 0) + 60] = 0xee;
@@ -123,13 +123,13 @@ it('corruption: nothing on the disk is changed', () => {
   expect(disk.log.length).toBe(before);
 });
 
-it('crash at every operation, with any torn write: all that was reported durable is there, and nothing else', () => {
+it('after a crash with torn writes at any operation, recovers everything reported as durable', () => {
   for (let seed = 0; seed < 12; seed++) {
     for (let crashAt = 0; crashAt < 60; crashAt++) crashOnce(seed, crashAt);
   }
 });
 
-it('crashes again and again, with cuts between: the log is always the old one up to some point past the durable end', () => {
+it('after repeated crashes and truncations, the log is a prefix that includes all durable batches', () => {
   fc.assert(
     fc.property(fc.maxSafeNat(), (seed) => lifeOf(seed)),
     { numRuns: 150 },

@@ -20,7 +20,7 @@ function fill(cache: TailCache): WeakRef<Uint8Array>[] {
   return seen;
 }
 
-test('tail cache: what is beyond its bound: not in memory any more, however few the batches are', async () => {
+test('the tail cache drops data beyond its size limit, even if it holds few batches', async () => {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const cache = new TailCache(4 * BATCH_BYTES);

@@ -62,7 +62,7 @@ const DIFFERENT: readonly (readonly [kind: string, known: Fields, read: (theirs:
   ],
 ];
 
-test.each(DIFFERENT)('%s: each field with its meaning', (kind, known, read) => {
+test.each(DIFFERENT)("converts every field of Kafka's %s record", (kind, known, read) => {
   const vector = VECTORS.findLast(({ name, isFilled }) => name === `${kind}Record` && isFilled);
   const record = readRecord(new WireReader(vector?.bytes ?? new Uint8Array()));
   const theirs: Fields = { ...record.fields, ...known };

@@ -21,7 +21,7 @@ function converted(stored: Uint8Array, pieceBytes: number): DecodedKafkaBatch[] 
   return readBatches(Buffer.concat(out));
 }
 
-it('any content in pieces of any size: header, the same records, footer, without gaps', () => {
+it('converts a snapshot in chunks of any size to a header, the same records and a footer', () => {
   fc.assert(
     fc.property(
       fc.array(fc.array(partitions, { minLength: 1, maxLength: 3 }), { maxLength: 3 }),
@@ -55,7 +55,7 @@ it('any content in pieces of any size: header, the same records, footer, without
   );
 });
 
-it('a file that is cut off: refused', () => {
+it('rejects a truncated snapshot file', () => {
   const encoder = new SnapshotEncoder({ ...HEAD, kraftVersion: null, voters: null });
   const conversion = new SnapshotConversion(HEAD.epoch);
   expect([...conversion.push(encoder.start())]).toHaveLength(1);

@@ -49,7 +49,7 @@ function asKafkaHasIt(record: SingleRecord, metadataVersion: number): SingleReco
 const REGISTRATION = registerRecord({ incarnationId: ZERO_UUID, brokerEpoch: 2 });
 const CHANGE = registrationChange({ brokerEpoch: 2 });
 
-it.each([21, 25, 33])('any records at metadata.version %i: the same ones at the same offsets', (metadataVersion) => {
+it.each([21, 25, 33])('converts any records at metadata.version %i and keeps their offsets', (metadataVersion) => {
   fc.assert(
     fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
       const converted = convertWholeBatch(sealedRecords(records, metadataVersion));
@@ -72,7 +72,7 @@ it.each([21, 25, 33])('any records at metadata.version %i: the same ones at the 
   );
 });
 
-it('record versions: those that the metadata.version has, no later ones', () => {
+it('uses no record version newer than the metadata.version allows', () => {
   const versionsAt = (metadataVersion: number): unknown => {
     const cordoned = { ...CHANGE, logDirs: null, cordonedLogDirs: [ZERO_UUID] };
     const records = [REGISTRATION, partitions(1), { ...CHANGE, logDirs: [ZERO_UUID] }, cordoned];
@@ -90,7 +90,7 @@ it('record versions: those that the metadata.version has, no later ones', () => 
   ]);
 });
 
-it('any control records: all there, in a control batch', () => {
+it('converts any control records to a control batch', () => {
   fc.assert(
     fc.property(fc.array(controlRecord, { minLength: 1, maxLength: 3 }), (records) => {
       const [batch] = readBatches(convertWholeBatch(sealedControl(records)).bytes);
@@ -110,17 +110,17 @@ it('any control records: all there, in a control batch', () => {
   );
 });
 
-it('thousands of partitions: several steps', () => {
+it('converts thousands of partitions in several steps', () => {
   expect([...convertBatch(sealedRecords([partitions(1000)]))]).toHaveLength(5);
 });
 
-it('as no-ops: one for each offset', () => {
+it('can replace a batch with one no-op record per offset', () => {
   const [batch] = readBatches(convertWholeBatch(sealedRecords([partitions(3), { kind: 'NoOp' }]), true).bytes);
   expect(batch).toMatchObject({ baseOffset: BASE_OFFSET, endOffset: BASE_OFFSET + 4 });
   expect(batch?.records.map(({ name }) => name)).toEqual(Array(4).fill('NoOpRecord'));
 });
 
-it('a text that is too long for Kafka: a no-op in its place, and the reason', () => {
+it('replaces a record whose string is too long for Kafka with a no-op, and reports why', () => {
   const config = { kind: 'Config', resourceType: 'TOPIC', resourceName: 'orders', name: 'notes' } as const;
   const records: MetadataRecord[] = [
     { ...config, value: 'x'.repeat(32_767) },

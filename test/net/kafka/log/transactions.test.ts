@@ -30,24 +30,24 @@ function released(...batches: readonly Uint8Array[]): string[] {
   return marks;
 }
 
-it('batches outside of one: go out at once', () => {
+it('passes on batches outside a transaction at once', () => {
   expect(released(ALONE, CONTROL, ALONE)).toEqual(['+', '+', '+']);
 });
 
-it('one that ends: goes out whole at its end', () => {
+it('passes on a whole transaction at its end', () => {
   expect(released(ALONE, BEGIN, INSIDE, INSIDE, END, ALONE)).toEqual(['+', '', '', '', '++++', '+']);
 });
 
-it('one that is aborted by the next leader: no-ops, but what consensus wrote in between stays', () => {
+it('turns an aborted transaction into no-ops, but keeps the control records inside it', () => {
   expect(released(BEGIN, INSIDE, CONTROL, ABORT, ALONE)).toEqual(['', '', '', '00+0', '+']);
 });
 
-it('reading begins in the middle of one: it waits for the end all the same', () => {
+it('waits for the end of a transaction even if reading starts in its middle', () => {
   expect(released(INSIDE, INSIDE, END, ALONE)).toEqual(['', '', '+++', '+']);
   expect(released(INSIDE, ABORT, ALONE)).toEqual(['', '00', '+']);
   expect(released(END, ALONE)).toEqual(['+', '+']);
 });
 
-it('one without an end so far: nothing of it goes out', () => {
+it('passes on nothing of an unfinished transaction', () => {
   expect(released(ALONE, BEGIN, INSIDE)).toEqual(['+', '', '']);
 });

@@ -52,7 +52,7 @@ function thrownBy(attempt: () => unknown): WireError {
 }
 
 describe('requests', () => {
-  it('any content in any version: comes back as it was', () => {
+  it('any request round-trips in every version', () => {
     fc.assert(
       fc.property(anyRequest, fc.integer(), anyClientId, ({ api, version, body }, correlationId, clientId) => {
         const bytes = encodeRequest(api, version, correlationId, clientId, body as unknown as RequestFields<ApiName>);
@@ -71,7 +71,7 @@ describe('requests', () => {
     );
   });
 
-  it('fields that nobody gave: have their defaults', () => {
+  it('omitted fields get their defaults', () => {
     const request = decodeRequest(encodeRequest('BrokerHeartbeat', 2, 7, '101', HEARTBEAT));
     expect(request).toEqual({
       api: 'BrokerHeartbeat',
@@ -83,12 +83,12 @@ describe('requests', () => {
     });
   });
 
-  it('a field that the version lacks: does not reach the bytes', () => {
+  it('does not write a field that the version lacks', () => {
     const request = encodeRequest('BrokerHeartbeat', 0, 7, '101', { ...HEARTBEAT, offlineLogDirs: [ONE_UUID] });
     expect(decodeRequest(request).body).toMatchObject({ offlineLogDirs: [] });
   });
 
-  it('a tagged field of a later release: skipped', () => {
+  it('skips an unknown tagged field', () => {
     const bytes = encodeRequest('BrokerHeartbeat', 1, 7, null, { ...HEARTBEAT, offlineLogDirs: [ONE_UUID] });
     const tagsAt = bytes.length - 20; // one field: number, size, and a list of one uuid
     expect([...bytes.subarray(tagsAt, tagsAt + 4)]).toEqual([1, 0, 17, 2]);
@@ -97,12 +97,12 @@ describe('requests', () => {
     expect(decodeRequest(later)).toEqual(decodeRequest(bytes));
   });
 
-  it('bytes after the last field, as librdkafka sends them: passed over', () => {
+  it('ignores bytes after the last field, as librdkafka sends them', () => {
     const request = encodeRequest('Metadata', 4, 1, null, { topics: null });
     expect(decodeRequest(Uint8Array.of(...request, 1, 0, 0))).toEqual(decodeRequest(request));
   });
 
-  it('an API or a version that is not served: the error has the header to answer to', () => {
+  it('the error for an unsupported API or version carries the request header', () => {
     const header = { apiKey: 18, apiVersion: 6, correlationId: 7 };
     const later = thrownBy(() => decodeRequest(Uint8Array.of(0, 18, 0, 6, 0, 0, 0, 7, 1, 2, 3)));
     expect(later).toMatchObject({ code: 'UNSUPPORTED_VERSION', header });
@@ -111,7 +111,7 @@ describe('requests', () => {
     expect(unknown).toMatchObject({ code: 'UNSUPPORTED_VERSION', header: { apiKey: 999, correlationId: 9 } });
   });
 
-  it('bytes that are cut, changed or random: a message or a typed error', () => {
+  it('truncated, altered or random bytes give a message or a typed error', () => {
     fc.assert(
       fc.property(anyRequest, fc.nat(), fc.nat(), fc.nat(255), ({ api, version, body }, cut, at, byte) => {
         const bytes = encodeRequest(api, version, 1, null, body as unknown as RequestFields<ApiName>);
@@ -125,14 +125,14 @@ describe('requests', () => {
     fc.assert(fc.property(fc.uint8Array(), (bytes) => onlyTyped(() => decodeRequest(bytes))));
   });
 
-  it('a request of hundreds of thousands of empty names: refused before they are read', () => {
+  it('rejects a request with hundreds of thousands of empty names before reading them', () => {
     const empty = encodeRequest('DescribeTopicPartitions', 0, 1, null, { topics: [] });
     const names = new Uint8Array(2 * 500_001).fill(1).map((byte, i) => (i % 2 === 0 ? byte : 0));
     const bytes = new Uint8Array([...empty.subarray(0, 11), 0xa2, 0xc2, 0x1e, ...names, ...empty.subarray(12)]);
     expect(thrownBy(() => decodeRequest(bytes)).message).toMatch(/field topics: the message has too many elements/);
   });
 
-  it('a length beyond the frame: refused with message, field and position', () => {
+  it('rejects a length beyond the frame, naming the message, field and position', () => {
     const bytes = encodeRequest('CreateTopics', 7, 1, null, { topics: [], timeoutMs: 5 });
     bytes.set([0xff, 0xff, 0xff, 0xff, 0x0f], 11);
     expect(thrownBy(() => decodeRequest(bytes)).message).toBe(
@@ -142,7 +142,7 @@ describe('requests', () => {
 });
 
 describe('responses', () => {
-  it('any content in any version: comes back as it was', () => {
+  it('any response round-trips in every version', () => {
     fc.assert(
       fc.property(anyResponse, fc.integer(), ({ api, version, body }, correlationId) => {
         const bytes = encodeResponse(api, version, correlationId, body as unknown as ResponseFields<ApiName>);
@@ -154,7 +154,7 @@ describe('responses', () => {
     );
   });
 
-  it('a small tagged field: arrives wherever the buffer ends', () => {
+  it('writes a small tagged field correctly wherever the buffer ends', () => {
     for (let count = 0; count < 300; count++) {
       const apiKeys = Array.from({ length: count }, () => ({ apiKey: 1, minVersion: 0, maxVersion: 1 }));
       const fields = { errorCode: 0, apiKeys, zkMigrationReady: true };
@@ -163,7 +163,7 @@ describe('responses', () => {
     }
   });
 
-  it('an error message that quotes too much: cut at a whole character, the answer arrives', () => {
+  it('truncates an overlong error message at a character boundary', () => {
     const written = (errorMessage: string): string | null => {
       const fields = { errorCode: 40, errorMessage };
       return decodeResponse('UnregisterBroker', 0, encodeResponse('UnregisterBroker', 0, 1, fields)).body.errorMessage;
@@ -173,7 +173,7 @@ describe('responses', () => {
     expect(written('half a pair: \ud83d')).toBe('half a pair: \ufffd');
   });
 
-  it('a field that cannot be written: refused with its path', () => {
+  it('rejects a field that cannot be encoded and names its path', () => {
     const topics = [{ name: 'a'.repeat(40_000), partitions: [] }];
     expect(thrownBy(() => encodeResponse('FetchSnapshot', 1, 1, { errorCode: 0, topics })).message).toBe(
       'FetchSnapshot response, version 1, field topics[0].name: a text has 40000 bytes, at most 32767 are allowed',
@@ -182,7 +182,7 @@ describe('responses', () => {
 });
 
 describe('principals', () => {
-  it('any: comes back as it was; other versions are refused', () => {
+  it('any principal round-trips, and other versions are rejected', () => {
     const principal = { type: 'User', name: 'Zoë', tokenAuthenticated: true };
     const bytes = encodePrincipal(principal);
     expect(decodePrincipal(bytes)).toEqual(principal);
