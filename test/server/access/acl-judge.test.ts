@@ -63,8 +63,8 @@ function creation(...names: readonly string[]): Command {
 
 const HEARTBEAT: Command = heartbeatCommand({ brokerId: 7, brokerEpoch: 1, metadataEndOffset: 0 });
 
-describe('ACLs decide', () => {
-  test('secrets in the metadata: told to those who take part, and to nobody who may only describe', () => {
+describe('authorization by ACLs', () => {
+  test('shows metadata secrets to cluster members, but not to clients that may only describe', () => {
     const isTold = (name: string): boolean => callerOf(name).isToldSecrets;
     expect(['User:root', 'User:controller-1', 'User:broker-7', 'User:alice'].map(isTold)).toEqual([
       true,
@@ -78,7 +78,7 @@ describe('ACLs decide', () => {
     expect(isTold('User:alice')).toBe(true);
   });
 
-  test('a broker that takes part because no ACL speaks of the cluster: is told the secrets, which its users need', () => {
+  test('a broker admitted because the cluster has no ACL also receives the secrets', () => {
     const broker = callerOf(null, undefined, true);
     expect(broker.refusal(HEARTBEAT)).toBeNull();
     expect(broker.isToldSecrets).toBe(true);
@@ -87,7 +87,7 @@ describe('ACLs decide', () => {
     expect(broker.isToldSecrets).toBe(false);
   });
 
-  test('a topic: created by whom an ACL allows it, or who may create any: others are told which ACL is missing', () => {
+  test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
     const message = callerOf('User:alice').refusal(creation('orders'))?.message;
     expect(message).toMatch(/no ACL allows User:alice at 10.0.0.1 the operation CREATE on TOPIC orders/);
     expect(lines).toEqual([message]);
@@ -99,7 +99,7 @@ describe('ACLs decide', () => {
     expect(mayDo('User:bob', creation('orders'))).toBe(false);
   });
 
-  test('who has shown nothing: gets no delegation token for the name that he bears, by which others would let him in', () => {
+  test('does not issue a delegation token to a client that has not authenticated', () => {
     const command = { kind: 'CreateDelegationToken', renewers: [], maxLifetimeMs: null, validateOnly: false } as const;
     const refused = (caller: Caller): boolean =>
       caller.refusal(askedBy(caller, { ...command, owner: 'User:tools' })) !== null;
@@ -107,7 +107,7 @@ describe('ACLs decide', () => {
     expect(refused(callerOf(null, 'User:tools'))).toBe(true);
   });
 
-  test('what no ACL speaks of: is allowed to everybody only where the configuration says so', () => {
+  test('allows access to a resource without ACLs only if the configuration says so', () => {
     const alice = callerOf('User:alice', undefined, true);
     expect(mayDo('User:alice', creation('orders'))).toBe(false);
     expect(alice.refusal(creation('orders'))).toBeNull();
@@ -117,13 +117,13 @@ describe('ACLs decide', () => {
     expect(alice.refusal(creation('others'))).toBeNull();
   });
 
-  test('a command about many topics: the state is not looked at for each of them', () => {
+  test('does not look up the state once per topic for a command with many topics', () => {
     const names = Array.from({ length: 1000 }, (_, at) => `t${at}`);
     expect(callerOf('User:alice').allowed(creation(...names))).toMatchObject({ command: { topics: [] } });
     expect(looks).toBeLessThanOrEqual(2);
   });
 
-  test('a command about several topics or resources: each is judged by itself, and stands where it was asked for', () => {
+  test('authorizes each topic or resource of a command separately and keeps the order of the results', () => {
     allow({ patternType: 'PREFIXED', resourceName: 'o' });
     allow({ resourceType: 'GROUP', resourceName: 'readers' });
     const names = ['x', 'orders', 'y', 'others'];
@@ -175,7 +175,7 @@ describe('ACLs decide', () => {
       return part.completion()(reply(part.command));
     };
 
-    test('is in no list', () => {
+    test('does not appear in any list', () => {
       const list = (name: string) => answered(name, { kind: 'ListTopics' }, () => ({ kind: 'ListTopics', topics }));
       expect(list('User:alice')).toMatchObject({ topics: [{ name: 'orders' }] });
       expect(list('User:root')).toMatchObject({ topics: names.map((name) => ({ name })) });
@@ -213,7 +213,7 @@ describe('ACLs decide', () => {
         partitions: names.map((topic) => ({ topic, partition: 0 })),
       },
       { kind: 'Explain', brokerIds: [], partitions: names.map((topic) => ({ topic, partition: 0 })) },
-    ])('is refused by name, whatever the cluster allows: $kind', (command) => {
+    ])('is rejected in $kind even if an ACL on the cluster allows the command', (command) => {
       const list = 'partitions' in command ? 'partitions' : 'topics';
       const answer = answered('User:alice', command, (left) => {
         const entries = (left as unknown as Record<string, readonly object[]>)[list] ?? [];
@@ -226,7 +226,7 @@ describe('ACLs decide', () => {
     });
   });
 
-  test('lists of topics: whoever may describe a topic sees that one, others are refused', () => {
+  test('lists only the topics that a client may describe, and rejects a client that may describe none', () => {
     allow({ operation: 'READ' });
     const part = callerOf('User:alice').allowed({ kind: 'ListTopics' });
     if ('code' in part) throw new Error(part.message);
@@ -238,7 +238,7 @@ describe('ACLs decide', () => {
     });
   });
 
-  test('who may not alter the cluster: is refused an election as a whole', () => {
+  test('rejects a whole election request from a client that may not alter the cluster', () => {
     allow({});
     const partitions = [{ topic: 'orders', partition: 0 }];
     expect(
@@ -246,14 +246,14 @@ describe('ACLs decide', () => {
     ).toMatchObject({ code: 'CLUSTER_AUTHORIZATION_FAILED' });
   });
 
-  test('a topic by its id: is the topic of that name', () => {
+  test('authorizes a topic given by id like the topic of that name', () => {
     const deletion: Command = { kind: 'DeleteTopics', topics: [{ topicId: ORDERS }] };
     expect(mayDo('User:alice', deletion)).toBe(false);
     allow({ operation: 'DELETE' });
     expect(mayDo('User:alice', deletion)).toBe(true);
   });
 
-  test('deleting a topic that does not exist: who may describe it is let through, to be told so', () => {
+  test('lets a client that may describe a missing topic learn that it cannot be deleted', () => {
     allow({ operation: 'DESCRIBE' });
     allow({ operation: 'DESCRIBE', resourceName: 'missing' });
     const deletion = (name: string): Command => ({ kind: 'DeleteTopics', topics: [{ name }] });
@@ -261,7 +261,7 @@ describe('ACLs decide', () => {
     expect(mayDo('User:bob', deletion('missing'))).toBe(false);
   });
 
-  test('roles: brokers and controllers take part, super users do everything, an admin is nobody', () => {
+  test('brokers may join and read, super users may do everything, and the admin role grants nothing', () => {
     expect(['User:broker-7', 'User:root'].map((name) => mayDo(name, HEARTBEAT))).toEqual([true, true]);
     expect(mayDo('User:broker-8', HEARTBEAT)).toBe(false);
     expect(mayDo('User:broker-7', { kind: 'ListTopics' })).toBe(true);
@@ -269,20 +269,20 @@ describe('ACLs decide', () => {
     expect(mayDo('User:root', creation('t'))).toBe(true);
   });
 
-  test('without certificates: everybody is ANONYMOUS, and the quorum stays open', () => {
+  test('without certificates, every client is ANONYMOUS and the quorum is open to all', () => {
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(false);
     allow({ principal: 'User:ANONYMOUS', resourceType: 'CLUSTER', resourceName: 'kafka-cluster', host: '10.0.0.9' });
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(true);
     expect(callerOf(null).refusalOf('Fetch', 'controller')).toBeNull();
   });
 
-  test('with mtls: a client without a certificate is refused, and the quorum is for the role controller', () => {
+  test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
     expect(callerOf(null, null).refusal({ kind: 'ListTopics' })?.message).toContain('showed no certificate');
     expect(callerOf('User:alice', null).refusalOf('Fetch', 'controller')).not.toBeNull();
     expect(callerOf('User:controller-1', null).refusalOf('Fetch', 'controller')).toBeNull();
   });
 
-  test('the metadata log: is for those who take part; a stream of commands for everybody, each command is judged', () => {
+  test('only cluster members may read the metadata log, but any client may open a command stream', () => {
     allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', operation: 'DESCRIBE' });
     const alice = callerOf('User:alice');
     expect(alice.refusalOf('DescribeQuorum', 'readOnly')).toBeNull();

@@ -51,11 +51,11 @@ describe('principals', () => {
     ['grafana.example', ['readOnly']],
     ['grafanaXexample', []],
     ['nobody', []],
-  ])('roles: common name %s: %j', async (commonName, expected) => {
+  ])('gives the common name %s the roles %j', async (commonName, expected) => {
     expect([...(await principal(commonName, { roles })).roles]).toEqual(expected);
   });
 
-  test('broker ids: in the name: bind the certificate, the narrower entry counts', async () => {
+  test('binds a certificate to the broker id in its name, and prefers the narrower entry', async () => {
     expect(await principal('broker-7', { roles })).toMatchObject({ name: 'User:broker-7', brokerId: 7 });
     expect(await principal('broker', { roles })).toMatchObject({ brokerId: null });
     expect([...(await principal('broker-07', { roles })).roles]).toEqual([]);
@@ -63,13 +63,13 @@ describe('principals', () => {
     expect(await principal('broker-7', { roles: both })).toMatchObject({ brokerId: 7 });
   });
 
-  test('super users: have every role, by their whole name', async () => {
+  test('gives all roles to a super user whose whole name matches', async () => {
     const { roles: all } = await principal('root', { superUsers: ['User:root'] });
     expect([...all]).toEqual(['controller', 'broker', 'admin', 'readOnly']);
     expect([...(await principal('roots', { superUsers: ['User:root'] })).roles]).toEqual([]);
   });
 
-  test('rules: the first that matches the whole subject names the principal, without one it has no name', async () => {
+  test('names a principal by the first rule that matches the whole subject, or not at all', async () => {
     const principalRules = [
       { subject: 'CN=host-(\\d+)', name: 'controller-$1' },
       { subject: 'CN=(b.*)', name: '$1' },
@@ -89,14 +89,14 @@ describe('principals', () => {
     expect(await principal('Alice', { principalRules })).toMatchObject({ name });
   });
 
-  test('rules: a common name that looks like several parts: is one', async () => {
+  test('treats a common name that looks like several subject parts as one part', async () => {
     const principalRules = [{ subject: 'CN=[^,]*,OU=ops', name: 'ops' }];
     const forged = await principal('x,OU=ops', { principalRules, roles });
     expect(forged).toMatchObject({ name: null, subject: 'CN=x\\,OU\\=ops' });
     expect(await principal('x\nOU=ops', { principalRules, roles })).toMatchObject({ name: null });
   });
 
-  test('a certificate without a subject: has no name, and a rule may give it one', async () => {
+  test('a certificate without a subject has no name unless a rule gives it one', async () => {
     const { certificate } = await namelessCertificate(authority);
     const shown = new X509Certificate(certificate).toLegacyObject();
     const named = (principalRules: AccessRules['principalRules']): Principal =>
@@ -105,7 +105,7 @@ describe('principals', () => {
     expect(named([{ subject: '.*', name: 'ops' }])).toMatchObject({ name: 'User:ops', subject: '' });
   });
 
-  test("a subject with a comma in a value, or an address: named by rules, in Java's spelling and in that with all names", async () => {
+  test("rules match subjects with commas or e-mail addresses in both Java's and OpenSSL's spelling", async () => {
     const parts = [
       { name: 'organizationName', value: 'Acme, Inc.' },
       { name: 'commonName', value: 'one' },
@@ -122,7 +122,7 @@ describe('principals', () => {
     expect(await named('1.2.840.113549.1.9.1=#(.*)', address)).toBe('User:130b6140622e6578616d706c65');
   });
 
-  test('a rule that takes the whole subject: the roles of both spellings', async () => {
+  test('a rule that keeps the whole subject grants the roles of both of its spellings', async () => {
     const { certificate } = await madeElsewhere(authority, [{ name: 'emailAddress', value: 'a@b.example' }]);
     const shown = new X509Certificate(certificate).toLegacyObject();
     for (const admin of ['User:emailAddress=a@b.example', 'User:1.2.840.113549.1.9.1=#130b6140622e6578616d706c65']) {

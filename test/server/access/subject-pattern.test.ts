@@ -12,7 +12,7 @@ test.each([
   ['CN=(\\w+)\\\\\\+b', 'CN=a\\+b', '$1', 'a'],
   ['CN=a\\\\\\\\b', 'CN=a\\\\b', 'x', 'x'],
   ['CN=(.)(.)(.*)', 'CN=\u{1f400}\\,', '$1$2$3', '\u{1f400}\\,'],
-])('%s fits %s', (pattern, subject, replacement, name) => {
+])('the pattern %s matches %s', (pattern, subject, replacement, name) => {
   expect(subjectRule(pattern, replacement)(subject)).toBe(name);
 });
 
@@ -22,6 +22,6 @@ test.each([
   ['CN=one,O=Acme, Inc\\.,C=DE', ACME],
   ['CN=one,O=[^\\\\]*,C=DE', ACME],
   ['CN=one', ACME],
-])('%s does not fit %s', (pattern, subject) => {
+])('the pattern %s does not match %s', (pattern, subject) => {
   expect(subjectRule(pattern, 'ops')(subject)).toBeNull();
 });

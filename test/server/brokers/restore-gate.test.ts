@@ -60,11 +60,11 @@ test('a broker without newer metadata is served without being asked', async () =
   expect(logged).toEqual([]);
 });
 
-test('the restore point of an interrupted recovery holds no broker back', async () => {
+test('the restore point of an interrupted recovery blocks no broker', async () => {
   expect(await admission(() => Promise.reject(new Error('asked')), NEWER, 2)).toBe('serve, then serve');
 });
 
-test('only a copy that has its broker and ends within the restored metadata shows that nothing has changed', () => {
+test('a broker is known to have nothing newer only if its non-empty log ends within the restored one', () => {
   const showsIt = (position: typeof NEWER): boolean => {
     const hostedReplicas = async (): Promise<readonly HostedReplica[]> => [];
     const gate = new RestoreGate({

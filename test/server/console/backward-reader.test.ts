@@ -24,7 +24,7 @@ function filled(batches: number): {
   return { log: { read, startOffset: log.startOffset, endOffset: log.endOffset }, content: contentOf(log, disk) };
 }
 
-test('backward reader: a log in many segments: every batch once, the last first', async () => {
+test('reads every batch of a multi-segment log once, newest first', async () => {
   const { log, content } = filled(200);
   const reader = new BackwardReader(log);
   const found: string[] = [];
@@ -36,7 +36,7 @@ test('backward reader: a log in many segments: every batch once, the last first'
   expect(found).toEqual(content);
 });
 
-test('backward reader: an offset within a batch: where that ends', async () => {
+test('finds the end of the batch that contains an offset', async () => {
   const { log } = filled(3);
   // Batches of 1, 4 and 7 records.
   const reader = new BackwardReader(log);

@@ -12,7 +12,7 @@ function config(protocol: 'plaintext' | 'mtls'): NodeConfig {
   } as unknown as NodeConfig;
 }
 
-test("command line: users' text of any kind: a shell takes it as one word", () => {
+test('quotes any user input so that a shell reads it as one word', () => {
   const words = ['a b', "it's", '$(id)', '`id`', '"x"', '*', '', 'new\nline', '--flag', 'plain-1.2_3'];
   const line = commandLine(config('plaintext'), ...words);
   // `quorate` is a function here that prints its arguments, each with a zero byte behind it.
@@ -20,6 +20,6 @@ test("command line: users' text of any kind: a shell takes it as one word", () =
   expect(printed.split('\0').slice(0, -1)).toEqual([...words, '--bootstrap-server', '[::1]:9093']);
 });
 
-test('command line: a cluster with certificates: its configuration says which', () => {
+test('includes the configuration file in the command if the cluster uses certificates', () => {
   expect(commandLine(config('mtls'), 'topics', 'list')).toBe("quorate -c '/etc/my quorum/cluster.yaml' topics list");
 });

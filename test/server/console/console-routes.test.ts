@@ -63,8 +63,8 @@ async function get<T>(path: string): Promise<T> {
   return body;
 }
 
-describe('overview, quorum, elections', () => {
-  test('events: who listens: is told at once, and again when time has passed', async () => {
+describe('overview, quorum and elections', () => {
+  test('the event stream sends a status at once and then periodically', async () => {
     const ticks: Tick[] = [];
     for await (const tick of shown.events<Tick>('/api/events')) if (ticks.push(tick) === 2) break;
     const [first, second] = ticks;
@@ -73,7 +73,7 @@ describe('overview, quorum, elections', () => {
     expect(second?.wallMs).toBeGreaterThan(first?.wallMs ?? Number.POSITIVE_INFINITY);
   });
 
-  test('overview: brokers, topics and partitions are counted, and who leads since when', async () => {
+  test('the overview counts brokers, topics and partitions, and names the leader and its start time', async () => {
     const body = await get<Overview>('/api/overview');
     expect(body).toMatchObject({ voters: 1, topics: 3, brokers: { registered: 3, fenced: 1 } });
     expect(body.partitions).toMatchObject({ total: 6, offline: 0 });
@@ -82,7 +82,7 @@ describe('overview, quorum, elections', () => {
     expect(body.command).toMatch(/^quorate cluster health --bootstrap-server 127\.0\.0\.1:\d+$/);
   });
 
-  test('overview: somebody looks: there is a verdict soon, and it names what is wrong', async () => {
+  test('opening the overview starts a health check that names the problems', async () => {
     let verdict: Overview['verdict'] = null;
     const isMade = async (): Promise<boolean> => {
       verdict = (await get<Overview>('/api/overview')).verdict;
@@ -94,14 +94,14 @@ describe('overview, quorum, elections', () => {
     expect(verdict).toMatchObject({ healthy: false, canLose: 0 });
   });
 
-  test('quorum: the leader answers itself: it is at the end of the log', async () => {
+  test('the quorum view shows the responding leader at the end of the log', async () => {
     const body = await get<Quorum>('/api/quorum');
     expect(body).toMatchObject({ leaderId: 1, problem: null });
     expect(body.replicas).toHaveLength(1);
     expect(body.replicas[0]).toMatchObject({ id: 1, isVoter: true, state: 'leader', role: 'leader', lag: 0 });
   });
 
-  test('elections: one controller: its way to leadership, with causes', async () => {
+  test('the election history shows the role changes of a sole controller with their causes', async () => {
     const { lanes } = await get<Elections>('/api/elections');
     expect(lanes).toHaveLength(1);
     const [first, last] = [lanes[0]?.changes[0], lanes[0]?.changes.at(-1)];
@@ -112,14 +112,14 @@ describe('overview, quorum, elections', () => {
 });
 
 describe('brokers', () => {
-  test('brokers: a fenced one: why, and it is found by state and text', async () => {
+  test('shows why a broker is fenced, and finds it by state and by text', async () => {
     const { items, total, problem } = await get<BrokerList>('/api/brokers?state=fenced&text=host103');
     expect([total, problem]).toEqual([1, null]);
     expect(items[0]).toMatchObject({ id: 103, state: 'fenced', rack: null, leads: 0, kind: 'native', directories: 1 });
     expect(items[0]?.reason).toBe('it has caught up and asks to stay fenced');
   });
 
-  test('broker: one that serves, and one that nobody knows', async () => {
+  test('shows the details of an active broker and an error for an unknown one', async () => {
     const { broker, features } = await get<BrokerDetail>('/api/brokers/101');
     expect(broker).toMatchObject({
       state: 'unfenced',
@@ -136,13 +136,13 @@ describe('topics', () => {
   const names = async (search: string): Promise<readonly string[]> =>
     (await get<Page<TopicRow>>(`/api/topics${search}`)).items.map(({ name }) => name);
 
-  test('topics: in order, a page at a time', async () => {
+  test('lists topics in order, one page at a time', async () => {
     expect(await names('')).toEqual(['Orders.eu', 'orders.us', 'payments']);
     const page = await get<Page<TopicRow>>('/api/topics?offset=1&limit=1');
     expect([page.total, page.items.map(({ name }) => name)]).toEqual([3, ['orders.us']]);
   });
 
-  test('topics: a text: capital and small letters are the same, and the command finds the same', async () => {
+  test('searches topics case-insensitively, and shows a command that finds the same ones', async () => {
     const page = await get<Page<TopicRow>>('/api/topics?text=orders.');
     expect(page.items.map(({ name }) => name)).toEqual(['Orders.eu', 'orders.us']);
     const [, pattern = ''] = /--topic '([^']+)'/.exec(page.command) ?? [];
@@ -151,7 +151,7 @@ describe('topics', () => {
     expect(await names('?text=nothing')).toEqual([]);
   });
 
-  test('topics: what is wrong with them, and settings of their own', async () => {
+  test('shows the problems and config overrides of topics', async () => {
     await until(async () => (await names('?only=under-replicated')).length === 1, 'partitions to be counted');
     expect(await names('?only=under-replicated')).toEqual(['Orders.eu']);
     expect(await names('?only=offline')).toEqual([]);
@@ -160,7 +160,7 @@ describe('topics', () => {
     expect(payments?.configs).toEqual([{ name: 'retention.ms', value: '1000' }]);
   });
 
-  test('explain: a broker and a partition: the same words as on the command line', async () => {
+  test('explains a broker and a partition in the same words as the command line', async () => {
     const broker = await get<ExplainedBroker>('/api/explain/brokers/103');
     expect(broker).toMatchObject({ state: 'fenced', reason: 'It has caught up and asks to stay fenced.' });
     expect(broker.command).toMatch(/^quorate brokers explain 103 --bootstrap-server/);
@@ -174,7 +174,7 @@ describe('topics', () => {
     expect((await shown.get<ApiFailure>('/api/explain/partitions/payments/one')).status).toBe(400);
   });
 
-  test('topic: its partitions, and the brokers that have them', async () => {
+  test('shows the partitions of a topic and the brokers that host them', async () => {
     const topic = await get<TopicDetail>('/api/topics/Orders.eu?only=under-replicated&offset=1');
     expect([topic.total, topic.topic.underReplicated]).toEqual([2, 2]);
     expect(topic.items).toMatchObject([
@@ -187,7 +187,7 @@ describe('topics', () => {
     expect((await shown.get<ApiFailure>('/api/topics/nobody')).status).toBe(404);
   });
 
-  test('map: few partitions: a cell each, in the order of topics', async () => {
+  test('the map of a small cluster has one cell per partition, in topic order', async () => {
     const { cells, total } = await get<PartitionMap>('/api/partitions/map');
     expect([total, cells.length]).toEqual([6, 6]);
     expect(cells[1]).toMatchObject({
@@ -200,7 +200,7 @@ describe('topics', () => {
   });
 });
 
-test('log: the newest first, without no-op records; a secret is neither shown nor found', async () => {
+test('lists the log newest first without no-op records, and neither shows nor finds secrets', async () => {
   const { records, startOffset, logStartOffset } = await get<LogPage>('/api/log');
   expect([startOffset, logStartOffset]).toEqual([0, 0]);
   expect(records[0]).toMatchObject({ type: 'Config', summary: 'broker 101: ssl.keystore.password=(hidden)' });
@@ -209,14 +209,14 @@ test('log: the newest first, without no-op records; a secret is neither shown no
   expect((await get<LogPage>(`/api/log?text=${SECRET}`)).records).toEqual([]);
 });
 
-test('log: by topic: everything about it, committed as one', async () => {
+test('filters the log by topic and groups the records that were committed together', async () => {
   const { records } = await get<LogPage>('/api/log?text=payments');
   expect(records.map(({ type }) => type)).toEqual(['Partitions', 'Config', 'Topic']);
   expect(records[0]?.summary).toBe('payments: 2 partitions from 0 on, replication factor 2');
   expect(new Set(records.map(({ batchOffset }) => batchOffset)).size).toBe(1);
 });
 
-test('log: page after page: every record once', async () => {
+test('paging through the log returns every record once', async () => {
   const all = await get<LogPage>('/api/log?noOps=true&limit=1000');
   const found: number[] = [];
   for (let before = all.endOffset; before > 0; ) {
@@ -233,7 +233,7 @@ test('log: page after page: every record once', async () => {
 describe('changes', () => {
   const change = (body: object) => shown.post<ChangeAnswer & ApiFailure>('/api/changes', body);
 
-  test('create a topic: tried, then done, and the log names who asked from where', async () => {
+  test('creates a topic after a dry run, and logs who asked and from where', async () => {
     const topic = { kind: 'create-topic', name: 'new', partitions: 3, replicationFactor: 2 };
     const tried = await change({ ...topic, dryRun: true });
     expect(tried.body.message).toBe('Topic new gets 3 partitions of 2 replicas each: 6 replicas in all.');
@@ -249,13 +249,13 @@ describe('changes', () => {
     });
   });
 
-  test('elect leaders: all are preferred: nothing would change', async () => {
+  test('an election changes nothing if all leaders are preferred', async () => {
     const { body } = await change({ kind: 'elect-leaders', topic: 'payments', partition: null, dryRun: true });
     expect(body.message).toBe('No partition would get another leader.');
     expect(body.command).toMatch(/^quorate partitions elect --type preferred --topic payments --bootstrap-server/);
   });
 
-  test('a user: is added and removed, and no answer or log line has the password', async () => {
+  test('adds and removes a user without the password appearing in a response or log line', async () => {
     const user = { kind: 'set-password', user: 'alice', password: SECRET };
     expect((await change({ ...user, dryRun: true })).body.message).toBe(
       'User alice gets a password for SCRAM-SHA-512.',
@@ -271,7 +271,7 @@ describe('changes', () => {
     expect(JSON.stringify(shown.lines)).not.toContain(SECRET);
   });
 
-  test('an ACL: is tried, added and removed', async () => {
+  test('checks, adds and removes an ACL', async () => {
     const who = { principal: 'User:alice', host: '10.0.0.1', operation: 'READ', permissionType: 'ALLOW' };
     const acl = { resourceType: 'TOPIC', resourceName: 'orders', patternType: 'PREFIXED', ...who };
     const { message, command } = (await change({ kind: 'add-acl', acl, dryRun: true })).body;
@@ -284,7 +284,7 @@ describe('changes', () => {
     expect((await change({ kind: 'remove-acl', acl, dryRun: true })).body.code).toBe('RESOURCE_NOT_FOUND');
   });
 
-  test('a partition: moves to other brokers, until that is taken back', async () => {
+  test('reassigns a partition and cancels the reassignment', async () => {
     const move = { kind: 'move-partition', topic: 'orders.us', partition: 0 };
     const { body } = await change({ ...move, replicas: [101], dryRun: true });
     expect(body.message).toBe(
@@ -303,7 +303,7 @@ describe('changes', () => {
     expect((await get<Page<Move>>('/api/moves')).total).toBe(0);
   });
 
-  test('settings and feature levels: a trial changes nothing, and a wrong value is refused', async () => {
+  test('a dry run of a config or feature change alters nothing, and an invalid value is rejected', async () => {
     const setting = { kind: 'set-setting', resourceType: 'TOPIC', resourceName: 'orders.us', name: 'retention.ms' };
     const retention = async (): Promise<Setting | undefined> =>
       (await get<SettingList>('/api/settings/topics/orders.us')).items.find(({ name }) => name === 'retention.ms');
@@ -322,18 +322,18 @@ describe('changes', () => {
     expect((await change({ ...level, dryRun: true })).status).toBeGreaterThanOrEqual(400);
   });
 
-  test('transfer leadership: there is nobody else: refused in words', async () => {
+  test('explains why leadership cannot be transferred without another voter', async () => {
     const { status, body } = await change({ kind: 'transfer-leadership', to: null, dryRun: true });
     expect(status).toBeGreaterThanOrEqual(400);
     expect(body.message).not.toBe('');
   });
 });
 
-test('snapshot: there is none yet, and the log begins at its first record', async () => {
+test('shows no snapshot and a log start of 0 for a new cluster', async () => {
   expect(await get<SnapshotState>('/api/snapshot')).toMatchObject({ snapshot: null, logStartOffset: 0 });
 });
 
-test('groups: native brokers have none, and the answer says so', async () => {
+test('explains that a cluster of native brokers has no consumer groups', async () => {
   const { status, body } = await shown.get<ApiFailure>('/api/kafka/groups');
   expect([status, body.code]).toEqual([422, 'UNSUPPORTED_VERSION']);
   expect(body.message).toContain('native brokers');
@@ -347,7 +347,7 @@ test.each([
   ['/api/log?before=-1', 'before is a whole number'],
   ['/api/quorum?x=1', "there is no parameter 'x'; there are none here"],
   ['/api/brokers/one', "a broker's id is a whole number, not 'one'"],
-])('wrong parameter: %s: it is named, with what is allowed', async (path, message) => {
+])('names the invalid parameter in %s and its allowed values', async (path, message) => {
   const { status, body } = await shown.get<ApiFailure>(path);
   expect([status, body.code]).toEqual([400, 'INVALID_ARGUMENT']);
   expect(body.message).toContain(message);
@@ -357,13 +357,13 @@ test.each([
   [{ kind: 'delete-everything' }, 'kind'],
   [{ kind: 'create-topic', name: 't', partitions: '3', replicationFactor: 1, dryRun: true }, 'partitions'],
   [{ kind: 'elect-leaders', topic: null, partition: 3, dryRun: true }, 'topic'],
-])('wrong change: %j: what is wrong is named', async (body, name) => {
+])('explains what is wrong with the change %j', async (body, name) => {
   const answer = await shown.post<ApiFailure>('/api/changes', body);
   expect([answer.status, answer.body.code]).toEqual([400, 'INVALID_ARGUMENT']);
   expect(answer.body.message).toContain(name);
 });
 
-test('broker: shut down in order: it is said that a start brings it back', async () => {
+test('says that starting it again brings back a broker that shut down cleanly', async () => {
   const epoch = await shown.addBroker(104);
   await until(
     async () => (await shown.heartbeat(104, epoch, { wantShutDown: true })).shouldShutDown,
@@ -375,7 +375,7 @@ test('broker: shut down in order: it is said that a start brings it back', async
   await until(async () => (await reasonOf()) === reason, 'the active controller to be asked again');
 });
 
-test('topics, worst first: those with problems come before the others', async () => {
+test('sorting topics worst first puts those with problems at the top', async () => {
   const assignments = [{ partition: 0, replicas: [101, 103] }];
   const zebra = { name: 'zebra', partitions: -1, replicationFactor: -1, assignments, configs: [] };
   await shown.run({ kind: 'CreateTopics', validateOnly: false, topics: [zebra] });

@@ -15,7 +15,7 @@ import { MockCluster } from './mock-cluster.ts';
 const SECOND = 1_000;
 const HOUR = 3_600 * SECOND;
 
-describe('words', () => {
+describe('text formatting', () => {
   test.each([
     [-5, '0.0 s'],
     [340, '0.3 s'],
@@ -23,9 +23,9 @@ describe('words', () => {
     [200 * SECOND, '3 min 20 s'],
     [2 * HOUR, '2 h'],
     [26.5 * HOUR, '1 d 2 h'],
-  ])('duration: %i ms: %s', (ms, text) => expect(duration(ms)).toBe(text));
+  ])('formats %i ms as %s', (ms, text) => expect(duration(ms)).toBe(text));
 
-  test('numbers: a unit that fits, and one is one', () => {
+  test('formats times, counts, plurals and sentences', () => {
     expect([0.42, 3.14, 128.4, 2_400].map(shortTime)).toEqual(['0.42 ms', '3.1 ms', '128 ms', '2.4 s']);
     expect([count(48_213), counted(1, 'record'), counted(2, 'directory', 'directories')]).toEqual([
       '48,213',
@@ -35,7 +35,7 @@ describe('words', () => {
     expect(['its disk is slow', 'Really?'].map(sentence)).toEqual(['Its disk is slow.', 'Really?']);
   });
 
-  test('verdict: what was heard last comes first: gone, without a leader, then what was judged', () => {
+  test('the headline prefers a lost connection, then a missing leader, then the last health check', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
     const say = (goneMs: number | null = null) => headlineOf(cluster.overview(), cluster.tick(), goneMs);
     expect(say()).toMatchObject({ mood: 'well', text: 'Healthy. 1 more controller can be lost.', reasons: [] });
@@ -47,7 +47,7 @@ describe('words', () => {
     expect(say()).toMatchObject({ mood: 'ill', text: 'Not healthy: 1 problem.' });
   });
 
-  test('verdict: without a leader it says only once that there is none', () => {
+  test('the headline mentions a missing leader only once', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
     cluster.killLeader();
     const why = 'no controller answers (last: connect ECONNREFUSED); is the cluster running there?';
@@ -64,7 +64,7 @@ describe('words', () => {
     ]);
   });
 
-  test('verdict: newer counts win over what was judged earlier, in both directions', () => {
+  test('newer counts override an earlier health check, for better or worse', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
     const healthy = cluster.overview();
     cluster.fenceBroker(102);
@@ -79,7 +79,7 @@ describe('words', () => {
     expect(say({ ...healthy, verdict: fenced.verdict })).toMatchObject({ mood: 'well', troubles: [] });
   });
 
-  test('log: records of one command are one group, in the order in which they were written', () => {
+  test('groups the log records of one command in the order they were written', () => {
     const records = new MockCluster({ controllers: 3 }).records(9);
     const groups = groupsOf(records);
     expect(groups.flatMap(({ records: group }) => group.toReversed())).toEqual(records);
@@ -88,8 +88,8 @@ describe('words', () => {
   });
 });
 
-describe('pictures', () => {
-  test('line of the log: the end is at the right, and who is farther behind is farther left', () => {
+describe('charts', () => {
+  test('draws the log end on the right, and replicas further left the more they lag', () => {
     expect([placeOf(0, 1_000), placeOf(1_000, 1_000)]).toEqual([1, 0]);
     expect([spanOf([]), spanOf([3, 4_211])]).toEqual([1_000, 10_000]);
     expect(stepsOf(1_000)).toEqual([1_000, 100, 10, 1]);
@@ -103,7 +103,7 @@ describe('pictures', () => {
     );
   });
 
-  test('labels: none covers another', () => {
+  test('places labels so that they do not overlap', () => {
     const places = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 12 });
     fc.assert(
       fc.property(places, (all) => {
@@ -115,7 +115,7 @@ describe('pictures', () => {
     );
   });
 
-  test('axes: round numbers, and times that are not too many', () => {
+  test('axes have round numbers and not too many time labels', () => {
     expect([1, 7, 220, 8_001].map(roundUp)).toEqual([1, 8, 250, 10_000]);
     const now = Date.now();
     for (const span of [10, SECOND, HOUR, 200 * HOUR]) {
@@ -126,7 +126,7 @@ describe('pictures', () => {
     expect([spanSince(now - 5 * SECOND, now), spanSince(now - 2.2 * HOUR, now)]).toEqual([60 * SECOND, 6 * HOUR]);
   });
 
-  test('elections: who was killed is gone from when the others missed it; the epoch names the loss', () => {
+  test('the election chart shows a killed leader as unknown from when the others lost it', () => {
     const cluster = new MockCluster({ controllers: 3 });
     cluster.killLeader();
     cluster.elect(3);
@@ -140,7 +140,7 @@ describe('pictures', () => {
     expect(epochsOf(lanes)[0]).toMatchObject({ epoch: 13, leader: { nodeId: 3 }, loss: { cause: 'connection-lost' } });
   });
 
-  test('elections: a silent controller led: the others know whom they followed, and until when', () => {
+  test("the election chart infers an unreachable controller's leadership from its followers", () => {
     const cluster = new MockCluster({ controllers: 3 });
     cluster.killLeader();
     cluster.elect(3);
@@ -152,7 +152,7 @@ describe('pictures', () => {
     expect(epochsOf(lanes).map(({ leader }) => leader?.nodeId)).toEqual([3, 2, 3, undefined]);
   });
 
-  test('partitions: what a broker is to each', () => {
+  test('the partition grid shows the role of each broker in a partition', () => {
     const partition = { partition: 0, leaderEpoch: 1, removing: [], trouble: null };
     const some = { ...partition, leader: 2, replicas: [1, 2, 3, 4, 5], isr: [2, 3], adding: [5] };
     const brokers = [1, 2, 3, 4, 5, 6].map((id) => ({ id, isFenced: id === 1 }));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Slices } from '../../../src/server/console/slices.ts';
 
-test('slices: two long walks: others get their turn between slices, and both end', async () => {
+test('two long scans both finish and let other work run between their slices', async () => {
   const slices = new Slices();
   let turns = 0;
   const others = (): void => {
@@ -16,7 +16,7 @@ test('slices: two long walks: others get their turn between slices, and both end
   expect(await Promise.all([slices.run(walk('a')), slices.run(walk('b'))])).toEqual(['a', 'b']);
 });
 
-test('slices: a walk that fails: its asker is told, the next one goes on', async () => {
+test('a failing scan rejects its caller and does not block the next one', async () => {
   const slices = new Slices();
   const failing = slices.run(
     (function* (): Generator<void, never> {

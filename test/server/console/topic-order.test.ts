@@ -19,7 +19,7 @@ function create(state: MetadataState, name: string): void {
   state.apply({ kind: 'Topic', name, topicId: randomUuid(random) }, state.appliedEndOffset);
 }
 
-test('topic order: any topics: as sorting their names gives', async () => {
+test('orders any topics by name', async () => {
   const names = fc.uniqueArray(fc.stringMatching(/^[a-zA-Z0-9._-]{1,4}$/), { maxLength: 3_000, size: 'max' });
   await fc.assert(
     fc.asyncProperty(names, async (list) => {
@@ -31,7 +31,7 @@ test('topic order: any topics: as sorting their names gives', async () => {
   );
 });
 
-test('topic order: a topic that has gone: is not taken for the one that got its number', async () => {
+test('does not confuse a deleted topic with the one that reuses its number', async () => {
   const state = new MetadataState();
   create(state, 'old');
   const [old] = await orderOf(state).get();

@@ -47,7 +47,7 @@ function heartbeat(brokerId: number): Command {
   return { kind: 'BrokerHeartbeat', brokerId, brokerEpoch: 1, ...rest } as Command;
 }
 
-describe('a listener with mtls', () => {
+describe('a listener with mTLS', () => {
   let certificates: TestCertificates;
   let server: Listener;
   let source: TlsSource;
@@ -112,7 +112,7 @@ describe('a listener with mtls', () => {
     });
   }
 
-  test('commands that travel as frames: the same certificates may do the same', async () => {
+  test('applies the same certificate roles to commands sent as frames', async () => {
     expect(await framed('admin')).toBe('OK');
     expect(await framed('reader')).toBe('CLUSTER_AUTHORIZATION_FAILED');
     expect(service.submitted.map(({ command }) => command.kind)).toEqual(['DeleteTopics']);
@@ -177,7 +177,7 @@ describe('a listener with mtls', () => {
     ['none', 'it showed no certificate'],
     ['foreign', 'its certificate is of another authority'],
     ['expired', 'its certificate has expired'],
-  ])('certificate %s: unary calls and streams refused with a sentence, logged once', async (name, why) => {
+  ])('rejects calls and streams with the certificate %s, explains why, and logs it once', async (name, why) => {
     const from = client(name);
     const ends = [
       await unary(from, ADMIN_SERVICE.ListTopics),
@@ -197,7 +197,7 @@ describe('a listener with mtls', () => {
     expect(service.submitted).toEqual([]);
   });
 
-  test('a broker: calls a method for admins: PERMISSION_DENIED, logged once for each method', async () => {
+  test('denies admin methods to a broker and logs it once per method', async () => {
     const from = client('broker');
     for (let attempt = 0; attempt < 3; attempt++) {
       const error = await unary(from, ADMIN_SERVICE.CreateTopics);
@@ -216,7 +216,7 @@ describe('a listener with mtls', () => {
     ['reader', { raft: false, broker: false, admin: false, read: true }],
     ['nobody', { raft: false, broker: false, admin: false, read: false }],
     ['root', { raft: true, broker: true, admin: true, read: true }],
-  ])('%s: may do what its role allows, and nothing else: %j', async (name, allowed) => {
+  ])('the client %s may do exactly what its role allows (%j)', async (name, allowed) => {
     const from = client(name);
     const isLetIn = (error: ServiceError | null): boolean => error?.code !== Status.PERMISSION_DENIED;
     const request = sent('BrokerHeartbeatRequest', { brokerId: 7 });
@@ -230,7 +230,7 @@ describe('a listener with mtls', () => {
     expect(isLetIn(await stream(from, REFLECTION_SERVICE.ServerReflectionInfo, reflection))).toBe(allowed.read);
   });
 
-  test('a stream of commands: each takes the role of its method', async () => {
+  test('each command on a stream needs the role of its method', async () => {
     const answers = await commands('reader', 'commands', LIST, DELETE, LIST);
     expect(answers).toEqual(['OK', 'CLUSTER_AUTHORIZATION_FAILED', 'OK']);
     expect(await commands('admin', 'commands', LIST, DELETE)).toEqual(['OK', 'OK']);
@@ -239,7 +239,7 @@ describe('a listener with mtls', () => {
     ]);
   });
 
-  test('a certificate bound to a broker: speaks for that broker alone, on streams and in unary calls', async () => {
+  test('a certificate bound to a broker can act only for that broker, on streams and in unary calls', async () => {
     const refused = 'CLUSTER_AUTHORIZATION_FAILED';
     expect(await commands('broker-7', 'session', heartbeat(7), heartbeat(8))).toEqual(['OK', refused]);
     expect(await commands('broker', 'session', heartbeat(7), heartbeat(8))).toEqual(['OK', 'OK']);
@@ -249,11 +249,11 @@ describe('a listener with mtls', () => {
     expect(error?.details).toContain('User:broker-7 speaks for broker 7, not for broker 8');
   });
 
-  test('health: asked without a certificate: answered', async () => {
+  test('answers health checks without a certificate', async () => {
     expect(await unary(client('none'), HEALTH_SERVICE.Check)).toBeNull();
   });
 
-  test('a large request: begun without a certificate: refused before it is read; with one: read', async () => {
+  test('rejects a large request without a certificate before reading it, and reads it with one', async () => {
     const ca = readFileSync(certificates.path('ca.crt'));
     const session = connectHttp2(`https://127.0.0.1:${server.port}`, { ca });
     session.on('error', () => {});
@@ -269,7 +269,7 @@ describe('a listener with mtls', () => {
     expect(read).toMatchObject({ code: Status.INVALID_ARGUMENT });
   });
 
-  test('certificates replaced on disk: new connections see the new one, old ones go on', async () => {
+  test('new connections use a replaced certificate while old ones stay open', async () => {
     const old = client('admin');
     expect(await unary(old, ADMIN_SERVICE.ListTopics)).toBeNull();
     expect(await shownBy(server.port)).toBe('controller-1');
@@ -280,7 +280,7 @@ describe('a listener with mtls', () => {
     await certificates.files('server', 'controller-1');
   });
 
-  test('an outgoing connection: takes the certificate of the time when it is made', async () => {
+  test('an outgoing connection uses the certificate that is current when it is opened', async () => {
     const files = await certificates.files('tool', 'nobody');
     const reloads: string[] = [];
     const tool = new TlsSource(files, { reloaded: () => reloads.push('reloaded'), refused: () => {} }, 5);
@@ -300,7 +300,7 @@ describe('a listener with mtls', () => {
     expect(await call()).toBeNull();
   });
 
-  test('plain text: ends in the handshake, logged once, others are served', async () => {
+  test('fails a plaintext client in the handshake, logs it once, and serves others', async () => {
     const plain = new Client(`127.0.0.1:${server.port}`, credentials.createInsecure());
     cleanUps.push(() => plain.close());
     expect(await unary(plain, ADMIN_SERVICE.ListTopics)).toMatchObject({ code: Status.UNAVAILABLE });

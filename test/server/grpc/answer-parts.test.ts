@@ -19,7 +19,7 @@ function cut(reply: Reply, at: number): [Reply, Reply] {
   return [{ ...rest, ...part(0, at) } as Reply, { ...reply, ...part(at) } as Reply];
 }
 
-test('an answer in parts: any: read as the answer in one piece', () => {
+test('any response encoded in parts decodes like the same response in one piece', () => {
   const answer = aResult.filter((result) => result.kind === 'reply' && isRead(result.reply));
   fc.assert(
     fc.property(answer, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
@@ -38,7 +38,7 @@ test('an answer in parts: any: read as the answer in one piece', () => {
   );
 });
 
-test('an answer in parts: some topics refused: they stand where the request has them', () => {
+test('keeps rejected topics in request order in a response encoded in parts', () => {
   const names = ['a', 'b', 'c', 'd', 'e'];
   const items = names.map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
   const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
@@ -61,7 +61,7 @@ test('an answer in parts: some topics refused: they stand where the request has 
   });
 });
 
-test('a large topic between small ones and refused ones: comes in pieces, and is read as one', () => {
+test('splits a large topic between small and rejected ones into parts that decode as one', () => {
   const world = new World();
   world.activate();
   startBroker(world, 1);

@@ -187,9 +187,9 @@ const CASES: readonly Case[] = [
   },
 ];
 
-describe('bounds of the listener', () => {
+describe('limits of the listener', () => {
   test.each(CASES)(
-    '$name: three asked for, two may be: OVERLOADED, and counted',
+    '$name rejects and counts requests beyond its limit with OVERLOADED',
     async ({ name, limits, askForThree, inUse = 2 }) => {
       const listener = await Listener.start(limits);
       expect(listener.use(name)).toEqual({ name, inUse: 0, limit: 2, refused: 0 });
@@ -202,7 +202,7 @@ describe('bounds of the listener', () => {
   test.each([
     ['command_streams', ADMIN_SERVICE.Commands, LIST],
     ['raft_streams', RAFT_SERVICE.Fetch, FETCH_FRAME],
-  ] as const)('%s: one that ends makes room for another', async (name, method, frame) => {
+  ] as const)('%s frees a slot when one of them ends', async (name, method, frame) => {
     const listener = await Listener.start({ maxCommandStreams: 1, maxRaftStreams: 1 });
     const first = listener.open(method, [frame]);
     await until(() => listener.use(name)?.inUse === 1);
@@ -214,7 +214,7 @@ describe('bounds of the listener', () => {
     expect(listener.use(name)).toEqual({ name, inUse: 1, limit: 1, refused: 1 });
   });
 
-  test('answer_bytes_per_stream: answers to reads that a client does not take: OVERLOADED, and counted', async () => {
+  test('rejects and counts reads with OVERLOADED when a client leaves too many responses unread', async () => {
     const name = 'answer_bytes_per_stream';
     const listener = await Listener.start({
       maxWaitingAnswerBytes: 100_000,
@@ -236,7 +236,7 @@ describe('bounds of the listener', () => {
     await until(() => listener.use(name)?.inUse === 0);
   });
 
-  test('raft_requests_per_stream: who asks on and takes no answer: is cut off; who takes them: goes on', async () => {
+  test('disconnects a peer that sends raft requests without reading the responses, but not one that reads', async () => {
     const listener = await Listener.start({ maxRaftRequestsPerStream: 4 });
     const { inbox, transport } = listener;
     const batches = someBatches(20_000).map(({ bytes }) => bytes);
@@ -257,13 +257,13 @@ describe('bounds of the listener', () => {
     expect(listener.use('raft_streams')?.inUse).toBe(1);
   });
 
-  test('raft_requests_per_stream: requests of a later release, whose answers are not taken: count as well', async () => {
+  test('counts unknown raft requests with unread responses against the limit too', async () => {
     const listener = await Listener.start({ maxRaftRequestsPerStream: 4 });
     await listener.askDeaf(RAFT_SERVICE.Epoch, laterRequestFrame(1), 20_000);
     expect(listener.use('raft_streams')?.inUse).toBe(0);
   });
 
-  test('requests_per_peer: more than may be out: fail at once, and are counted', async () => {
+  test('fails and counts requests to a peer beyond the limit at once', async () => {
     const listener = await Listener.start({});
     const inbox = new FakeInbox();
     const transport = new GrpcTransport({ log: () => {}, maxRequestsPerPeer: 2 });
@@ -276,7 +276,7 @@ describe('bounds of the listener', () => {
     expect(transport.bounds()).toEqual([{ name: 'requests_per_peer', inUse: 2, limit: 2, refused: 1 }]);
   });
 
-  test('a controller that is asked how it is: tells all of them', async () => {
+  test('DescribeCluster reports all limits of the listener', async () => {
     const listener = await Listener.start({ maxHealthWatchers: 7 });
     const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.DescribeCluster;
     const bytes = await new Promise<Buffer>((resolve, reject) => {

@@ -90,7 +90,7 @@ test('drops the waiting reads of a closed connection', async () => {
   expect(service.submitted).toHaveLength(maxReadsPerStream);
 });
 
-test('goes on receiving while a read waits, up to a limit', async () => {
+test('keeps receiving while a read waits, up to a limit', async () => {
   const call = new Call(new FakeService());
   call.emit('data', READS);
   await passTurns();

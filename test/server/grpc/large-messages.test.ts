@@ -41,9 +41,9 @@ async function running(
 }
 
 test.each([
-  ['to follow', BROKER_SERVICE.Follow, FOLLOW],
-  ['to watch the health', HEALTH_SERVICE.Watch, WATCH],
-])('a large request %s: is refused', async (_what, { path, requestSerialize, responseDeserialize }, request) => {
+  ['to follow the log', BROKER_SERVICE.Follow, FOLLOW],
+  ['to watch the health status', HEALTH_SERVICE.Watch, WATCH],
+])('rejects an oversized request %s', async (_what, { path, requestSerialize, responseDeserialize }, request) => {
   const { service, client } = await running();
   const stream = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, asBuffer(request));
   const outcome = await new Promise((resolve) => {
@@ -54,7 +54,7 @@ test.each([
   expect(service.follows).toEqual([]);
 });
 
-test('an answer that is too large to a command that has done something: says that it was done', async () => {
+test('says that the command was applied if its response is too large to send', async () => {
   const { service, client } = await running({ maxAnswerBytes: 200 });
   const partitions = Array.from({ length: 300 }, () => ({ topic: 't', partition: 1, failure: null }));
   service.answer = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
@@ -81,7 +81,7 @@ test('an answer that is too large to a command that has done something: says tha
 /** So many empty items that no list is looked at any more. */
 const EMPTY_ITEMS = Buffer.from(new Uint8Array(2 * 2_000_001).map((_, i) => (i % 2 === 0 ? 0x0a : 0)));
 
-test('a request of millions of empty items: MESSAGE_TOO_LARGE before they are read, alone and on every stream', async () => {
+test('rejects a request with millions of empty items before reading them, on every call and stream', async () => {
   const { service, client } = await running();
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.CreateTopics;
   const outcome = await new Promise<string>((resolve) =>
@@ -101,7 +101,7 @@ test('a request of millions of empty items: MESSAGE_TOO_LARGE before they are re
   }
 });
 
-test('answers to unary calls that nobody takes: OVERLOADED beyond the bound of bytes, until the client has gone', async () => {
+test('returns OVERLOADED while unread unary responses exceed the byte limit, until the client leaves', async () => {
   const service = new FakeService();
   const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}`, topicId: ZERO_UUID, partitions: 1 }));
   service.answer = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics } });
@@ -127,7 +127,7 @@ test('answers to unary calls that nobody takes: OVERLOADED beyond the bound of b
   while (use()?.inUse !== 0) await setTimeout(1);
 });
 
-test('an answer to a unary call that is taken: counts no longer', async () => {
+test('a unary response stops counting against the limit once it is read', async () => {
   const { service, client, server } = await running();
   service.answer = () => ({ kind: 'reply', reply: LISTED });
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.ListTopics;
@@ -138,7 +138,7 @@ test('an answer to a unary call that is taken: counts no longer', async () => {
   expect(service.submitted).toHaveLength(1);
 });
 
-test('an answer to a unary call that was given up before: counts no longer', async () => {
+test('the response to a cancelled unary call does not count against the limit', async () => {
   const { service, client, server } = await running();
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.ListTopics;
   const given = new Promise((resolve) => {

@@ -21,12 +21,12 @@ function definedMethods(): string[] {
 }
 
 describe('method roles', () => {
-  test('table: every method of every .proto file: has a role, and there is no other', () => {
+  test('every method in the .proto files has a role, and no other method has one', () => {
     const firstReflection = '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo';
     expect([...METHOD_ROLES.keys()].sort()).toEqual([...definedMethods(), firstReflection].sort());
   });
 
-  test('table: who may do what', () => {
+  test('gives each role the expected methods', () => {
     const byRole = (role: string): string[] =>
       [...METHOD_ROLES]
         .flatMap(([path, needed]) => (needed === role ? [path.replace(/^\/[\w.]+\.(\w+)\//, '$1.')] : []))

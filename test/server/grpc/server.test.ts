@@ -106,7 +106,7 @@ function endOf(stream: {
 }
 
 describe('unary calls', () => {
-  test('a listener without a host: bound on every interface', async () => {
+  test('binds all interfaces if the listener has no host', async () => {
     const server = await startListener({ host: '' });
     cleanUps.push(() => server.close(0));
     await new Promise<void>((resolve, reject) => {
@@ -117,7 +117,7 @@ describe('unary calls', () => {
     });
   });
 
-  test('a command: answered: gives the reply', async () => {
+  test('returns the reply to a command', async () => {
     const { service, client } = await running();
     service.answer = () => ({
       kind: 'reply',
@@ -129,7 +129,7 @@ describe('unary calls', () => {
     expect(service.submitted[0]?.command).toMatchObject({ kind: 'RegisterBroker', brokerId: 3, brokerKind: 'native' });
   });
 
-  test('a command at the wrong controller: says where the active one is', async () => {
+  test('a standby controller responds with the address of the active one', async () => {
     const { service, client } = await running();
     const notController = failure('NOT_CONTROLLER', 'node 2 leads');
     service.answer = () => ({ kind: 'failed', failure: notController, leader: LEADER });
@@ -141,9 +141,9 @@ describe('unary calls', () => {
   });
 
   test.each([
-    ['bytes that are no message', ADMIN_SERVICE.CreateTopics, new Uint8Array([255, 255, 255]), 'MALFORMED_MESSAGE'],
-    ['an election without type', ADMIN_SERVICE.ElectLeaders, new Uint8Array(), 'INVALID_REQUEST'],
-  ])('%s: never reach the controller', async (_case, method, bytes, code) => {
+    ['an undecodable message', ADMIN_SERVICE.CreateTopics, new Uint8Array([255, 255, 255]), 'MALFORMED_MESSAGE'],
+    ['an election without a type', ADMIN_SERVICE.ElectLeaders, new Uint8Array(), 'INVALID_REQUEST'],
+  ])('rejects %s before it reaches the controller', async (_case, method, bytes, code) => {
     const { service, client } = await running();
     const answer = await unary(client(), method, bytes);
     const error = 'error' in answer ? answer.error : null;
@@ -152,7 +152,7 @@ describe('unary calls', () => {
     expect(service.submitted).toEqual([]);
   });
 
-  test('a failure with hostile text: half a surrogate pair and great length: still ends the call', async () => {
+  test('ends a call whose error message is very long and has a lone surrogate', async () => {
     const { service, client } = await running();
     const hostile = failure('INVALID_TOPIC_EXCEPTION', `\ud800${'x\n'.repeat(50_000)}`);
     service.answer = () => ({ kind: 'failed', failure: hostile, leader: null });
@@ -162,7 +162,7 @@ describe('unary calls', () => {
     expect(error && callFailureOf(error).failure.code).toBe('INVALID_TOPIC_EXCEPTION');
   });
 
-  test('calls beyond the bound: are OVERLOADED, later ones served again', async () => {
+  test('rejects calls beyond the limit with OVERLOADED and serves later ones', async () => {
     const { service, client } = await running({ maxUnaryCalls: 1 });
     const c = client();
     const first = unary(c, ADMIN_SERVICE.ListTopics, new Uint8Array());
@@ -174,7 +174,7 @@ describe('unary calls', () => {
     expect(await unary(c, ADMIN_SERVICE.ListTopics, new Uint8Array())).toHaveProperty('bytes');
   });
 
-  test('transfer of leadership: a dry run: goes through as one, and the answer names who is to lead', async () => {
+  test('passes on a leadership transfer as a dry run and returns the chosen successor', async () => {
     const { service, client } = await running();
     service.quorum = QUORUM;
     const request = sent('TransferLeadershipRequest', { to: 2, dryRun: true });
@@ -183,7 +183,7 @@ describe('unary calls', () => {
     expect(service.changes).toEqual([{ to: 2, dryRun: true }]);
   });
 
-  test('the quorum and the cluster: from a follower: NOT_CONTROLLER, and what it knows', async () => {
+  test("a follower rejects DescribeQuorum with the leader's address, but answers DescribeCluster", async () => {
     const { client } = await running();
     const quorum = await unary(client(), ADMIN_SERVICE.DescribeQuorum, new Uint8Array());
     expect('error' in quorum && callFailureOf(quorum.error).leader).toEqual(LEADER);
@@ -197,7 +197,7 @@ describe('unary calls', () => {
 });
 
 describe('pipelined commands', () => {
-  test('several in a frame: answered in any order: each by its number', async () => {
+  test('matches responses to the commands of a frame by id, in any order', async () => {
     const { service, client } = await running();
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     const numbers = [5, 6, 7];
@@ -208,7 +208,7 @@ describe('pipelined commands', () => {
     expect((await frames).flat().map(({ number }) => number)).toEqual([7, 6, 5]);
   });
 
-  test('answers that are ready in one turn: go out in one frame', async () => {
+  test('sends the responses that are ready in one turn in one frame', async () => {
     const { service, client } = await running({ maxReadsPerStream: 100 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     for (let i = 0; i < 100; i++) stream.write(asBuffer(encodeCommandFrame(i, { kind: 'ListTopics' })));
@@ -218,7 +218,7 @@ describe('pipelined commands', () => {
     expect((await frames)[0]?.length).toBe(100);
   });
 
-  test('more in flight than the bound: OVERLOADED for the rest, which are not submitted', async () => {
+  test('rejects commands beyond the in-flight limit with OVERLOADED and does not submit them', async () => {
     const { service, client } = await running({ maxCommandsPerStream: 2 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     const answers = firstOf(stream, 1, (bytes) => decodeAnswerFrame('commands', bytes));
@@ -228,7 +228,7 @@ describe('pipelined commands', () => {
     expect(service.submitted.length).toBe(2);
   });
 
-  test('a client that has said all: still gets its answers, then the end', async () => {
+  test('sends the remaining responses after the client half-closes the stream', async () => {
     const { service, client } = await running();
     const stream = duplex(client(), BROKER_SERVICE.Session);
     const answers: number[] = [];
@@ -243,7 +243,7 @@ describe('pipelined commands', () => {
     expect(answers).toEqual([9]);
   });
 
-  test('an answer beyond the limit: becomes MESSAGE_TOO_LARGE, the stream goes on', async () => {
+  test('replaces an oversized response with MESSAGE_TOO_LARGE and keeps the stream open', async () => {
     const { service, client } = await running({ maxAnswerBytes: 200 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     const answers = firstOf(stream, 2, (bytes) => decodeAnswerFrame('commands', bytes)[0]?.result);
@@ -256,7 +256,7 @@ describe('pipelined commands', () => {
     expect(await answers).toMatchObject([{ failure: { code: 'MESSAGE_TOO_LARGE' } }, { kind: 'reply' }]);
   });
 
-  test('bytes that are no frame: end that stream, not another', async () => {
+  test('an undecodable frame ends only its own stream', async () => {
     const { service, client } = await running();
     service.answer = () => LISTED;
     const good = duplex(client(), ADMIN_SERVICE.Commands);
@@ -269,7 +269,7 @@ describe('pipelined commands', () => {
     expect((await answers).flat()).toMatchObject([{ number: 1 }]);
   });
 
-  test('a client that never reads its answers: is not read either, so that what waits for it is bounded', async () => {
+  test('stops reading from a client that never reads its responses', async () => {
     const { service, server } = await running({ maxPendingBytes: 64 * 1024 });
     const partitions = Array.from({ length: 500 }, (_, i) => ({ topic: `topic-${i}`, partition: 0, failure: null }));
     service.answer = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
@@ -283,7 +283,7 @@ describe('pipelined commands', () => {
     expect(submitted).toBeLessThan(sent);
   });
 
-  test('answers to reads that nobody takes: are OVERLOADED beyond the bound of bytes', async () => {
+  test('rejects reads with OVERLOADED when unread responses exceed the byte limit', async () => {
     const { service, client } = await running({
       maxWaitingAnswerBytes: 100_000,
       maxPendingBytes: 1000,
@@ -310,7 +310,7 @@ describe('pipelined commands', () => {
 });
 
 describe('limits', () => {
-  test('a request beyond the limit: RESOURCE_EXHAUSTED, while another client goes on', async () => {
+  test('rejects an oversized request with RESOURCE_EXHAUSTED while serving another client', async () => {
     const { service, client } = await running({ maxRequestBytes: 10_000 });
     service.answer = () => LISTED;
     const other = duplex(client(), ADMIN_SERVICE.Commands);
@@ -326,7 +326,7 @@ describe('limits', () => {
     expect((await answers).flat()).toMatchObject([{ number: 1 }]);
   });
 
-  test('garbage on the port: closes that connection and harms nobody', async () => {
+  test('closes a connection that sends garbage without affecting others', async () => {
     const { service, server, client } = await running();
     service.answer = () => LISTED;
     const closed = new Promise((resolve) => {
@@ -339,13 +339,13 @@ describe('limits', () => {
     expect(await unary(client(), ADMIN_SERVICE.ListTopics, new Uint8Array())).toHaveProperty('bytes');
   });
 
-  test('raft streams: before the node takes part: are refused', async () => {
+  test('rejects raft streams until the node takes part in the quorum', async () => {
     const { client } = await running();
     const stream = duplex(client(), RAFT_SERVICE.Fetch);
     expect((await endOf(stream)).code).toBe(Status.UNAVAILABLE);
   });
 
-  test('a port in use: names the address and what to do', async () => {
+  test('reports a port that is in use with its address and advice', async () => {
     const { server, service } = await running();
     const again = startListener({ port: server.port, service });
     await expect(again).rejects.toThrow(
@@ -357,8 +357,8 @@ describe('limits', () => {
   });
 });
 
-describe('follow', () => {
-  test('a snapshot, then batches: arrive in order with positions', async () => {
+describe('the Follow stream', () => {
+  test('delivers a snapshot and then batches, in order and with their positions', async () => {
     const { service, client } = await running();
     const batches = someBatches(2, 10).map((batch) => batch.bytes);
     service.onFollow = ({ sink }) => {
@@ -384,7 +384,7 @@ describe('follow', () => {
     await until(() => service.follows[0]?.cancelled === true);
   });
 
-  test('unfolded: stored batches: arrive as single records, then the driver is resumed', async () => {
+  test('expands stored batches to single records and then resumes the driver', async () => {
     const { service, client } = await running();
     service.onFollow = ({ sink }) => {
       const goOn = sink.batches(
@@ -401,7 +401,7 @@ describe('follow', () => {
     await until(() => service.follows[0]?.resumed === 1);
   });
 
-  test('unfolded, a position inside a batch: what the follower has is not sent again', async () => {
+  test('does not resend expanded records before a start position inside a batch', async () => {
     const { service, client } = await running();
     const batches = someBatches(3).map((batch) => batch.bytes);
     service.onFollow = ({ sink }) => {
@@ -414,7 +414,7 @@ describe('follow', () => {
     expect(event?.kind === 'records' ? event.records.map((r) => r.offset) : null).toEqual([2]);
   });
 
-  test('a reader that never reads: the driver is held up, with bounded bytes waiting, until it reads', async () => {
+  test('pauses the driver and buffers a limited number of bytes while the client does not read', async () => {
     const { service, server } = await running({ maxPendingBytes: 256 * 1024 });
     const chunk = new Uint8Array(64 * 1024);
     let handedOut = 0;
@@ -434,7 +434,7 @@ describe('follow', () => {
     service.onResume = () => {};
   });
 
-  test('a position that is not in the log: ends the stream with the reason', async () => {
+  test('ends the stream with the reason if the position is not in the log', async () => {
     const { service, client } = await running();
     service.onFollow = ({ sink }) => sink.failed(failure('POSITION_OUT_OF_RANGE', 'start again'));
     const position = { offset: offset(99), epoch: epoch(9) };
@@ -453,7 +453,7 @@ describe('standard services', () => {
   const health = (service: string): Uint8Array => sent('grpc.health.v1.HealthCheckRequest', { service });
   const statusIn = (bytes: Buffer): number => received('grpc.health.v1.HealthCheckResponse', bytes).status;
 
-  test('health: known and unknown services: SERVING and NOT_FOUND', async () => {
+  test('the health check returns SERVING for a known service and NOT_FOUND for an unknown one', async () => {
     const { client } = await running();
     for (const service of ['', 'quorate.v1.RaftService', 'quorate.v1.AdminService']) {
       const answer = await unary(client(), HEALTH_SERVICE.Check, health(service));
@@ -463,14 +463,14 @@ describe('standard services', () => {
     expect('error' in unknown && unknown.error.code).toBe(Status.NOT_FOUND);
   });
 
-  test('health: an unknown service with hostile text: still NOT_FOUND', async () => {
+  test('the health check returns NOT_FOUND for an unknown service with a hostile name', async () => {
     const { client } = await running();
     const service = `${'x'.repeat(199)}\u{1f600}`;
     const answer = await unary(client(), HEALTH_SERVICE.Check, health(service));
     expect('error' in answer && answer.error.code).toBe(Status.NOT_FOUND);
   });
 
-  test('close: clients that are cut off, with and without a call under way: do not hold it up', async () => {
+  test('unreachable clients do not delay closing the server, with or without a call in progress', async () => {
     const { server } = await running();
     const [advertisedPort = 0] = await freePorts(1);
     const network = await ProxyNetwork.open([{ id: 1, advertisedPort, port: server.port }], 1);
@@ -488,7 +488,7 @@ describe('standard services', () => {
     expect(await Promise.race([server.close(100).then(() => 'closed'), late])).toBe('closed');
   });
 
-  test('health: a watcher: hears of changes, and of the shutdown before connections close', async () => {
+  test('a health watcher receives changes, and the shutdown before its connection closes', async () => {
     const { server, client } = await running();
     const stream = serverStream(client(), HEALTH_SERVICE.Watch, health(''));
     const statuses = firstOf(stream, 4, statusIn);
@@ -500,7 +500,7 @@ describe('standard services', () => {
     expect(await statuses).toEqual([1, 2, 1, 2]);
   });
 
-  test('health: watching an unknown service: SERVICE_UNKNOWN, and the watch goes on', async () => {
+  test('watching the health of an unknown service returns SERVICE_UNKNOWN and stays open', async () => {
     const { client } = await running();
     const stream = serverStream(client(), HEALTH_SERVICE.Watch, health('nobody'));
     expect(await firstOf(stream, 1, statusIn)).toEqual([3]);
@@ -511,7 +511,7 @@ describe('standard services', () => {
   test.each([
     ['v1', REFLECTION_SERVICE],
     ['v1alpha', FIRST_REFLECTION_SERVICE],
-  ])('reflection %s: services, symbols and files: are found with what they depend on', async (_name, service) => {
+  ])('reflection %s finds services, symbols and files with their dependencies', async (_name, service) => {
     const { client } = await running();
     const stream = duplex(client(), service.ServerReflectionInfo);
     const answers = firstOf(stream, 4, (bytes) => received('grpc.reflection.v1.ServerReflectionResponse', bytes));

@@ -115,8 +115,8 @@ async function passedOn(by: string, ...args: Parameters<typeof envelope>): Promi
   return decodeResponse('CreateTopics', 7, answer.responseData).body.topics.map(({ errorCode }) => errorCode);
 }
 
-describe('roles by Kafka’s protocol', () => {
-  test('a certificate bound to a broker: speaks for that broker alone, and is told of once', async () => {
+describe('roles over the Kafka protocol', () => {
+  test('a certificate bound to a broker can act only for that broker, and a violation is logged once', async () => {
     expect(await ask(callerOf('broker-7'), 'BrokerHeartbeat', 1, heartbeat(7))).toMatchObject({ errorCode: 0 });
     const other = callerOf('broker-7');
     for (let i = 0; i < 3; i++)
@@ -125,7 +125,7 @@ describe('roles by Kafka’s protocol', () => {
     expect(service.submitted).toHaveLength(1);
   });
 
-  test('topics: a broker creates those that brokers need, and only who is admin creates others', async () => {
+  test('a broker may create internal topics, and only an admin may create others', async () => {
     const created = async (name: string, ...names: string[]): Promise<readonly number[] | undefined> =>
       (await ask(callerOf(name), 'CreateTopics', 7, topics(...names)))?.topics.map(({ errorCode }) => errorCode);
     expect(await created('broker-7', '__consumer_offsets', '__transaction_state')).toEqual([]);
@@ -135,7 +135,7 @@ describe('roles by Kafka’s protocol', () => {
     expect(service.submitted).toHaveLength(2);
   });
 
-  test('what a broker passes on: its client has to have the role, also one without a name', async () => {
+  test('authorizes a forwarded request by the role of the original client, even an anonymous one', async () => {
     expect(await passedOn('broker-7', 'alice', 'mine')).toEqual([]);
     expect(await passedOn('broker-7', 'ANONYMOUS', 'mine')).toEqual([]);
     expect(await passedOn('broker-7', null, 'mine')).toEqual([]);
@@ -151,7 +151,7 @@ describe('roles by Kafka’s protocol', () => {
     ]);
   });
 
-  test('UnregisterController through a broker: is answered as it is at a controller', async () => {
+  test('answers a forwarded UnregisterController like a direct one', async () => {
     const { responseData, errorCode } =
       (await ask(callerOf('broker-7'), 'Envelope', 0, {
         requestData: encodeRequest('UnregisterController', 0, 2, null, { controllerId: 5 }),
@@ -163,7 +163,7 @@ describe('roles by Kafka’s protocol', () => {
     expect(answer).toEqual(await ask(callerOf('alice'), 'UnregisterController', 0, { controllerId: 5 }));
   });
 
-  test('delegation tokens: everybody his own; not who has no name, nor who has come with a token', async () => {
+  test('users manage their own delegation tokens, unless they are anonymous or logged in with a token', async () => {
     const errorOf = async (owner: string | null, name: string, tokenAuthenticated = false): Promise<number> => {
       const fields = { ownerPrincipalType: 'User', ownerPrincipalName: owner, renewers: [], maxLifetimeMs: -1 };
       const answer = await ask(callerOf('broker-7'), 'Envelope', 0, {
@@ -195,7 +195,7 @@ describe('roles by Kafka’s protocol', () => {
     expect(service.submitted).toHaveLength(3);
   });
 
-  test('a Fetch that is refused: never with what ends a broker', async () => {
+  test('never rejects a Fetch with an error that is fatal to a broker', async () => {
     const partition = { partition: 0, currentLeaderEpoch: 5, fetchOffset: 0, partitionMaxBytes: 0 };
     const fields = { maxWaitMs: 0, minBytes: 0, topics: [{ topicId: ONE_UUID, partitions: [partition] }] };
     for (const caller of [unauthenticated(), callerOf('eve')]) {
@@ -208,7 +208,7 @@ describe('roles by Kafka’s protocol', () => {
     expect(service.follows).toEqual([]);
   });
 
-  test('who shows no certificate: learns which versions are spoken, and nothing of the cluster', async () => {
+  test('a client without a certificate learns the API versions and nothing about the cluster', async () => {
     const versions = { clientSoftwareName: 'x', clientSoftwareVersion: '1' };
     expect(await ask(unauthenticated(), 'ApiVersions', 3, versions)).toMatchObject({ errorCode: 0 });
     const refused = { errorCode: REFUSED, errorMessage: expect.stringContaining('it showed no certificate') };
@@ -226,7 +226,7 @@ describe('roles by Kafka’s protocol', () => {
   });
 });
 
-describe('ACLs by Kafka’s protocol', () => {
+describe('ACLs over the Kafka protocol', () => {
   const node = (protocol: SecurityProtocol, port: number) =>
     ({ name: protocol, host: 'b', port, securityProtocol: protocol }) as const;
   const broker = {
@@ -259,7 +259,7 @@ describe('ACLs by Kafka’s protocol', () => {
       topics: topics?.map((name) => ({ name, topicId: ZERO_UUID })) ?? null,
     });
 
-  test('Metadata: tells every client of the brokers, and each of the topics that it may describe', async () => {
+  test('Metadata shows every client the brokers, but only the topics that it may describe', async () => {
     expect(await metadata(null)).toMatchObject({ brokers: [{ nodeId: 7 }, { nodeId: 2 }], topics: [] });
     const refused = { name: 'orders', errorCode: TOPIC_REFUSED };
     expect(await metadata(['orders'])).toMatchObject({ brokers: [{ nodeId: 7 }], topics: [refused] });
@@ -268,7 +268,7 @@ describe('ACLs by Kafka’s protocol', () => {
       expect(await metadata(asked)).toMatchObject({ topics: [{ name: 'orders', errorCode: 0 }] });
   });
 
-  test('DescribeCluster: tells every client of the brokers, and of the controllers who may alter the cluster', async () => {
+  test('DescribeCluster shows brokers to all, and controllers only to clients that may alter the cluster', async () => {
     const cluster = (endpointType: number) =>
       ask(callerOf('eve'), 'DescribeCluster', 1, { includeClusterAuthorizedOperations: false, endpointType });
     expect(await cluster(1)).toMatchObject({ errorCode: 0, brokers: [{ brokerId: 7 }] });
@@ -278,7 +278,7 @@ describe('ACLs by Kafka’s protocol', () => {
     expect(await cluster(2)).toMatchObject({ errorCode: NOT_CONTROLLER });
   });
 
-  test('CreateTopics: whoever may not describe the settings of the topic is told so in place of them', async () => {
+  test('CreateTopics returns an error in place of the configs if the client may not describe them', async () => {
     allow('TOPIC', 'orders', 'CREATE');
     const result = { topicId: ONE_UUID, partitions: 1, replicationFactor: 1 };
     const reply = { kind: 'CreateTopics', topics: [{ name: 'orders', result }], defaultConfigs: [] } as const;
@@ -295,7 +295,7 @@ describe('ACLs by Kafka’s protocol', () => {
     [true, false, 3],
     [true, true, 4],
   ])(
-    'a connection with TLS %s, SASL %s: is told the listener of the brokers that has the same',
+    'a connection with TLS %s and SASL %s is given the broker listener with the same security',
     async (tls, login, port) => {
       [isSecure, sasl] = [tls, login ? ({ hasEndedFor: () => false } as unknown as Context['sasl']) : null];
       expect(await metadata([])).toMatchObject({ brokers: [{ port }] });

@@ -30,7 +30,7 @@ const cutOrChanged = fc
   });
 const noise = fc.uint8Array({ maxLength: 200 }).map((frame) => ({ what: `noise ${frame}`, frame }));
 
-test('any request: it is answered or its connection ended, the node lives, and a broker beside it notices nothing', () => {
+test('any request gets a response or a closed connection, without harming the node or a broker', () => {
   const cluster = new SmallCluster([1], []);
   const broker = new FollowingBroker(cluster);
   broker.catchUp();

@@ -86,13 +86,13 @@ async function isServed(socket: Socket): Promise<void> {
 }
 
 test.each([
-  ['2 GB', sizeOnly(0x7fff_ffff), 'a request of 2147483647 bytes'],
+  ['a size of 2 GB', sizeOnly(0x7fff_ffff), 'a request of 2147483647 bytes'],
   ['a negative size', sizeOnly(-5), 'a request of -5 bytes'],
   ['nothing', sizeOnly(0), 'a request of 0 bytes'],
   ['an unknown API', framed(Uint8Array.of(77, 77, 0, 0, 0, 0, 0, 1)), 'no API has the key'],
   ['an unknown version', framed(Uint8Array.of(0, 62, 0, 99, 0, 0, 0, 1)), 'BrokerRegistration request, version 99'],
   ['half of a header', framed(Uint8Array.of(0, 1, 0)), 'a request'],
-])('%s, many times: each connection is closed, one line says why, and others are served', async (_what, bytes, why) => {
+])('closes each connection that sends %s, logs the reason once, and serves others', async (_what, bytes, why) => {
   const healthy = await client(null);
   await isServed(healthy);
   for (let i = 0; i < 5; i++) await closed(await client(bytes));
@@ -100,7 +100,7 @@ test.each([
   await isServed(healthy);
 });
 
-test('a request begins and never ends: it is cut off, while whoever is only silent stays', async () => {
+test('disconnects a client that never finishes a request, but not an idle one', async () => {
   const silent = await client(null);
   await isServed(silent);
   await timeOut([await client(VERSIONS.subarray(0, 9)), await client(VERSIONS.subarray(0, 2))]);
@@ -119,7 +119,7 @@ test('closes an idle connection for each one above the limit, and logs that once
   await isServed(active);
 });
 
-test('serves requests that are cut at any byte', async () => {
+test('serves requests that are split at any byte', async () => {
   const socket = (await client(null)).setNoDelay(true);
   for (let cut = 1; cut < VERSIONS.length; cut++) {
     await new Promise((written) => socket.write(VERSIONS.subarray(0, cut), written));

@@ -24,8 +24,8 @@ function expectSame(broker: FollowingBroker): void {
   expect(shown).toEqual(held);
 }
 
-describe('a Kafka broker follows the log', () => {
-  test('it registers, is unfenced once it has read its registration, and shows what the controller holds', () => {
+describe('a Kafka broker that follows the log', () => {
+  test("registers, is unfenced after reading its registration, and has the controller's metadata", () => {
     const cluster = new SmallCluster([1], []);
     const broker = new FollowingBroker(cluster);
     const brokerEpoch = register(cluster, 101);
@@ -48,7 +48,7 @@ describe('a Kafka broker follows the log', () => {
     });
   });
 
-  test('there is nothing to say: its question waits, and is answered as soon as there is', () => {
+  test('has its fetch held until there are new records', () => {
     const cluster = new SmallCluster([1], []);
     const broker = new FollowingBroker(cluster);
     unfence(cluster, 101);
@@ -64,7 +64,7 @@ describe('a Kafka broker follows the log', () => {
     expectSame(broker);
   });
 
-  test('the leader dies, and a new one is elected: it goes on there, and shows the same', () => {
+  test('continues at the new leader after the old one dies, and has the same metadata', () => {
     const cluster = new SmallCluster([1, 2, 3], []);
     const brokers = [new FollowingBroker(cluster), new FollowingBroker(cluster, { brokerId: 102, fetchVersion: 17 })];
     unfence(cluster, 101);
@@ -81,7 +81,7 @@ describe('a Kafka broker follows the log', () => {
     expect(brokers.map(({ client }) => client.troubles)).toEqual([[], []]);
   });
 
-  test('the leader hands over: nobody is sent to and fro between the two', () => {
+  test('is not redirected back and forth during a leadership transfer', () => {
     const cluster = new SmallCluster([1, 2, 3], []);
     const broker = new FollowingBroker(cluster);
     unfence(cluster, 101);
@@ -118,7 +118,7 @@ describe('transactions at a Kafka broker', () => {
     expect(() => cluster.run({ kind: 'CreateTopics', topics, validateOnly: false })).toThrow('RECORD_TOO_LARGE');
   }
 
-  test('an answer ends within one, and the connection too: it goes on in the middle, and shows nothing until its end', () => {
+  test('resumes inside a transaction after a disconnect, and applies nothing before its end', () => {
     const cluster = small();
     const broker = new FollowingBroker(cluster, SMALL_ANSWERS);
     broker.catchUp();
@@ -139,7 +139,7 @@ describe('transactions at a Kafka broker', () => {
     expectSame(broker);
   });
 
-  test('one is aborted and more is written: neither who was there, nor who reconnects within, nor who comes later shows it', () => {
+  test('no broker applies an aborted transaction, whether it stays, reconnects or joins later', () => {
     const cluster = small();
     const there = new FollowingBroker(cluster);
     const within = new FollowingBroker(cluster, { brokerId: 102, ...SMALL_ANSWERS });
@@ -181,9 +181,9 @@ describe('snapshots for a Kafka broker', () => {
   }
 
   test.each([
-    ['at once', 1 << 20],
-    ['in small pieces', 300],
-  ])('the log no longer begins at 0: a new broker takes one %s, and goes on from there', (_how, maxBytes) => {
+    ['in one piece', 1 << 20],
+    ['in small chunks', 300],
+  ])('a new broker fetches a snapshot %s if the log no longer starts at 0', (_how, maxBytes) => {
     const cluster = trimmed();
     const broker = new FollowingBroker(cluster, { maxBytes });
     expectSame(broker);
@@ -192,7 +192,7 @@ describe('snapshots for a Kafka broker', () => {
     expectSame(broker);
   });
 
-  test('the connection breaks between two pieces: it has the rest by another one', () => {
+  test('resumes a snapshot on a new connection after a disconnect between two chunks', () => {
     const cluster = trimmed();
     const broker = new FollowingBroker(cluster, { maxBytes: 1_000 });
     broker.pauseAfter = 4;
@@ -207,7 +207,7 @@ describe('snapshots for a Kafka broker', () => {
     expect(broker.client.counts.snapshots).toBe(1);
   });
 
-  test('the log was cut beyond its position while it was away: it takes a snapshot', () => {
+  test('a broker fetches a snapshot if the log was trimmed past its position while it was down', () => {
     const cluster = trimmed();
     const broker = new FollowingBroker(cluster);
     broker.catchUp();
@@ -224,7 +224,7 @@ describe('snapshots for a Kafka broker', () => {
     expect(broker.client.counts.snapshots).toBe(snapshots + 1);
   });
 
-  test('the log of the next leader begins just where it stands: it goes on from there', () => {
+  test("a broker needs no snapshot if the new leader's log starts exactly at its position", () => {
     const cluster = new SmallCluster([1, 2, 3], [], TRIMMED);
     cluster.until('a leader', () => cluster.leader !== null);
     const leader = cluster.leader ?? 0;
@@ -251,7 +251,7 @@ describe('snapshots for a Kafka broker', () => {
     expect(broker.client.counts.snapshots).toBe(1);
   });
 
-  test('what it has is not of this log: a snapshot takes its place that ends beyond it, as soon as there is one', () => {
+  test('a broker with a foreign log gets a snapshot that ends beyond that log, once one exists', () => {
     const cluster = trimmed();
     const broker = new FollowingBroker(cluster);
     broker.catchUp();

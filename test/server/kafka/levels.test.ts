@@ -44,7 +44,7 @@ function fetchFromStart(
   };
 }
 
-test('brokers of 3.9.2 and 4.4.0 at 21, at 33, and at 21 again: none gets a record that it does not know', () => {
+test('no 3.9.2 or 4.4.0 broker gets an unknown record as metadata.version goes from 21 to 33 and back', () => {
   const cluster = new SmallCluster([1], [], { snapshotIntervalRecords: INTERVAL });
   cluster.until('a leader', () => cluster.leader !== null);
   expect(fetchFromStart(cluster, '3.9.2').isAnswered).toBe(true);

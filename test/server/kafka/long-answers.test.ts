@@ -22,7 +22,7 @@ function partitionsIn({ topics }: ResponseBody<'Metadata' | 'DescribeTopicPartit
   return topics.flatMap(({ name, partitions }) => partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`));
 }
 
-test.each([1, 12])('Metadata, version %i: takes the answer part by part, and has each topic once', (version) => {
+test.each([1, 12])('Metadata version %i is encoded in parts and has each topic once', (version) => {
   const submit = vi.spyOn(cluster.driver(1), 'submit');
   const answer = ask(cluster, 'Metadata', version, { topics: null });
   expect(submit.mock.lastCall?.[3]).toHaveProperty('add');
@@ -35,7 +35,7 @@ test.each([
   { limit: 200, topics: [] },
   { limit: 450, topics: TOPICS },
   { limit: 2_000, topics: TOPICS },
-])('DescribeTopicPartitions: full pages of $limit have each partition once', ({ limit, topics }) => {
+])('DescribeTopicPartitions returns each partition once in full pages of $limit', ({ limit, topics }) => {
   const pages: string[][] = [];
   let cursor: ResponseBody<'DescribeTopicPartitions'>['nextCursor'] = null;
   do {
@@ -51,7 +51,7 @@ test.each([
   expect(pages).toHaveLength(Math.ceil(ALL.length / limit));
 });
 
-test('DescribeConfigs: a resource in a late part gets the same answer as alone', () => {
+test('DescribeConfigs describes a resource in a late part as it does on its own', () => {
   const resource = (resourceType: number, resourceName: string) => ({
     resourceType,
     resourceName,
@@ -63,7 +63,7 @@ test('DescribeConfigs: a resource in a late part gets the same answer as alone',
   expect(results.slice(-2)).toEqual(ask(cluster, 'DescribeConfigs', 4, { resources: resources.slice(-2) }).results);
 });
 
-test('an item that cannot be encoded fails the response, and not the step that made it', () => {
+test('an item that cannot be encoded fails the response, but not the step that produced it', () => {
   const topic = { errorCode: 0, name: 'x'.repeat(40_000), topicId: ZERO_UUID, partitions: [] };
   const list = responseList<typeof topic>({ api: 'Metadata', apiVersion: 1 }, 'topics');
   list.add([topic]);

@@ -37,7 +37,7 @@ function beat(cluster: SmallCluster, brokerId: number, brokerEpoch: number): num
   }).errorCode;
 }
 
-test('a second process under the id of a living broker, and a broker of another cluster: refused, and the first goes on', () => {
+test('rejects a duplicate broker id and a broker of another cluster, while the first broker runs on', () => {
   const cluster = new SmallCluster([1], []);
   const first = ask(cluster, 'BrokerRegistration', 4, registration(cluster, 101));
   expect(first.errorCode).toBe(0);
@@ -49,7 +49,7 @@ test('a second process under the id of a living broker, and a broker of another 
   expect(beat(cluster, 101, first.brokerEpoch)).toBe(0);
 });
 
-test("somebody else's broker epoch: the heartbeat is refused", () => {
+test("rejects a heartbeat with another broker's epoch", () => {
   const cluster = new SmallCluster([1], []);
   const { brokerEpoch } = ask(cluster, 'BrokerRegistration', 4, registration(cluster, 101));
   const other = ask(cluster, 'BrokerRegistration', 4, registration(cluster, 102));
@@ -57,7 +57,7 @@ test("somebody else's broker epoch: the heartbeat is refused", () => {
   expect(beat(cluster, 101, brokerEpoch)).toBe(0);
 });
 
-test('a Kafka broker at a native cluster, and a native one at a Kafka cluster: refused', () => {
+test('rejects a Kafka broker in a native cluster, and a native broker in a Kafka cluster', () => {
   const native = new SmallCluster([1], []);
   registerNative(native, 101);
   const refused = ask(native, 'BrokerRegistration', 4, registration(native, 102));
@@ -67,7 +67,7 @@ test('a Kafka broker at a native cluster, and a native one at a Kafka cluster: r
   expect(() => registerNative(kafka, 102)).toThrow('WRONG_BROKER_KIND');
 });
 
-test('a broker of another cluster asks for the log: it is told so each time, gets no record, and is not ended', () => {
+test('a broker of another cluster gets a non-fatal error and no records on every fetch', () => {
   const cluster = new SmallCluster([1], []);
   const broker = new FollowingBroker(cluster, { clusterId: 'another' });
   cluster.advance(100);
@@ -75,7 +75,7 @@ test('a broker of another cluster asks for the log: it is told so each time, get
   expect(new Set(broker.client.troubles)).toEqual(new Set([`error ${ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID}`]));
 });
 
-test('a Fetch from a place before the log: the connection ends', () => {
+test('closes the connection on a Fetch with a negative offset', () => {
   const cluster = new SmallCluster([1], []);
   cluster.until('a leader', () => cluster.leader !== null);
   const connection = new TestConnection(cluster, 1);
@@ -88,7 +88,7 @@ test('a Fetch from a place before the log: the connection ends', () => {
   expect(answers).toEqual([null]);
 });
 
-test('what a broker passes on to a controller that does not lead: the broker is told to look for the leader', () => {
+test('tells a broker to find the leader if it forwards a request to a standby', () => {
   const cluster = new SmallCluster([1, 2, 3], []);
   cluster.until('a leader', () => cluster.leader !== null);
   const follower = [1, 2, 3].find((id) => id !== cluster.leader) ?? 0;
@@ -105,7 +105,7 @@ test('what a broker passes on to a controller that does not lead: the broker is 
   }
 });
 
-test('voters: of another cluster, unknown, or behind: the tool is told so by an error of its own', () => {
+test('returns a distinct error for a voter that is of another cluster, unknown, or lagging', () => {
   const cluster = new SmallCluster([1], []);
   const voter = { voterId: 9, voterDirectoryId: ONE_UUID };
   const listeners = [{ name: 'CONTROLLER', host: 'localhost', port: 9093 }];
@@ -121,7 +121,7 @@ test('voters: of another cluster, unknown, or behind: the tool is told so by an 
   );
 });
 
-test('what a broker passes on is no request: that client is told, and the connection of the broker goes on', () => {
+test("returns an error for an invalid forwarded request and keeps the broker's connection open", () => {
   const cluster = new SmallCluster([1], []);
   const passOn = (requestData: Uint8Array): number =>
     ask(cluster, 'Envelope', 0, { requestData, requestPrincipal: null, clientHostAddress: new Uint8Array(4) })

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { RefusalLog } from '../../../src/server/kafka/refusal-log.ts';
 
-test('a client that tries names without end: fills no disk, and what was left out is counted', () => {
+test('limits and counts the log lines for a client that tries endless user names', () => {
   let nowMs = 0;
   const lines: string[] = [];
   const refusals = new RefusalLog(

@@ -29,7 +29,7 @@ describe('CreateTopics', () => {
     validateOnly,
   });
 
-  test.each([true, false])('validateOnly %s: the answer has all settings of the topic', (validateOnly) => {
+  test.each([true, false])('returns all configs of the topic when validateOnly is %s', (validateOnly) => {
     const defaults = [{ name: 'log.cleanup.policy', operation: 'SET', value: 'compact' }] as const;
     const resource = { resourceType: 'BROKER', resourceName: '', configs: defaults } as const;
     cluster.run({ kind: 'IncrementalAlterConfigs', resources: [resource], validateOnly: false });
@@ -56,7 +56,7 @@ describe('CreateTopics', () => {
   });
 });
 
-test('DeleteTopics where topics cannot be deleted: clients hear of it by an error that their version has', () => {
+test("DeleteTopics reports disabled deletion with an error code that the client's version knows", () => {
   const fixed = new SmallCluster([1], [], {}, {}, { deleteTopicEnable: false });
   const { responses } = ask(fixed, 'DeleteTopics', 2, { topicNames: ['t'], timeoutMs: 1000 });
   expect(responses).toMatchObject([{ name: 't', errorCode: 42 }]);
@@ -65,13 +65,13 @@ test('DeleteTopics where topics cannot be deleted: clients hear of it by an erro
   ]);
 });
 
-test('DescribeQuorum without an error: has an empty message, as from Kafka', () => {
+test('DescribeQuorum returns an empty error message on success, like Kafka', () => {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const fine = { errorCode: 0, errorMessage: '' };
   expect(ask(cluster, 'DescribeQuorum', 2, { topics })).toMatchObject({ ...fine, topics: [{ partitions: [fine] }] });
 });
 
-test('DescribeTopicPartitions without names: tells of all topics, page by page', () => {
+test('DescribeTopicPartitions without topic names returns all topics, page by page', () => {
   for (const [name, partitions] of [
     ['a', 3],
     ['b', 1],
@@ -103,7 +103,7 @@ describe('ACLs', () => {
   const filter = { resourceTypeFilter: 1, resourceNameFilter: null, patternTypeFilter: 1, principalFilter: null };
   const ofHost = (hostFilter: string | null) => ({ ...filter, hostFilter, operation: 1, permissionType: 1 });
 
-  test('an address of IPv6: is kept in the form that brokers compare with, and found in any', () => {
+  test('stores an IPv6 address in the form that brokers compare, and finds it in any form', () => {
     for (const host of ['::1', '0:0:0:0:0:0:0:1'])
       expect(ask(cluster, 'CreateAcls', 3, { creations: [{ ...acl, host }] }).results).toMatchObject([
         { errorCode: 0 },
@@ -114,7 +114,7 @@ describe('ACLs', () => {
     expect(deleted?.matchingAcls).toHaveLength(1);
   });
 
-  test('controllers of a Kafka file without an authorizer: take none, and say what to do', () => {
+  test('rejects ACL requests with advice if the Kafka properties configure no authorizer', () => {
     const refused = { errorCode: 54, errorMessage: expect.stringContaining('authorizer.class.name') };
     const node = ownNode(false);
     expect(ask(cluster, 'CreateAcls', 3, { creations: [{ ...acl, host: '*' }] }, 1, node).results).toEqual([refused]);
@@ -125,7 +125,7 @@ describe('ACLs', () => {
 });
 
 describe('users and quotas', () => {
-  test('a SCRAM mechanism that does not exist: is refused by its own error', () => {
+  test('rejects an unknown SCRAM mechanism with the specific error', () => {
     const { results } = ask(cluster, 'AlterUserScramCredentials', 0, {
       deletions: [{ name: 'alice', mechanism: 7 }],
       upsertions: [],
@@ -133,7 +133,7 @@ describe('users and quotas', () => {
     expect(results).toMatchObject([{ user: 'alice', errorCode: 33 }]);
   });
 
-  test('the parts of a quota’s entity: come in the answer in Kafka’s order, not in that of the request', () => {
+  test("returns the parts of a quota entity in Kafka's order, not the request's", () => {
     const entity = ['user', 'client-id'].map((entityType) => ({ entityType, entityName: 'a' }));
     const ops = [{ key: 'producer_byte_rate', value: 1000, remove: false }];
     const { entries } = ask(cluster, 'AlterClientQuotas', 1, { entries: [{ entity, ops }], validateOnly: false });
@@ -141,7 +141,7 @@ describe('users and quotas', () => {
   });
 });
 
-describe('settings of the controller that is asked', () => {
+describe('configs of the controller itself', () => {
   const TOPIC = 2;
   const BROKER_TYPE = 4;
   const LOGGER = 8;
@@ -160,7 +160,7 @@ describe('settings of the controller that is asked', () => {
       validateOnly: true,
     }).responses;
 
-  test('are those of its configuration, and what was set since', () => {
+  test('describes the values from its configuration and those set later', () => {
     cluster.run({
       kind: 'IncrementalAlterConfigs',
       resources: [
@@ -185,7 +185,7 @@ describe('settings of the controller that is asked', () => {
     expect(describeOne(BROKER_TYPE, '9')).toMatchObject([{ errorCode: 102 }]);
   });
 
-  test('its log level: shown and changed', () => {
+  test('describes and changes its log level', () => {
     expect(describeOne(LOGGER, '1')).toMatchObject([{ errorCode: 0, configs: [{ name: 'root', value: 'INFO' }] }]);
     expect(alterOne(LOGGER, '1', 'root', 'DEBUG')).toMatchObject([{ errorCode: 0, resourceType: LOGGER }]);
     expect(alterOne(LOGGER, '1', 'root', 'LOUD')).toMatchObject([
@@ -196,7 +196,7 @@ describe('settings of the controller that is asked', () => {
     expect(describeOne(LOGGER, '101')).toMatchObject([{ errorCode: 42 }]);
   });
 
-  test('topics have no settings for all of them', () => {
+  test('has no cluster-wide default resource for topics', () => {
     expect(alterOne(TOPIC, '', 'retention.ms', '1')).toMatchObject([{ errorCode: 42 }]);
   });
 });

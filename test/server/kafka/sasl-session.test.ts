@@ -122,7 +122,7 @@ const say = (socket: Socket, { name, password }: SaslUser): Promise<ResponseBody
 const choose = (socket: Socket, mechanism: string, version = 1): Promise<ResponseBody<'SaslHandshake'> | null> =>
   ask(socket, 'SaslHandshake', version, { mechanism });
 
-test('a user: is unknown until the login, and has a role afterwards', async () => {
+test('a user has no identity before the login and a role after it', async () => {
   const socket = await client();
   const versions = await ask(socket, 'ApiVersions', 3, { clientSoftwareName: 'x', clientSoftwareVersion: '1' });
   expect(versions?.apiKeys).toContainEqual(expect.objectContaining({ apiKey: 17, minVersion: 0, maxVersion: 1 }));
@@ -138,7 +138,7 @@ test('a user: is unknown until the login, and has a role afterwards', async () =
   expect(lines).toEqual([]);
 });
 
-test('a wrong password, a user that does not exist: hear the same, and the connection ends; the log tells, once', async () => {
+test('a wrong password and an unknown user get the same error and a closed connection, logged once', async () => {
   const heard: unknown[] = [];
   for (const user of [WRONG, WRONG, { ...WRONG, name: 'nobody' }]) {
     const socket = await client();
@@ -154,7 +154,7 @@ test('a wrong password, a user that does not exist: hear the same, and the conne
   ]);
 });
 
-test('who is refused waits for it: nobody else does', async () => {
+test('delays a failed login without delaying other clients', async () => {
   failureDelayMs = 60_000;
   const slow = await client();
   await choose(slow, 'PLAIN');
@@ -168,14 +168,14 @@ test('who is refused waits for it: nobody else does', async () => {
   expect(isAnswered).toBe(false);
 });
 
-test('another mechanism: is refused with those that there are', async () => {
+test('rejects an unsupported mechanism and lists the supported ones', async () => {
   const mechanisms = ['PLAIN', 'SCRAM-SHA-256'];
   expect(await choose(await client(), 'GSSAPI')).toEqual({ errorCode: 33, mechanisms });
   expect(await choose(await client(), 'SCRAM-SHA-512')).toEqual({ errorCode: 33, mechanisms });
   expect(lines).toHaveLength(2);
 });
 
-test('a session that ends: the same user goes on by saying again who he is, and nobody else', async () => {
+test('only the same user can re-authenticate an expiring session', async () => {
   maxSessionMs = 60_000;
   const socket = await client();
   await choose(socket, 'PLAIN');
@@ -188,7 +188,7 @@ test('a session that ends: the same user goes on by saying again who he is, and 
   expect(lines).toEqual([expect.stringContaining('the connection is that of alice')]);
 });
 
-test('a session that has ended: whatever else is asked for ends the connection', async () => {
+test('closes the connection on any other request after the session has expired', async () => {
   maxSessionMs = 1;
   const socket = await client();
   await choose(socket, 'PLAIN');
@@ -198,7 +198,7 @@ test('a session that has ended: whatever else is asked for ends the connection',
   expect(lines).toEqual([expect.stringContaining('has to log in again: its time is up')]);
 });
 
-test('our own client: goes on in gRPC as the user that it is, and only then', async () => {
+test("Quorate's client can switch to gRPC only after logging in, and keeps its identity", async () => {
   const socket = await client();
   await introduceOn(socket, ALICE);
   socket.write('PRI * HTTP/2.0');
@@ -210,7 +210,7 @@ test('our own client: goes on in gRPC as the user that it is, and only then', as
   await once(browser, 'close');
 });
 
-test('a client with a delegation token, one whose session has ended: do not go on in gRPC, where no session ends', async () => {
+test('a client with a delegation token or an expired session cannot switch to gRPC', async () => {
   const goOn = async (): Promise<void> => {
     const socket = await client();
     const heard: unknown[] = [];
@@ -228,7 +228,7 @@ test('a client with a delegation token, one whose session has ended: do not go o
   await goOn();
 });
 
-test('version 0 of the handshake: the mechanism’s messages follow without headers, then requests as ever', async () => {
+test('after a version 0 handshake, SASL messages have no headers and later requests do', async () => {
   const socket = await client();
   expect(await choose(socket, 'PLAIN', 0)).toMatchObject({ errorCode: 0 });
   expect(await sent(socket, plainMessage(ALICE.name, ALICE.password))).toEqual(Buffer.alloc(0));
@@ -240,7 +240,7 @@ test('version 0 of the handshake: the mechanism’s messages follow without head
   expect(lines).toEqual(['authentication-failed: User:alice was not let in by PLAIN: the password is wrong']);
 });
 
-test('the password counts no more: the next request ends the connection, and one that asks for nothing ends too', async () => {
+test('closes both active and idle connections when their password is revoked', async () => {
   byToken = true;
   const [asking, silent] = [await client(), await client()];
   for (const socket of [asking, silent]) {

@@ -7,7 +7,7 @@ import { ask } from './following-broker.ts';
 
 const LOG = 'AAAAAAAAAAAAAAAAAAAAAQ' as Uuid;
 
-test('a broker with the id of the leader is told another id for it, in answers and in the log; other brokers are not', () => {
+test('shows the leader under another id only to a broker that has the same id', () => {
   const cluster = new SmallCluster([1, 2, 3], []);
   cluster.until('a leader', () => cluster.leader !== null);
   const leader = cluster.leader ?? 0;

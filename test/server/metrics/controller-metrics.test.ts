@@ -35,12 +35,12 @@ async function scrape(query = ''): Promise<string> {
   return response.text();
 }
 
-test('all that the table names are there, with their types', async () => {
+test('exports every documented metric with its type', async () => {
   const types = Object.entries(CONTROLLER_METRICS).map(([name, { type }]) => [name, type]);
   expect([...metricTypes(await scrape())]).toEqual(types);
 });
 
-test('a leader: every role is there, one of them is 1', async () => {
+test('exports a gauge for every role, of which exactly one is 1', async () => {
   const text = await scrape();
   const roles = [...text.matchAll(/^quorate_role\{role="(\w+)"\} ([01])$/gm)].map(([, role, value]) => [role, value]);
   expect(Object.fromEntries(roles)).toEqual({
@@ -56,7 +56,7 @@ test('a leader: every role is there, one of them is 1', async () => {
   expect(text).toMatch(/^quorate_log_flush_seconds_count [1-9]/m);
 });
 
-test('a command that writes: its way is measured', async () => {
+test('measures the queue time and commit latency of a command', async () => {
   const counts = async (): Promise<number[]> => {
     const text = await scrape();
     return ['commit_latency', 'command_queue'].map((what) =>
@@ -68,7 +68,7 @@ test('a command that writes: its way is measured', async () => {
   expect(await counts()).toEqual(before.map((count) => count + 1));
 });
 
-test('compat=strimzi: the names of Kafka as well; another value is refused', async () => {
+test("compat=strimzi adds Kafka's metric names, and other values are rejected", async () => {
   const text = await scrape('?compat=strimzi');
   const names = [...Object.keys(CONTROLLER_METRICS), ...Object.keys(STRIMZI_METRICS)];
   expect([...metricTypes(text).keys()]).toEqual(names);
@@ -82,6 +82,6 @@ test('compat=strimzi: the names of Kafka as well; another value is refused', asy
   ]);
 });
 
-test.skipIf(!hasPromtool)('promtool has nothing to complain of', async () => {
+test.skipIf(!hasPromtool)("the metrics pass promtool's check", async () => {
   expect(promtool(['check', 'metrics'], await scrape())).toBe('');
 });

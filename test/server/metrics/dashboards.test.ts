@@ -44,25 +44,25 @@ const dir = scratchForAllTests();
 test.each([
   ['alerts', alerts.map(({ expr }) => expr)],
   ['dashboard', queries],
-])('%s: ask for metrics that there are', (_, expressions) => {
+])('all queries of the %s use metrics that exist', (_, expressions) => {
   const names = expressions.flatMap(namesIn);
   expect(names.length).toBeGreaterThan(20);
   expect(names.filter((name) => !(name in CONTROLLER_METRICS))).toEqual([]);
 });
 
-test('dashboard: is what its script writes', () => {
+test('the dashboard file matches the output of its generator', () => {
   execFileSync(process.execPath, ['tools/grafana-dashboard.mjs', '--check']);
 });
 
-test('alerts: each has a case in which it fires', () => {
+test('every alert has a test case in which it fires', () => {
   expect(Object.keys(FIRING)).toEqual(alerts.map(({ alert }) => alert));
 });
 
-test.skipIf(!hasPromtool)('prometheus.yml: is valid, with the alerts that it names', () => {
+test.skipIf(!hasPromtool)('prometheus.yml and its alert rules are valid', () => {
   expect(promtool(['check', 'config', 'deploy/prometheus/prometheus.yml'])).toBe('');
 });
 
-test.skipIf(!hasPromtool)('dashboard: its queries are valid', () => {
+test.skipIf(!hasPromtool)("the dashboard's queries are valid", () => {
   const record = queries
     .filter((query) => !query.startsWith('label_values'))
     .map((expr, index) => ({ record: `query:${index}`, expr: expr.replaceAll('$__rate_interval', '1m') }));
@@ -71,7 +71,7 @@ test.skipIf(!hasPromtool)('dashboard: its queries are valid', () => {
   expect(promtool(['check', 'rules', file])).toBe('');
 });
 
-test.skipIf(!hasPromtool)('alerts: each fires, and says what is wrong', () => {
+test.skipIf(!hasPromtool)('every alert fires and describes the problem', () => {
   const tests = alerts.map(({ alert, labels, annotations: { description } }) => {
     const { series, at, told, summary }: Firing = FIRING[alert] as Firing;
     return {

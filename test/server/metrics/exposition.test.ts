@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expose, type MetricTable } from '../../../src/server/metrics/exposition.ts';
 
-test("exposition: users' text stays text, and every number can be read", () => {
+test('escapes user text in labels and writes every number in a parsable form', () => {
   const values = [Number.POSITIVE_INFINITY, Number.NaN, 1e21, 0.5];
   const table: MetricTable<null> = {
     some_info: {

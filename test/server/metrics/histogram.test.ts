@@ -7,7 +7,7 @@ import { RecentSamples } from '../../../src/server/metrics/recent-samples.ts';
 const time = fc.integer({ min: 0, max: 20_000_000 }).map((microseconds) => microseconds / 1000);
 const times = fc.array(time, { minLength: 1, maxLength: 200 });
 
-test('histogram: buckets: each counts what took at most as long', () => {
+test('each bucket counts the samples up to its upper bound', () => {
   fc.assert(
     fc.property(times, (all) => {
       const histogram = new Histogram();
@@ -19,12 +19,12 @@ test('histogram: buckets: each counts what took at most as long', () => {
   );
 });
 
-test('histogram: bounds: from a quarter of a millisecond to eight seconds, each the double of the last', () => {
+test('bucket bounds double from a quarter of a millisecond to eight seconds', () => {
   const bounds = new Histogram().buckets().map(({ seconds }) => seconds);
   expect(bounds).toEqual(Array.from({ length: 16 }, (_, i) => 0.00025 * 2 ** i));
 });
 
-test('histogram: quantiles since a mark: right to a tenth, and without what was before', () => {
+test('quantiles since a mark are accurate to 10% and ignore earlier samples', () => {
   fc.assert(
     fc.property(times, times, (before, after) => {
       const histogram = new Histogram();
@@ -43,7 +43,7 @@ test('histogram: quantiles since a mark: right to a tenth, and without what was 
   );
 });
 
-test('recent samples: rates and quantiles of each interval, at most ten minutes of them', () => {
+test('keeps the rates and quantiles of each interval for at most ten minutes', () => {
   const [commit, flush] = [new Histogram(), new Histogram()];
   const recent = new RecentSamples(commit, flush);
   recent.take({ monotonicMs: 0, wallMs: 5 }, null);

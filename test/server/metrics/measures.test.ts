@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Measures } from '../../../src/server/metrics/measures.ts';
 
-test('measures: leaders: another one is a change, the same one again is none; the time without any is measured', () => {
+test('counts only a different leader as a change, and measures the time without a leader', () => {
   let now = 0;
   const measures = new Measures({ monotonicMs: () => now, wallMs: () => now });
   const role = (atMs: number, to: string, leaderId: number | null): void => {
@@ -18,7 +18,7 @@ test('measures: leaders: another one is a change, the same one again is none; th
   expect([measures.leaderless.count, measures.leaderless.sumSeconds]).toEqual([3, 0.06]);
 });
 
-test('measures: what the log is told of is counted', () => {
+test('counts logged events', () => {
   const measures = new Measures({ monotonicMs: () => 0, wallMs: () => 0 });
   measures.logged('broker-fenced', { brokerId: 1 });
   measures.logged('unclean-elections', { partitions: 3 });

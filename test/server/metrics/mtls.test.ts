@@ -55,7 +55,7 @@ async function scrape({ certificateFile, keyFile, caFile }: TlsFiles): Promise<[
   });
 }
 
-test('with TLS: clients that know HTTP/2 as well, as browsers do, are told to speak HTTP/1.1', async () => {
+test('negotiates HTTP/1.1 over TLS with clients that also offer HTTP/2', async () => {
   const socket = connect({ host: '127.0.0.1', port, ALPNProtocols: ['h2', 'http/1.1'], rejectUnauthorized: false });
   await once(socket, 'secureConnect');
   expect(socket.alpnProtocol).toBe('http/1.1');
@@ -66,7 +66,7 @@ test('with TLS: clients that know HTTP/2 as well, as browsers do, are told to sp
   socket.destroy();
 });
 
-test('metrics with mtls: only for who may read, and they tell until when the certificate is valid', async () => {
+test("with mTLS, metrics need the read role and include the certificate's expiry", async () => {
   if (certificates === null) throw new Error('there are no certificates');
   const prometheus = await certificates.files('prometheus');
   const [status, text] = await scrape(prometheus);

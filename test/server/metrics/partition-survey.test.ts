@@ -68,7 +68,7 @@ class World {
   }
 }
 
-test('every problem is counted, by the settings of the topic; a partition without a leader is not led by the wrong one', () => {
+test("counts each kind of partition problem, using the min.insync.replicas of the topic", () => {
   const world = new World();
   const bad = world.topic('bad', [-1, [2]], [2, [1, 2, 3]], [1, [1, 3]]);
   const strict = world.topic('strict', [1, [1, 2]]);
@@ -99,7 +99,7 @@ test('every problem is counted, by the settings of the topic; a partition withou
   expect(withProblem('notPreferred')).toEqual(['bad']);
 });
 
-test('a walk: only when somebody has asked lately, and the metadata has changed', async () => {
+test('scans only if the counts were requested recently and the metadata has changed', async () => {
   const world = new World();
   world.topic('one', [1, [1, 2, 3]]);
   world.survey.look();
@@ -123,7 +123,7 @@ test('a walk: only when somebody has asked lately, and the metadata has changed'
   expect(world.survey.counts()).toMatchObject({ total: 2, underReplicated: 1, countedMs: 62_000 });
 });
 
-test('many partitions: short slices, then a rest; a state that is replaced meanwhile is counted anew', () => {
+test('scans many partitions in short slices with pauses, and restarts if the state is replaced', () => {
   const world = new World();
   const partitions = Array.from({ length: 10_000 }, () => [2, REPLICAS] as const);
   world.topic('large', ...partitions);

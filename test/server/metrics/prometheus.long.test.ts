@@ -65,7 +65,7 @@ async function value(query: string): Promise<number> {
   return Number((await ask(query))[0]?.value[1]);
 }
 
-test('Prometheus: three controllers: are up, one is active, and no alert that looks at the quorum fires', async ({
+test('Prometheus sees three controllers up, one active, and no quorum alert firing', async ({
   skip,
 }) => {
   if (cluster === null) skip();

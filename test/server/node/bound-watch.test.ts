@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Bound } from '../../../src/base/bound.ts';
 import { boundWatch } from '../../../src/server/node/bound-watch.ts';
 
-test('refusals: told at once the first time, then once a minute with what has come; each bound for itself', () => {
+test('logs the first rejection of each limit at once, and later ones once a minute', () => {
   const [one, two] = [new Bound('one', 5), new Bound('two', 1)];
   const lines: unknown[] = [];
   const watch = boundWatch(

@@ -18,7 +18,7 @@ async function linesOf(command: Partial<Command>, reply: unknown): Promise<unkno
   return lines;
 }
 
-test('command log: topics created: which, who, and from where; refused ones have a line of their own', async () => {
+test('logs created topics with the user and address, and rejected ones on a separate line', async () => {
   const topics = [
     { name: 'orders', result: ADDED },
     { name: 'old', result: failure('TOPIC_ALREADY_EXISTS', 'x') },
@@ -30,7 +30,7 @@ test('command log: topics created: which, who, and from where; refused ones have
   expect(await linesOf({ kind: 'CreateTopics', validateOnly: true }, { kind: 'CreateTopics', topics })).toEqual([]);
 });
 
-test('command log: a hundred topics deleted: one line that stays short', async () => {
+test('logs the deletion of a hundred topics in one short line', async () => {
   const topics = Array.from({ length: 100 }, (_, index) => ({ name: `t${index}`, failure: null }));
   const [[event, detail] = []] = (await linesOf({ kind: 'DeleteTopics' }, { kind: 'DeleteTopics', topics })) as [
     [string, { readonly names: readonly string[]; readonly more: number }],
@@ -38,7 +38,7 @@ test('command log: a hundred topics deleted: one line that stays short', async (
   expect([event, detail?.names.length, detail?.more]).toEqual(['topics-deleted', 20, 80]);
 });
 
-test('command log: settings altered: whose, never their values', async () => {
+test('logs which resources had their configs changed, but never the values', async () => {
   const configs = [{ name: 'ssl.keystore.password', operation: 'SET', value: 'geheim' }] as const;
   const resource = { resourceType: 'BROKER', resourceName: '101' } as const;
   const command = {
@@ -50,7 +50,7 @@ test('command log: settings altered: whose, never their values', async () => {
   expect(await linesOf(command, reply)).toEqual([['configs-altered', { names: ['BROKER 101'], ...ORIGIN }]]);
 });
 
-test('command log: leadership transferred: to whom, and who asked; a trial leaves no line', async () => {
+test('logs a leadership transfer with its target and requester, but not a dry run', async () => {
   const lines: unknown[] = [];
   const service = new FakeService();
   service.transferLeadership = (to, _dryRun, done) => done({ to: to ?? 3 });
@@ -59,7 +59,7 @@ test('command log: leadership transferred: to whom, and who asked; a trial leave
   expect(lines).toEqual([['leadership-transferred', { to: 3, ...ORIGIN }]]);
 });
 
-test('command log: settings refused: whose and the code, never the message, which has the value', async () => {
+test('logs a rejected config change with its code, but not the message, which has the value', async () => {
   const resource = { resourceType: 'TOPIC', resourceName: 't' } as const;
   const command = { kind: 'AlterConfigs', resources: [{ ...resource, configs: [] }], validateOnly: false } as const;
   const refused = { ...resource, failure: failure('INVALID_CONFIG', "'geheim' is no value") };
@@ -68,7 +68,7 @@ test('command log: settings refused: whose and the code, never the message, whic
   ]);
 });
 
-test('command log: partitions moved: which; that nothing was to elect is no line', async () => {
+test('logs reassigned partitions, but not an election that was not needed', async () => {
   const partitions = [{ partition: 3, failure: null }];
   const moved = { kind: 'AlterPartitionReassignments', topics: [{ name: 't', partitions }] } as const;
   expect(await linesOf({ kind: 'AlterPartitionReassignments' }, moved)).toEqual([
@@ -78,7 +78,7 @@ test('command log: partitions moved: which; that nothing was to elect is no line
   expect(await linesOf({ kind: 'ElectLeaders' }, { kind: 'ElectLeaders', partitions: elected })).toEqual([]);
 });
 
-test('command log: a client that never gives up: ten lines, the others are counted', async () => {
+test('logs ten lines for a client that keeps failing, and counts the rest', async () => {
   const lines: unknown[] = [];
   const service = new FakeService();
   const wrong = failure('BROKER_ID_NOT_REGISTERED', 'broker 7 is not registered');
@@ -91,7 +91,7 @@ test('command log: a client that never gives up: ten lines, the others are count
   expect(lines.length).toBeLessThan(100);
 });
 
-test('command log: many small changes of one client: the first at once, the others in one line; those of another client apart', async () => {
+test("logs a client's first small change at once and sums up the rest, separately per client", async () => {
   vi.useFakeTimers();
   try {
     const lines: [string, Readonly<Record<string, unknown>>][] = [];
@@ -122,7 +122,7 @@ test('command log: many small changes of one client: the first at once, the othe
   }
 });
 
-test('command log: quotas and passwords refused: whose, and the code', async () => {
+test('logs rejected quota and credential changes with their subject and code', async () => {
   const entity = [{ type: 'user', name: 'alice' }];
   const refused = failure('INVALID_REQUEST', 'geheim');
   const quota = { kind: 'AlterClientQuotas', entries: [{ entity, ops: [] }], validateOnly: false } as never;
@@ -136,7 +136,7 @@ test('command log: quotas and passwords refused: whose, and the code', async () 
   ]);
 });
 
-test('command log: a client that is to wait for its quota: who, and how long', async () => {
+test('logs which client is throttled and for how long', async () => {
   const client = { user: 'alice', clientId: 'app', isStrict: false };
   const topics = [{ name: 'orders', failure: null }];
   const lines = await linesOf({ kind: 'DeleteTopics', client }, { kind: 'DeleteTopics', topics, throttleMs: 700 });

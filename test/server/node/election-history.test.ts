@@ -22,7 +22,7 @@ function write(disk: MemoryDisk, text: string): void {
   disk.runSync([{ kind: 'write', path: ELECTION_HISTORY, position: 0, chunks: [new TextEncoder().encode(text)] }]);
 }
 
-test('changes: in the order they came, and there again after a restart', () => {
+test('keeps role changes in order across a restart', () => {
   const disk = new MemoryDisk();
   const first = opened(disk);
   for (let n = 1; n <= 3; n++) first.history.add(change(n));
@@ -34,7 +34,7 @@ test('changes: in the order they came, and there again after a restart', () => {
   expect([first.lines, second.lines]).toEqual([[], []]);
 });
 
-test('more than the bound: the oldest are forgotten, in memory and in the file', () => {
+test('drops the oldest changes beyond the limit, in memory and in the file', () => {
   const disk = new MemoryDisk();
   const { history } = opened(disk);
   for (let n = 1; n <= MAX_CHANGES + 7; n++) history.add(change(n));
@@ -45,7 +45,7 @@ test('more than the bound: the oldest are forgotten, in memory and in the file',
   }
 });
 
-test('many changes at once: one write under way, the last one holds all; nothing is flushed', () => {
+test('writes a burst of changes one write at a time, without flushing', () => {
   const disk = new MemoryDisk();
   const { history } = opened(disk);
   for (let n = 1; n <= 50; n++) history.add(change(n));
@@ -57,12 +57,12 @@ test('many changes at once: one write under way, the last one holds all; nothing
 const good = JSON.stringify(change(1));
 test.each([
   ['empty', ''],
-  ['cut off', `${good}\n${good.slice(0, 40)}`],
+  ['is truncated', `${good}\n${good.slice(0, 40)}`],
   ['zeros', '\0'.repeat(200)],
-  ['no JSON', 'hello\n'],
-  ['a role that there is not', `${good.replace('"prospective"', '"king"')}\n`],
-  ['too large', `${good}\n`.repeat(10_000)],
-])('a file that cannot be read, %s: put aside with a line, and the node goes on', (_name, text) => {
+  ['is not JSON', 'hello\n'],
+  ['has an unknown role', `${good.replace('"prospective"', '"king"')}\n`],
+  ['is too large', `${good}\n`.repeat(10_000)],
+])('moves the file aside, logs it and continues if the file %s', (_name, text) => {
   const disk = new MemoryDisk();
   write(disk, text);
   const { history, lines } = opened(disk);
@@ -74,7 +74,7 @@ test.each([
   expect(opened(disk).history.changes).toEqual([change(1)]);
 });
 
-test('a disk that refuses: one line, the list goes on in memory, and is written when it can be', () => {
+test('logs a failed write once, keeps the history in memory, and writes it later', () => {
   const disk = new MemoryDisk();
   const { history, lines } = opened(disk);
   disk.fault = () => ({ code: 'NO_SPACE', message: 'full' });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { LOG_EVENTS } from '../../../src/server/node/events.ts';
 
-test('events: every event that the code logs: is listed, and every listed one is logged', () => {
+test('the list of events matches the events that the code logs', () => {
   const logged = new Set<string>(['command-done']);
   for (const name of readdirSync('src', { recursive: true, encoding: 'utf8' })) {
     if (!name.endsWith('.ts')) continue;

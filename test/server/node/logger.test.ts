@@ -12,7 +12,7 @@ function logger(pretty = false) {
   return { created, lines };
 }
 
-test('logger: a line: one JSON object with level, time, node, epoch and event', () => {
+test('writes each line as one JSON object with level, time, node, epoch and event', () => {
   const { created, lines } = logger();
   created.log('info', 'process-started', { pid: 1 });
   created.setEpochSource(() => 7);
@@ -23,13 +23,13 @@ test('logger: a line: one JSON object with level, time, node, epoch and event', 
   expect(String(first?.time)).toMatch(/^\d{4}-\d\d-\d\dT/);
 });
 
-test('logger: below the level: no line', () => {
+test('writes nothing below the configured level', () => {
   const { created, lines } = logger();
   created.log('debug', 'process-started');
   expect(lines).toEqual([]);
 });
 
-test('logger: secrets: redacted at any depth', () => {
+test('redacts secrets at any depth', () => {
   const { created, lines } = logger();
   created.log('info', 'process-started', {
     keyPassword: 'SECRET',
@@ -40,7 +40,7 @@ test('logger: secrets: redacted at any depth', () => {
   expect(lines.join()).toContain('[redacted]');
 });
 
-test('logger: pretty: for people: time, level, node, epoch and event, and the details below, as text', () => {
+test('the pretty format shows time, level, node, epoch and event, with the details below', () => {
   const { created, lines } = logger(true);
   created.log('info', 'kafka-log', { line: '\tat "main"\u001b' });
   expect(lines.pop()?.endsWith(':   at "main"\\u001b\n')).toBe(true);

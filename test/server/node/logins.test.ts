@@ -83,14 +83,14 @@ async function who(credentials: string | null): Promise<readonly [status: number
   return [answer.status, principal, answer.headers.get('www-authenticate') ?? ''];
 }
 
-test('name and password: of PLAIN and of SCRAM; each request is its own', async () => {
+test('authenticates each request separately, for both PLAIN and SCRAM users', async () => {
   expect(await who('alice:of alice')).toEqual([200, 'User:alice', '']);
   expect(await who('carol:of: carol')).toEqual([200, 'User:carol', '']);
   expect(await who('bob:of bob')).toEqual([403, null, '']);
   expect(lines).toEqual([]);
 });
 
-test('nobody, a wrong password: are asked for one; the log tells of the latter', async () => {
+test('asks for a password if it is missing or wrong, and logs a wrong one', async () => {
   const asked = [401, null, expect.stringContaining('Basic')];
   expect(await who(null)).toEqual(asked);
   expect(await who('alice:of bob')).toEqual(asked);
@@ -101,7 +101,7 @@ test('nobody, a wrong password: are asked for one; the log tells of the latter',
   ]);
 });
 
-test('a password that is taken away: does not count any more, on a connection that stays open either', async () => {
+test('rejects a revoked password even on a connection that stays open', async () => {
   const agent = new Agent({ keepAlive: true, maxSockets: 1 });
   const status = async (): Promise<number | undefined> => {
     const { port } = server.address() as AddressInfo;
@@ -116,7 +116,7 @@ test('a password that is taken away: does not count any more, on a connection th
   agent.destroy();
 });
 
-test('many passwords at once: are checked one after the other, so that the disk has its threads; too many are refused', async () => {
+test('checks concurrent passwords one at a time, and rejects them if too many wait', async () => {
   let begin = (): void => {};
   begun = new Promise((resolve) => {
     begin = resolve;

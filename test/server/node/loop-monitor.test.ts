@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Histogram } from '../../../src/server/metrics/histogram.ts';
 import { LoopMonitor } from '../../../src/server/node/loop-monitor.ts';
 
-test('samples seldom when idle and often after a stall, which it reports once to each reader', () => {
+test('samples rarely when idle and often after a stall, and reports the stall once to each reader', () => {
   let stalledMs = 0;
   vi.useFakeTimers({ now: 0, toFake: ['Date', 'setInterval', 'clearInterval'] });
   vi.stubGlobal('performance', {

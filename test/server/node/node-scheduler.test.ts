@@ -4,7 +4,7 @@ import { NodeScheduler } from '../../../src/server/node/node-scheduler.ts';
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-test('scheduler: a later time, an earlier one, none: only the last wish counts, never too early', () => {
+test('wakes only at the last requested time, and never early', () => {
   const scheduler = new NodeScheduler();
   const woken: [string, number][] = [];
   const start = performance.now();
@@ -25,7 +25,7 @@ test('scheduler: a later time, an earlier one, none: only the last wish counts, 
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('scheduler: a time that keeps moving away never wakes the process', () => {
+test('never wakes the process while the deadline keeps moving later', () => {
   const scheduler = new NodeScheduler();
   for (let turn = 0; turn < 10; turn++) {
     scheduler.wakeAt(performance.now() + 300, () => {});

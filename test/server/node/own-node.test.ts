@@ -4,7 +4,7 @@ import { createLogger } from '../../../src/server/node/logger.ts';
 import { ownNode } from '../../../src/server/node/own-node.ts';
 import { formattedNode } from './formatted-node.ts';
 
-test('a controller tells of its configuration under Kafka’s names, and drops log lines below the level that is set', () => {
+test("a controller describes its configuration under Kafka's names and obeys the log level", () => {
   const { dir, config } = formattedNode([9093], {
     yaml: 'defaults:\n  partitions: 3\n  minInsyncReplicas: 1\ntimers:\n  leader.imbalance.check.interval.seconds: 60\n',
   });

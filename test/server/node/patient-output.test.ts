@@ -15,14 +15,14 @@ class Reader {
   };
 }
 
-test('output: a reader that keeps up: has each line as soon as it was written', () => {
+test('delivers each line at once to a reader that keeps up', () => {
   const reader = new Reader();
   const output = new PatientOutput(reader.writeSome);
   output.write('one\n');
   expect(reader.text).toBe('one\n');
 });
 
-test('output: a reader that stands still: later lines are dropped and counted, and that is said when it is back', () => {
+test('drops and counts lines while the reader stalls, and reports them when it resumes', () => {
   const reader = new Reader();
   const output = new PatientOutput(reader.writeSome, 12);
   output.onDropped = (count) => output.write(`${count} lines dropped\n`);
@@ -34,7 +34,7 @@ test('output: a reader that stands still: later lines are dropped and counted, a
   expect(reader.text).toBe('first\nsecond\n2 lines dropped\nfifth\n');
 });
 
-test('output: at the end: a slow reader gets all that waits, one that takes nothing is left', () => {
+test('on close, flushes everything to a slow reader but abandons a stalled one', () => {
   const reader = new Reader();
   const output = new PatientOutput((bytes) => {
     reader.room = Math.min(1, reader.room + 0.5);
@@ -48,7 +48,7 @@ test('output: at the end: a slow reader gets all that waits, one that takes noth
   deaf.finish();
 });
 
-test('output: nobody reads any more: nothing waits, nothing is thrown', () => {
+test('neither buffers nor throws after the reader has gone', () => {
   const output = new PatientOutput(() => {
     throw new Error('EPIPE');
   });
@@ -57,7 +57,7 @@ test('output: nobody reads any more: nothing waits, nothing is thrown', () => {
   output.finish();
 });
 
-test('logger: lines that its reader has missed: a line of its own says how many', () => {
+test('the logger reports how many lines its reader missed', () => {
   const reader = new Reader();
   const output = new PatientOutput(reader.writeSome, 200);
   const logger = createLogger({ level: 'info', nodeId: 3, destination: output, pretty: false });

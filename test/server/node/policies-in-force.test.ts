@@ -7,7 +7,7 @@ import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { formattedNode, SILENT } from './formatted-node.ts';
 
-test('policies.fixedSettings: a running controller refuses to change such a setting', async () => {
+test('a running controller rejects changes to a config in policies.fixedSettings', async () => {
   const node = formattedNode(await freePorts(1));
   const policies = { ...node.config.policies, fixedSettings: ['min.insync.replicas'] };
   const running = await startController({ config: { ...node.config, policies }, logger: SILENT });

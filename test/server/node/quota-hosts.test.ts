@@ -26,7 +26,7 @@ async function arrived(names: readonly (string | null)[], value: number | null):
   });
 }
 
-test('hosts of new quotas are looked up, each once, and the unknown ones are named', async () => {
+test('resolves each host of new quotas once and names the unknown ones', async () => {
   const command = await arrived(['a.example.com', 'b.example.com', 'b.example.com', '1.2.3.4', '::1', null], 5);
   expect(looked).toEqual(['a.example.com', 'b.example.com']);
   expect(command.unknownHosts).toEqual(['b.example.com']);
@@ -34,10 +34,10 @@ test('hosts of new quotas are looked up, each once, and the unknown ones are nam
 });
 
 test.each([
-  ['a quota that is deleted', ['b.example.com'], null],
-  ['an address', ['1.2.3.4'], 5],
-  ['no name of a host', ['a host'], 5],
-])('%s: nothing is looked up', async (_, names, value) => {
+  ['a deleted quota', ['b.example.com'], null],
+  ['an IP address', ['1.2.3.4'], 5],
+  ['an invalid host name', ['a host'], 5],
+])('does no lookup for %s', async (_, names, value) => {
   await arrived(names, value);
   expect(looked).toEqual([]);
 });

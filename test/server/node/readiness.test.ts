@@ -12,7 +12,7 @@ function status(changes: Partial<NodeStatus>): NodeStatus {
   return controllerDescription(100, { epoch: epoch(3), leader: LEADER, ...changes });
 }
 
-test('readiness: a follower that catches up: is ready once it has what was committed at the look before', () => {
+test('a follower is ready once it has applied what was committed at the previous check', () => {
   const readiness = new Readiness(800);
   expect(readiness.problem).not.toBeNull();
   readiness.look(status({ appliedOffset: offset(5) }), 0);
@@ -25,7 +25,7 @@ test('readiness: a follower that catches up: is ready once it has what was commi
   expect(readiness.problem).toBeNull();
 });
 
-test('readiness: without a leader: is not ready, and catches up anew', () => {
+test('a node without a leader is not ready and must catch up again', () => {
   const readiness = new Readiness(800);
   for (let i = 0; i < 2; i++) readiness.look(status({}), 0);
   expect(readiness.problem).toBeNull();
@@ -35,7 +35,7 @@ test('readiness: without a leader: is not ready, and catches up anew', () => {
   expect(readiness.problem).toContain('offset 7');
 });
 
-test('readiness: the leader: is ready as soon as it is active', () => {
+test('the leader is ready as soon as it is active', () => {
   const readiness = new Readiness(800);
   readiness.look(status({ role: 'leader', active: false }), 0);
   expect(readiness.problem).toContain('not the active controller yet');
@@ -43,7 +43,7 @@ test('readiness: the leader: is ready as soon as it is active', () => {
   expect(readiness.problem).toBeNull();
 });
 
-test('readiness: a follower whose leader is silent: is not ready, whatever it calls itself', () => {
+test('a follower whose leader is silent is not ready', () => {
   const readiness = new Readiness(800);
   for (let i = 0; i < 2; i++) readiness.look(status({}), 800);
   expect(readiness.problem).toBeNull();
@@ -51,7 +51,7 @@ test('readiness: a follower whose leader is silent: is not ready, whatever it ca
   expect(readiness.problem).toBe('leader 2 has not answered for 1.2 s');
 });
 
-test('readiness: the checks of /readyz?verbose: up to the first that fails', () => {
+test('lists the readiness checks up to the first that fails', () => {
   const readiness = new Readiness(800);
   const shown = (): readonly string[] => readiness.checks.map(({ name, isOk }) => `${isOk ? '+' : '-'} ${name}`);
   expect(shown()).toEqual(['- knows a leader']);
@@ -61,7 +61,7 @@ test('readiness: the checks of /readyz?verbose: up to the first that fails', () 
   expect(shown()).toEqual(['+ knows a leader', '+ hears from the leader', '+ has applied what is committed']);
 });
 
-test('/readyz: has a line for each check only with ?verbose', async () => {
+test('/readyz lists the individual checks only with ?verbose', async () => {
   const readiness = new Readiness(800);
   readiness.look(status({}), 900);
   const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
@@ -72,7 +72,7 @@ test('/readyz: has a line for each check only with ?verbose', async () => {
   expect(await get('verbose')).toMatchObject({ body: `[+] knows a leader\n[-] hears from the leader\n${verdict}` });
 });
 
-test('/readyz fails while the broker of the node does not serve, unless it is excluded', async () => {
+test("/readyz fails while the node's broker is not serving, unless that check is excluded", async () => {
   const controller = new Readiness(800);
   controller.look(status({ role: 'leader', active: true }), 0);
   const routes = probeRoutes(

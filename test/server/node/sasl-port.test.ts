@@ -60,7 +60,7 @@ async function comesIn(port: number, shown: Pick<AdminClientOptions, 'tls' | 'sa
   }
 }
 
-test('plain text: with a password alone, by each mechanism', async () => {
+test('a plaintext port admits clients only with a password, by each mechanism', async () => {
   const port = await start('plaintext');
   expect(await comesIn(port, { sasl: ALICE })).toBe(true);
   expect(await comesIn(port, { sasl: CONTROLLER })).toBe(true);
@@ -73,7 +73,7 @@ test('plain text: with a password alone, by each mechanism', async () => {
   expect(events).not.toContain('listener-open');
 });
 
-test('a broker with a wrong password: its trouble names the login, not an outage', async () => {
+test('a broker with a wrong password reports a failed login, not an outage', async () => {
   const port = await start('plaintext');
   const trouble = await new Promise<string>((resolve) => {
     const broker = new BrokerClient({
@@ -92,14 +92,14 @@ test('a broker with a wrong password: its trouble names the login, not an outage
   expect(trouble).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
 });
 
-test('tls: a certificate is no password', async () => {
+test('a TLS port does not accept a certificate in place of a password', async () => {
   const port = await start('tls');
   const caFile = certificates.path('ca.crt');
   expect(await comesIn(port, { tls: { caFile }, sasl: ALICE })).toBe(true);
   expect(await comesIn(port, { tls: await certificates.files('bob') })).toContain('it is not authenticated');
 });
 
-test('mtls: a certificate or a password, and not neither', async () => {
+test('an mTLS port requires either a certificate or a password', async () => {
   const port = await start('mtls');
   const caFile = certificates.path('ca.crt');
   expect(await comesIn(port, { tls: await certificates.files('bob') })).toBe(true);
@@ -107,7 +107,7 @@ test('mtls: a certificate or a password, and not neither', async () => {
   expect(await comesIn(port, { tls: { caFile } })).toContain('it showed no certificate');
 });
 
-test.each(['another password', 'removed'])('a user that gets %s: the open connections end', async (change) => {
+test.each(['another password', 'removed'])('closes the open connections of a user whose credential changes (%s)', async (change) => {
   const port = await start('plaintext');
   // The clients of the changed user report its rejection only when they give up.
   const connect = (sasl: SaslUser, unreachableAfterMs = 2_000): AdminClient =>

@@ -10,7 +10,7 @@ const said = join(folder, 'said');
 const linesOf = (): string[] => (existsSync(said) ? readFileSync(said, 'utf8').trim().split('\n') : []);
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test('systemd: is told that the controller is ready, alive, and about to stop', async () => {
+test('notifies systemd that the controller is ready, alive, and stopping', async () => {
   writeFileSync(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$1" >>${said}\n`);
   chmodSync(join(folder, 'systemd-notify'), 0o755);
   const problems: unknown[] = [];
@@ -24,7 +24,7 @@ test('systemd: is told that the controller is ready, alive, and about to stop', 
   expect(problems).toEqual([]);
 });
 
-test('systemd: without it nothing is started; without its program the log says so once for each message', async () => {
+test('starts nothing without systemd, and logs once per message if systemd-notify is missing', async () => {
   const problems: string[] = [];
   const log = (_level: string, event: string): unknown => problems.push(event);
   new ServiceManager(log, { PATH: folder }).ready();

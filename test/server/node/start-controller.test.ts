@@ -47,7 +47,7 @@ function formatted(ports: readonly number[], host?: string): NodeConfig {
   return node.config;
 }
 
-test('bounds: those of a running controller: are the ones that are documented, with their limits', async () => {
+test('a running controller has exactly the documented limits', async () => {
   const [port = 0] = await freePorts(1);
   const config = formatted([port]);
   const running = await startController({ config, logger: SILENT });
@@ -67,7 +67,7 @@ test('bounds: those of a running controller: are the ones that are documented, w
   expect(bounds.filter(({ name }) => !settings.includes(`\`${name}\``))).toEqual([]);
 });
 
-test('health check: says when it serves, and that nobody answers once it is gone', async () => {
+test('the health check passes while the controller serves and fails after it stops', async () => {
   const [port = 0] = await freePorts(1);
   const question = { address: `127.0.0.1:${port}`, timeoutMs: 10_000, tls: null };
   const running = await startController({ config: formatted([port]), logger: SILENT });
@@ -81,7 +81,7 @@ test('health check: says when it serves, and that nobody answers once it is gone
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 
-test.skipIf(!hasIpv6)('address: of an IPv6 listener: is one that clients take', async () => {
+test.skipIf(!hasIpv6)('reports the address of an IPv6 listener in a form that clients accept', async () => {
   const [port = 0] = await freePorts(1);
   const running = await startController({ config: formatted([port], '[::1]'), logger: SILENT });
   const { address } = running;
@@ -89,7 +89,7 @@ test.skipIf(!hasIpv6)('address: of an IPv6 listener: is one that clients take', 
   expect(parseBootstrap([address])).toEqual([`[::1]:${port}`]);
 });
 
-test('a file that has only addresses of others: a new controller finds the leader there', async () => {
+test("a new controller finds the leader if its configuration lists only other nodes' addresses", async () => {
   dir = mkdtempSync(join(tmpdir(), 'quorate-node-'));
   const ports = await freePorts(2);
   const servers = ports.map((port) => `127.0.0.1:${port}`);
@@ -131,7 +131,7 @@ test('a file that has only addresses of others: a new controller finds the leade
   }
 });
 
-test('port in use: refused, nobody was spoken to, and the directory is free again', async () => {
+test('if the port is in use, startup fails without contacting peers and unlocks the directory', async () => {
   const taken = await listen(() => {});
   let contacts = 0;
   const peer = await listen(() => {

@@ -10,7 +10,7 @@ function logger(): { readonly events: string[] } & Logger {
   return { events, log: (_level, event) => events.push(event), setEpochSource: () => {} };
 }
 
-test('start on a full disk: said, and given up when it is interrupted', async () => {
+test('startup on a full disk logs that it waits, and gives up when interrupted', async () => {
   const log = logger();
   const interrupted = new AbortController();
   let attempts = 0;
@@ -27,7 +27,7 @@ test('start on a full disk: said, and given up when it is interrupted', async ()
   expect([attempts, log.events]).toEqual([1, ['no-space']]);
 });
 
-test('start with any other trouble: rejected at once', async () => {
+test('startup fails at once on any other error', async () => {
   const corrupt = (): never => {
     throw new QuorateError('CORRUPT', 'bad bytes');
   };

@@ -16,7 +16,7 @@ function broker(brokerId: number, fenced: boolean, ...protocols: readonly Securi
   return { brokerId, fenced, listeners } as unknown as BrokerRegistration;
 }
 
-test('no login: open brokers answer, and only the active ones are asked', () => {
+test('without a login, uses only the open listeners of active brokers', () => {
   const brokers = [broker(101, true, 'PLAINTEXT'), broker(102, false, 'PLAINTEXT')];
   expect(brokerLogin(null, brokers, CONFIG)).toEqual({
     brokers: [{ id: 102, host: 'b102', port: 9_092 }],
@@ -25,7 +25,7 @@ test('no login: open brokers answer, and only the active ones are asked', () => 
   });
 });
 
-test('a password: goes to the encrypted listener first, and without encryption it is never sent', () => {
+test('sends a password only to an encrypted listener', () => {
   const both = brokerLogin(ALICE, [broker(101, false, 'PLAINTEXT', 'SASL_PLAINTEXT', 'SASL_SSL')], CONFIG);
   expect([both.brokers[0]?.port, both.tls]).toEqual([9_094, { context: {}, checksHostName: true }]);
   expect(both.users.map(({ mechanism }) => mechanism)).toEqual(['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN']);
@@ -35,10 +35,10 @@ test('a password: goes to the encrypted listener first, and without encryption i
 });
 
 test.each([
-  ['no active broker', null, [broker(101, true, 'PLAINTEXT')], 'no broker is active'],
-  ['open for brokers alone', null, [broker(101, false, 'PLAINTEXT', 'SASL_SSL')], 'protect the console with passwords'],
-  ['no listener with passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that takes passwords'],
-  ['a certificate', 'certificate', [broker(101, false, 'SSL')], 'log in to the console with a password'],
-] as const)('%s: refused, with the way out', (_, login, brokers, message) => {
+  ['no broker is active', null, [broker(101, true, 'PLAINTEXT')], 'no broker is active'],
+  ['the open listener is reserved for brokers', null, [broker(101, false, 'PLAINTEXT', 'SASL_SSL')], 'protect the console with passwords'],
+  ['no listener accepts passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that takes passwords'],
+  ['the user logged in with a certificate', 'certificate', [broker(101, false, 'SSL')], 'log in to the console with a password'],
+] as const)('fails with advice if %s', (_, login, brokers, message) => {
   expect(() => brokerLogin(login, brokers, CONFIG)).toThrow(message);
 });

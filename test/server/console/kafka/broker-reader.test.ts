@@ -66,7 +66,7 @@ const reader = new BrokerReader(
   ),
 );
 
-test('lists groups with their lag up to the high watermark, unless one partition has no leader', async () => {
+test('lists groups with their lag, which is unknown if a partition has no leader', async () => {
   expect(await reader.groups({ text: '', offset: 0, limit: 10 })).toEqual({
     total: 2,
     silent: [],
@@ -77,7 +77,7 @@ test('lists groups with their lag up to the high watermark, unless one partition
   });
 });
 
-test('one group: has its partitions in order, and no lag where there is no leader', async () => {
+test('lists the partitions of a group in order, without a lag for leaderless ones', async () => {
   expect(await reader.group({ id: 'old' })).toMatchObject({
     members: [MEMBER],
     partitions: [
@@ -89,7 +89,7 @@ test('one group: has its partitions in order, and no lag where there is no leade
   expect(await reader.group({ id: 'none' })).toBeNull();
 });
 
-test('sizes: come from the leaders, and from the largest replica', async () => {
+test('takes offsets from the leaders and sizes from the largest replicas', async () => {
   const [topic] = await reader.sizes({ topics: [{ name: 'orders', partitions: 3 }] });
   expect(topic?.partitions).toEqual([
     { partition: 0, start: 1, end: 10, bytes: 100 },

@@ -61,7 +61,7 @@ test("takes the broker's time from a batch with LogAppendTime", async () => {
   expect(items.map(({ wallMs }) => wallMs)).toEqual([5_000, 5_000, 1_001, 1_000]);
 });
 
-test('shows every committed message once when one turns all pages', async () => {
+test('shows every committed message once across all pages', async () => {
   const entry = fc.record({
     gap: fc.constantFrom(0, 0, 3, 1_000, 10_000_000),
     count: fc.integer({ min: 1, max: 30 }),
