@@ -72,11 +72,7 @@ describe('command messages', () => {
   test.each([
     ['an unknown broker kind', { kind: 99 }, /broker kind must be one of .* not 99/],
     ['a missing incarnation id', { brokerId: 1 }, /incarnation id is missing/],
-    [
-      'an unknown listener security protocol',
-      { listeners: [{ security: 77 }] },
-      /security protocol must be .* not 77/,
-    ],
+    ['an unknown listener security protocol', { listeners: [{ security: 77 }] }, /security protocol must be .* not 77/],
     ['a port beyond 65535', { incarnationId: new Uint8Array(16), listeners: [{ port: 70_000 }] }, /at most 65535/],
     ['a negative broker id', { brokerId: -4 }, /must not be negative/],
   ])('rejects a registration with %s as an invalid request', (_case, registerBroker, problem) => {
@@ -92,14 +88,11 @@ describe('command messages', () => {
     expect(item?.command).toMatchObject({ code: 'INVALID_REQUEST', message: expect.stringMatching(/200001 items/) });
   });
 
-  test.each([2 ** 31, 1.5, Number.NaN])(
-    'throws on a partition count of %s instead of truncating it',
-    (partitions) => {
-      const topic = { name: 't', partitions, replicationFactor: 1, assignments: null, configs: [] };
-      const command = { kind: 'CreateTopics', topics: [topic], validateOnly: false } as const;
-      expect(() => encodeCommandFrame(1, command)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
-    },
-  );
+  test.each([2 ** 31, 1.5, Number.NaN])('throws on a partition count of %s instead of truncating it', (partitions) => {
+    const topic = { name: 't', partitions, replicationFactor: 1, assignments: null, configs: [] };
+    const command = { kind: 'CreateTopics', topics: [topic], validateOnly: false } as const;
+    expect(() => encodeCommandFrame(1, command)).toThrow(expect.objectContaining({ code: 'INVALID_REQUEST' }));
+  });
 
   test('a typical heartbeat takes less than 20 bytes, and its response less than 10', () => {
     const heartbeat = {

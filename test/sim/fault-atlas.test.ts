@@ -21,7 +21,7 @@ function scenarioWith(faults: Fault[]): Scenario {
   return scenarioSchema.parse({ profile: 'lite', seed: 11, config: { activeMs: 4000 }, ops, faults });
 }
 
-test('damage on fewer than a majority: progress is owed; on more: it is not', () => {
+test('requires progress only while a majority of the voters is undamaged', () => {
   const atlas = new FaultAtlas();
   atlas.damaged(1, damageOf({ there: true, provable: true }));
   expect(atlas.whyNoProgress([1, 2, 3], [1, 2, 3])).toBeNull();
@@ -30,7 +30,7 @@ test('damage on fewer than a majority: progress is owed; on more: it is not', ()
   expect(atlas.whyNoProgress([1, 2, 3], [1, 2, 3])).toContain('1 of 3');
 });
 
-test('start: must stop while the damage is there and has a witness', () => {
+test('expects a node to refuse to start while its damage is present and detectable', () => {
   const is = { there: true, provable: true };
   const atlas = new FaultAtlas();
   atlas.damaged(1, damageOf(is));
@@ -43,7 +43,7 @@ test('start: must stop while the damage is there and has a witness', () => {
   expect(atlas.isDamaged(1)).toBe(false);
 });
 
-test('stop: excused only by the right code, with file and place', () => {
+test("accepts a node's stop only with the right error code, file and position", () => {
   const atlas = new FaultAtlas();
   atlas.damaged(1, damageOf({ there: true, provable: true }));
   expect(atlas.excuses(1, new QuorateError('CORRUPT', `${LOG} is corrupt at byte 7: x`))).toBe(true);
@@ -54,7 +54,7 @@ test('stop: excused only by the right code, with file and place', () => {
 });
 
 test.each(['flip', 'zero', 'misdirect'] as const)(
-  'log of one voter, %s: it stops at its restart, the rest go on',
+  'a voter with a corrupt log (%s) stops at its restart while the others continue',
   (how) => {
     const rot: Fault = {
       kind: 'rot',
@@ -73,13 +73,13 @@ test.each(['flip', 'zero', 'misdirect'] as const)(
   },
 );
 
-test('disks of two voters swapped: both refuse them, and go on with their own', () => {
+test("two voters reject each other's disks and continue once they have their own back", () => {
   const { world, violation } = run(scenarioWith([{ kind: 'swapDisks', atMs: 2500, a: 1, b: 3, downMs: 300 }]));
   expect(violation).toBeNull();
   expect(world.counters.get('damage.foundForeign')).toBe(2);
 });
 
-test('empty disk: the node refuses it; two of three: nobody is asked for progress', () => {
+test('a node rejects a wiped disk, and no progress is required if two of three are wiped', () => {
   const wipes = [1, 2].map((node): Fault => ({ kind: 'wipe', atMs: 2000 + node, node, downMs: 10 }));
   const { world, violation } = run(scenarioWith(wipes));
   expect(violation).toBeNull();
@@ -91,7 +91,7 @@ test('empty disk: the node refuses it; two of three: nobody is asked for progres
 const copies = (downMs: number | null): Fault[] =>
   [2, 3].map((node) => ({ kind: 'copyDirectory', atMs: 1500, node, startsAfterMs: 0, downMs }));
 
-test('directory copied: the second process gives up beside the first, and the first never', () => {
+test('a process on a copied directory gives up while the original runs, and the original never does', () => {
   const { world, violation } = run(scenarioWith(copies(null)));
   expect(violation).toBeNull();
   expect(world.counters.get('copy.started')).toBe(2);
@@ -99,7 +99,7 @@ test('directory copied: the second process gives up beside the first, and the fi
   expect(world.counters.get('copy.served')).toBe(0);
 });
 
-test('directory copied: the second process ends as it would be the replica, the first being down', () => {
+test('a process on a copied directory takes over as the replica while the original is down', () => {
   const { world, violation } = run(scenarioWith(copies(900)));
   expect(violation).toBeNull();
   const { counters } = world;

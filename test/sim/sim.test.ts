@@ -9,7 +9,7 @@ function expectSound(outcome: RunOutcome): void {
   expect(outcome.violation === null ? null : formatFailure(outcome, 'in the test')).toBeNull();
 }
 
-test('quiet world: no faults: every operation is answered, every layer has worked', () => {
+test('without faults, every operation is answered and every layer is exercised', () => {
   const scenario = { ...generate('lite', 8), faults: [] };
   const outcome = run(scenario);
   expectSound(outcome);
@@ -20,7 +20,7 @@ test('quiet world: no faults: every operation is answered, every layer has worke
   expect(bench.history.size).toBeGreaterThan(20);
 });
 
-test('determinism: a scenario twice, once through JSON: the same trace; another seed: another', () => {
+test('a scenario gives the same trace twice, also through JSON, and another seed gives another', () => {
   const scenario = generate('lite', 5);
   const copy: Scenario = JSON.parse(JSON.stringify(scenario));
   const hashes = [scenario, copy, generate('lite', 4)].map((each) => run(each).traceHash);
@@ -28,7 +28,7 @@ test('determinism: a scenario twice, once through JSON: the same trace; another 
   expect(hashes[0]).not.toBe(hashes[2]);
 });
 
-test('fault taken away: the others strike as before', () => {
+test('removing one fault does not change how the others strike', () => {
   const { faults } = generate('lite', 3);
   const fewer = faults.filter((_, index) => index !== 1);
   expect(fewer).toEqual([...faults.slice(0, 1), ...faults.slice(2)]);

@@ -28,9 +28,12 @@ function replace(world: World, configs: Settings): string | null {
 test.each([
   [[KAFKA_4_0, KAFKA_3_9], /"topicId"/],
   [[KAFKA_4_0], /INVALID_CONFIG/],
-])('allows message.format.version only while a broker runs Kafka 3.9 (metadata.version up to %j)', (versions, expected) => {
-  expect(JSON.stringify(createTopics(worldOf(...versions), [topic('t', { configs: [FORMAT] })]))).toMatch(expected);
-});
+])(
+  'allows message.format.version only while a broker runs Kafka 3.9 (metadata.version up to %j)',
+  (versions, expected) => {
+    expect(JSON.stringify(createTopics(worldOf(...versions), [topic('t', { configs: [FORMAT] })]))).toMatch(expected);
+  },
+);
 
 test('an existing message.format.version can be resubmitted, described and deleted without old brokers', () => {
   const world = worldOf(KAFKA_4_0);

@@ -22,9 +22,12 @@ test.each([
   ['kafka', true, REMOTE, /^done$/],
   ['native', false, REMOTE, /^done$/],
   ['kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
-] as const)('with %s brokers and tiered storage %s, checks a new topic with %j for conflicts', (kind, hasTiers, settings, expected) => {
-  expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
-});
+] as const)(
+  'with %s brokers and tiered storage %s, checks a new topic with %j for conflicts',
+  (kind, hasTiers, settings, expected) => {
+    expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
+  },
+);
 
 test('if the brokers lack tiered storage, a topic must turn it off before other changes are accepted', () => {
   const world = worldOf('kafka', { remoteStorageEnable: false });

@@ -45,7 +45,11 @@ test.each<[string, Partial<NewTopic>, RegExp]>([
     /^POLICY_VIOLATION: .*at least 2 replicas/,
   ],
   ['with 11 partitions', { partitions: 11 }, /^POLICY_VIOLATION: .*at most 10 partitions, not 11/],
-  ['whose name matches the pattern only at its start', { name: 'team-a1' }, /^POLICY_VIOLATION: .*'team-a1' does not match team-/],
+  [
+    'whose name matches the pattern only at its start',
+    { name: 'team-a1' },
+    /^POLICY_VIOLATION: .*'team-a1' does not match team-/,
+  ],
   [
     'that sets a locked config',
     { configs: [{ name: 'min.insync.replicas', value: '1' }] },

@@ -21,11 +21,14 @@ test.each([
   ['kafka', {}, [1, 9_999]],
   ['kafka', { maxKafkaPartitionsPerRequest: 10_001 }, [1, 10_000]],
   ['native', {}, [1, 10_000]],
-] as const)('with %s brokers and options %j, creates topics of %j partitions in one request', (kind, options, partitions) => {
-  const world = worldOf(kind, options);
-  world.run(request(...partitions));
-  expect(world.state.topics.byName('t1')?.partitionCount).toBe(partitions[1]);
-});
+] as const)(
+  'with %s brokers and options %j, creates topics of %j partitions in one request',
+  (kind, options, partitions) => {
+    const world = worldOf(kind, options);
+    world.run(request(...partitions));
+    expect(world.state.topics.byName('t1')?.partitionCount).toBe(partitions[1]);
+  },
+);
 
 test("counts only the added partitions against the request limit for Kafka's brokers", () => {
   const world = worldOf('kafka');

@@ -76,35 +76,35 @@ const CASES: readonly Case[] = [
   },
 ];
 
-test.each(CASES)(
-  '$name rejects and counts the requests beyond its limit',
-  ({ name, limits, ask, code }) => {
-    const node = nodeWithBroker(limits);
+test.each(CASES)('$name rejects and counts the requests beyond its limit', ({ name, limits, ask, code }) => {
+  const node = nodeWithBroker(limits);
+  const heartbeat = node.registerBroker(102);
+  expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 0 });
+  const asked = Array.from({ length: 5 }, (_, index) => ask(node, index, heartbeat));
+  expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 2 });
+  node.settle();
+  expect(asked.map((told) => told()).filter((told) => told === code)).toHaveLength(2);
+});
+
+test.each(['waiting_commands', 'waiting_heartbeats'])(
+  '%s also counts the commands that wait for their commit',
+  (name) => {
+    const node = nodeWithBroker({ maxWaitingCommands: 3 });
     const heartbeat = node.registerBroker(102);
-    expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 0 });
-    const asked = Array.from({ length: 5 }, (_, index) => ask(node, index, heartbeat));
-    expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 2 });
+    const one = (index: number): Command => (name === 'waiting_commands' ? create(`t${index}`) : heartbeat);
+    const taken = [1, 2, 3].map((index) => node.submit(one(index)));
+    // What changes nothing waits for what changed something before it.
+    node.settleWithoutDisk();
+    expect(taken.flat()).toEqual([]);
+    const refused = node.submit(one(4));
+    node.settleWithoutDisk();
+    expect(codeOf(refused[0])).toBe('OVERLOADED');
+    expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 1 });
     node.settle();
-    expect(asked.map((told) => told()).filter((told) => told === code)).toHaveLength(2);
+    expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 1 });
+    expect(codeOf(node.submit(one(5))[0])).toBe('nothing yet');
   },
 );
-
-test.each(['waiting_commands', 'waiting_heartbeats'])('%s also counts the commands that wait for their commit', (name) => {
-  const node = nodeWithBroker({ maxWaitingCommands: 3 });
-  const heartbeat = node.registerBroker(102);
-  const one = (index: number): Command => (name === 'waiting_commands' ? create(`t${index}`) : heartbeat);
-  const taken = [1, 2, 3].map((index) => node.submit(one(index)));
-  // What changes nothing waits for what changed something before it.
-  node.settleWithoutDisk();
-  expect(taken.flat()).toEqual([]);
-  const refused = node.submit(one(4));
-  node.settleWithoutDisk();
-  expect(codeOf(refused[0])).toBe('OVERLOADED');
-  expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 1 });
-  node.settle();
-  expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 1 });
-  expect(codeOf(node.submit(one(5))[0])).toBe('nothing yet');
-});
 
 test('rejects and counts a command that does not fit the uncommitted tail, and keeps the count later', () => {
   const limit = 1_000;

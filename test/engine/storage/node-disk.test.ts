@@ -177,22 +177,19 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     }
   });
 
-  it.runIf(existsSync('/proc/self/stat'))(
-    'takes over a lock left by a zombie process',
-    async () => {
-      const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], { stdio: ['ignore', 'pipe', 'ignore'] });
-      const [output] = (await once(parent.stdout, 'data')) as [Buffer];
-      const pid = Number(output);
-      // Until it has become `sleep`, the shell would collect its child.
-      await until(() => readFileSync(`/proc/${parent.pid}/comm`, 'utf8') === 'sleep\n', 'the shell to become sleep');
-      process.kill(pid, 'SIGKILL');
-      await until(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z '), 'a zombie');
-      writeFileSync(join(directory, '.lock'), `${pid} 0\n`);
-      expect(holderOf(directory)).toBeNull();
-      lockDirectory(directory, method).release();
-      parent.kill();
-    },
-  );
+  it.runIf(existsSync('/proc/self/stat'))('takes over a lock left by a zombie process', async () => {
+    const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    const [output] = (await once(parent.stdout, 'data')) as [Buffer];
+    const pid = Number(output);
+    // Until it has become `sleep`, the shell would collect its child.
+    await until(() => readFileSync(`/proc/${parent.pid}/comm`, 'utf8') === 'sleep\n', 'the shell to become sleep');
+    process.kill(pid, 'SIGKILL');
+    await until(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z '), 'a zombie');
+    writeFileSync(join(directory, '.lock'), `${pid} 0\n`);
+    expect(holderOf(directory)).toBeNull();
+    lockDirectory(directory, method).release();
+    parent.kill();
+  });
 
   it('a copy of a locked directory is free with flock, but still locked with a pid file', () => {
     const lock = lockDirectory(directory, method);

@@ -93,37 +93,34 @@ test.each([
         { kind: 'flushDirectory', path: LOG_DIRECTORY },
       ]),
   ],
-])(
-  'the repair of a directory %s can be resumed after a power loss at any moment',
-  (_, prepare) => {
-    let ended = false;
-    let isBare = 0;
-    for (let count = 0; !ended; count++) {
-      const whole = wholeDirectory().disk;
-      prepare(whole);
-      const before = contentOf(whole, '');
-      const old = loadMetaProperties(whole);
-      const plan = planRepair(whole, NEW_ID);
-      ended = repairs(failingAfter(whole, count), plan);
-      const disk = whole.crash(random);
-      const identity = loadMetaProperties(disk);
-      if (identity === null) {
-        isBare++;
-        expect(() => readFormatted(disk)).toThrow('not formatted');
-      } else if (identity.directoryId === old?.directoryId) {
-        for (const [name, bytes] of before) expect([name, disk.raw(name)]).toEqual([name, bytes]);
-      } else expect(disk.list(LOG_DIRECTORY)).toEqual(['quorum-state']);
-      if (identity?.directoryId !== NEW_ID) {
-        const again = planRepair(disk, NEW_ID);
-        expect(again.identity).toEqual(old);
-        repairDirectory(disk, again, NOW);
-      }
-      expect(readFormatted(disk).metaProperties).toEqual({ ...old, directoryId: NEW_ID });
-      expect(contentOf(disk, plan.asideDirectory)).toEqual(before);
+])('the repair of a directory %s can be resumed after a power loss at any moment', (_, prepare) => {
+  let ended = false;
+  let isBare = 0;
+  for (let count = 0; !ended; count++) {
+    const whole = wholeDirectory().disk;
+    prepare(whole);
+    const before = contentOf(whole, '');
+    const old = loadMetaProperties(whole);
+    const plan = planRepair(whole, NEW_ID);
+    ended = repairs(failingAfter(whole, count), plan);
+    const disk = whole.crash(random);
+    const identity = loadMetaProperties(disk);
+    if (identity === null) {
+      isBare++;
+      expect(() => readFormatted(disk)).toThrow('not formatted');
+    } else if (identity.directoryId === old?.directoryId) {
+      for (const [name, bytes] of before) expect([name, disk.raw(name)]).toEqual([name, bytes]);
+    } else expect(disk.list(LOG_DIRECTORY)).toEqual(['quorum-state']);
+    if (identity?.directoryId !== NEW_ID) {
+      const again = planRepair(disk, NEW_ID);
+      expect(again.identity).toEqual(old);
+      repairDirectory(disk, again, NOW);
     }
-    expect(isBare).toBeGreaterThan(3);
-  },
-);
+    expect(readFormatted(disk).metaProperties).toEqual({ ...old, directoryId: NEW_ID });
+    expect(contentOf(disk, plan.asideDirectory)).toEqual(before);
+  }
+  expect(isBare).toBeGreaterThan(3);
+});
 
 test('moves an unreadable bootstrap checkpoint aside and formats with the default', () => {
   const disk = wholeDirectory().disk;

@@ -79,7 +79,11 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   ['a registration that lists a directory twice', { ...broker, brokerEpoch: 5, logDirs: [D2, D2] }, 'twice'],
   ['a registration with a reserved directory id', { ...broker, brokerEpoch: 5, logDirs: [ONE_UUID] }, 'reserved'],
   ['unregistering an unknown broker', { kind: 'UnregisterBroker', brokerId: 9, brokerEpoch: 1 }, 'not registered'],
-  ['unregistering a broker with the wrong epoch', { kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: 0 }, 'epoch is 1'],
+  [
+    'unregistering a broker with the wrong epoch',
+    { kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: 0 },
+    'epoch is 1',
+  ],
   ['a registration change with the wrong epoch', registrationChange({ brokerEpoch: 7, fenced: true }), 'epoch is 1'],
   ['a topic whose name exists', { kind: 'Topic', name: 'a.b', topicId: T2 }, 'exists'],
   ['a topic whose id exists', { kind: 'Topic', name: 'b', topicId: T1 }, 'taken'],
@@ -107,7 +111,11 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   ['bulk partitions with a short column', { ...bulk, leaders: Int32Array.of(1) }, 'column'],
   ['bulk partitions with too few replicas', { ...bulk, replicas: Int32Array.of(1, 2) }, 'replicas'],
   ['bulk partitions with a duplicate replica', { ...bulk, replicas: Int32Array.of(1, 2, 2, 2) }, 'partition 2'],
-  ['bulk partitions with a directory index out of range', { ...bulk, directories: Uint16Array.of(0, 0, 0, 1) }, 'dictionary'],
+  [
+    'bulk partitions with a directory index out of range',
+    { ...bulk, directories: Uint16Array.of(0, 0, 0, 1) },
+    'dictionary',
+  ],
   [
     'bulk partitions with wrong ISR counts',
     { ...bulk, isr: { counts: Uint8Array.of(1, 1), brokers: Int32Array.of(1) } },
@@ -166,7 +174,11 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
     'no topic',
   ],
   ['removing metadata.version', { kind: 'FeatureLevel', name: 'metadata.version', level: 0 }, 'no level'],
-  ['producer ids that go backwards', { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1_000 }, 'would go'],
+  [
+    'producer ids that go backwards',
+    { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1_000 },
+    'would go',
+  ],
   ['the end of a transaction that has not begun', { kind: 'EndTransaction' }, 'no transaction'],
   ['the abort of a transaction that has not begun', { kind: 'AbortTransaction', reason: null }, 'no transaction'],
 ];

@@ -56,10 +56,7 @@ test('a frame keeps its correlation id and message on the stream for its kind', 
 test.each([
   ['too many state hashes', { stateHashes: Array.from({ length: 65 }, () => ({ hash: 'h' })) }],
   ['a state hash that is too long', { stateHashes: [{ hash: 'h'.repeat(65) }] }],
-  [
-    'too many endpoints',
-    { endpoints: Array.from({ length: 17 }, () => ({ name: 'A', host: 'h', port: 1 })) },
-  ],
+  ['too many endpoints', { endpoints: Array.from({ length: 17 }, () => ({ name: 'A', host: 'h', port: 1 })) }],
   ['a host name that is too long', { endpoints: [{ name: 'A', host: 'h'.repeat(256), port: 1 }] }],
   ['a listener name that is too long', { endpoints: [{ name: 'A'.repeat(256), host: 'h', port: 1 }] }],
 ])('rejects a request with %s', (_what, fetch) => {

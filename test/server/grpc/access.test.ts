@@ -177,7 +177,7 @@ describe('a listener with mTLS', () => {
     ['none', 'it showed no certificate'],
     ['foreign', 'its certificate is of another authority'],
     ['expired', 'its certificate has expired'],
-  ])('rejects calls and streams with the certificate %s, explains why, and logs it once', async (name, why) => {
+  ])('rejects calls and streams without a valid certificate (%s) and logs the reason once', async (name, why) => {
     const from = client(name);
     const ends = [
       await unary(from, ADMIN_SERVICE.ListTopics),

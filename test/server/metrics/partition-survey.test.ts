@@ -68,7 +68,7 @@ class World {
   }
 }
 
-test("counts each kind of partition problem, using the min.insync.replicas of the topic", () => {
+test('counts each kind of partition problem, using the min.insync.replicas of the topic', () => {
   const world = new World();
   const bad = world.topic('bad', [-1, [2]], [2, [1, 2, 3]], [1, [1, 3]]);
   const strict = world.topic('strict', [1, [1, 2]]);

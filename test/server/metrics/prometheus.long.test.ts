@@ -65,9 +65,7 @@ async function value(query: string): Promise<number> {
   return Number((await ask(query))[0]?.value[1]);
 }
 
-test('Prometheus sees three controllers up, one active, and no quorum alert firing', async ({
-  skip,
-}) => {
+test('Prometheus sees three controllers up, one active, and no quorum alert firing', async ({ skip }) => {
   if (cluster === null) skip();
   await until(async () => (await value('sum(up{job="quorate"})')) === 3, 'all controllers to be scraped');
   await until(async () => (await value('sum(quorate_active_controller)')) === 1, 'an active controller');

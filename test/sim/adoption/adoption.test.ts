@@ -91,7 +91,7 @@ function playUntilAgreed(world: FormationWorld, ids: readonly number[], wanted: 
   for (const id of ids) expect(view(id)).toEqual(view(leader));
 }
 
-test.each(SEEDS)('keeps every record that Kafka has committed, with seed %i', (seed) => {
+test.each(SEEDS)('keeps every record that Kafka has committed (seed %i)', (seed) => {
   const random = new SeededRandom(seed);
   const history = drawHistory(random);
   const world = new FormationWorld({ ...drawPlan(seed), voters: 3, firstStartsMs: [0, 0, 0] });

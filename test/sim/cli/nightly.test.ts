@@ -10,7 +10,7 @@ function outline(share: number, hasTime: () => boolean): string[] {
   return batches.map(({ profile, seeds }) => `${profile} ${seeds[0]}-${seeds.at(-1)}`);
 }
 
-test('a nightly run continues after the seeds that are done and alternates between the profiles', () => {
+test('a nightly run continues after the finished seeds and alternates between the profiles', () => {
   expect(outline(0.01, () => true)).toEqual([
     'lite 5100-5199',
     'swarm 5000-5004',
@@ -21,7 +21,7 @@ test('a nightly run continues after the seeds that are done and alternates betwe
   ]);
 });
 
-test('a nightly run begins no batch after its time is up', () => {
+test('a nightly run starts no batch after its time is up', () => {
   let batchesLeft = 3;
   expect(outline(1, () => batchesLeft-- > 0)).toEqual(['lite 5100-5199', 'swarm 5000-5004', 'evidence 5000-5024']);
 });

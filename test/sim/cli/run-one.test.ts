@@ -5,7 +5,7 @@ import { subjectOf } from './subject.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test('break: a token of another commit: warns, stops at the event, shows all nodes', () => {
+test('--break stops at the event and shows all nodes, and warns if the token is from another commit', () => {
   let said = '';
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     said += String(text);
@@ -20,6 +20,6 @@ test('break: a token of another commit: warns, stops at the event, shows all nod
   expect(said).toContain('no law broken; 300 events');
 });
 
-test.each(['sim:v1:lite:7', 'no-such-file.json'])('subject: %s: refused, saying why', (text) => {
+test.each(['sim:v1:lite:7', 'no-such-file.json'])('refuses to replay %s and says why', (text) => {
   expect(() => subjectOf(text, 'lite')).toThrow(/not a token|cannot read/);
 });

@@ -7,7 +7,7 @@ import { firstDifference } from './second-process.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test('canary: one seed in a hundred: fails, is told in full, and is the only one', async () => {
+test('the canary fails one seed in a hundred, and only that seed is reported in full', async () => {
   const singing = Array.from({ length: 1000 }, (_, seed) => seed).filter(isCanarySeed);
   expect(singing).toHaveLength(10);
   // Choose a seed that fails late enough for some faults, so that these are reported, too.
@@ -34,7 +34,7 @@ test('canary: one seed in a hundred: fails, is told in full, and is the only one
   expect(run(generate('lite', seed)).violation).toBeNull();
 });
 
-test('fingerprints: the first place where they part is found', () => {
+test('finds the first position at which two fingerprints differ', () => {
   expect(firstDifference(['a', 'b'], ['a', 'b'])).toBeNull();
   expect(firstDifference(['a', 'b'], ['a', 'c'])).toBe(1);
   expect(firstDifference(['a'], ['a', 'b'])).toBe(1);

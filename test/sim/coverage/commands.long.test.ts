@@ -21,7 +21,7 @@ function workOf({ config, ops }: Scenario): string[] {
   ];
 }
 
-test('commands: some workload sends each of them', () => {
+test('every command is sent by some workload', () => {
   const missing = new Set(COMMAND_FLOORS.map(({ name }) => name));
   const tried = new Map<string, number>();
   const drawn = Array.from({ length: SEEDS }, (_, seed) => {

@@ -7,14 +7,14 @@ import { shortfalls } from './floors.ts';
 import { LAW_FLOORS } from './law-floors.ts';
 import { markFloors, marksOfSource, RARE, UNREACHED } from './marks.ts';
 
-test('marks: each is in one place of the source, and nothing is said of others', () => {
+test('every coverage mark occurs once in the source, and the exception lists name only existing marks', () => {
   const marks = marksOfSource();
   expect(marks.length).toBeGreaterThan(100);
   expect(marks.filter((mark, index) => marks.indexOf(mark) !== index || mark.endsWith('?'))).toEqual([]);
   expect([...Object.keys(UNREACHED), ...RARE].filter((mark) => !marks.includes(mark))).toEqual([]);
 });
 
-test('floors: enough: nothing; too little: told, in proportion to the seeds; as chance may have it: nothing', () => {
+test('reports a count below its minimum coverage, scaled to the seeds and allowing for chance', () => {
   const counters = new Counters();
   const floors = [{ name: 'a', least: 100 }];
   counters.add('a', 5);
@@ -28,17 +28,17 @@ test('floors: enough: nothing; too little: told, in proportion to the seeds; as 
   expect(shortfalls(floors, new Counters(), 999)).toEqual([]);
 });
 
-test('floors: each kind of fault that is drawn has one', () => {
+test('every kind of generated fault has a minimum coverage', () => {
   const named = FAULT_FLOORS.map(({ name }) => name);
   expect(FAULT_KINDS.filter((kind) => !named.includes(`fault.${kind}`))).toEqual([]);
 });
 
-test('floors: none is zero', () => {
+test('no minimum coverage is zero', () => {
   const all = [...markFloors(), ...FAULT_FLOORS, ...COMMAND_FLOORS, ...LAW_FLOORS];
   expect(all.filter((floor) => floor.least <= 0)).toEqual([]);
 });
 
-test('floors: each law of metadata from M3 to M19 has one', () => {
+test('every metadata invariant from M3 to M19 has a minimum coverage', () => {
   const laws = Array.from({ length: 17 }, (_, index) => `M${index + 3}`);
   expect(laws.filter((law) => !LAW_FLOORS.some(({ name }) => name.startsWith(`law.${law}: `)))).toEqual([]);
 });

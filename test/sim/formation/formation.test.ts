@@ -19,30 +19,30 @@ const PLAN: Plan = {
   startsMs: [3000, 3100, 3000 + WAIT_MS / 2],
 };
 
-test('two of three, the third is back in time: nobody leads, nothing is lost, all say why', () => {
+test('if two of three disks are lost and the third node returns in time, no leader is elected', () => {
   const world = runFormation(PLAN);
   expect(world.violation).toBeNull();
   expect(world.counters.get('end.standstill')).toBe(1);
 });
 
-test('two of three, the third is back too late: a new cluster beside the old log', () => {
+test('if two of three disks are lost and the third node returns too late, a new cluster forms', () => {
   const world = runFormation({ ...PLAN, startsMs: [3000, 3100, 3000 + 3 * WAIT_MS] });
   expect(world.violation).toBeNull();
   expect(world.counters.get('end.anewBesideTheLog')).toBe(1);
 });
 
-test('one of three, under its old directory id: all is there', () => {
+test('nothing is lost if one of three disks is reformatted with its old directory id', () => {
   const minority = { ...PLAN, knownDirectories: true, emptied: [2], sameDirectoryIds: true };
   expect(runFormation(minority).violation).toBeNull();
 });
 
-test('plans: the same seed, the same events', () => {
+test('the same seed generates the same formation events', () => {
   const [one, other] = [runFormation(drawPlan(3)), runFormation(drawPlan(3))];
   expect(one.timeline.trace.hash()).toBe(other.timeline.trace.hash());
   expect(one.violation).toBeNull();
 });
 
-test('F1: a leader without what was acknowledged: found, unless nobody could have told it', () => {
+test('reports a leader that lacks acknowledged records, unless no node could have warned it (F1)', () => {
   const ledger = (): Ledger => {
     const made = new Ledger(PLAN);
     made.acknowledge(101);
@@ -59,7 +59,7 @@ test('F1: a leader without what was acknowledged: found, unless nobody could hav
   expect(alone.isAnew).toBe(true);
 });
 
-test('planted bugs: each applies to the source as it is', () => {
+test('every planted formation bug applies to the current source', () => {
   const folder = join('test', 'sim', 'formation');
   const patches = readdirSync(folder).filter((name) => name.endsWith('.patch'));
   expect(patches.length).toBeGreaterThan(0);

@@ -6,7 +6,7 @@ const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1);
 
 const ops = SEEDS.map((seed) => generate('lite', seed).ops);
 
-test('requests that name several topics: each name of the ledger is created by one of them only', () => {
+test('no two generated requests create the same tracked topic name', () => {
   for (const each of ops) {
     const created = each.flatMap((op) => (op.kind === 'createTopic' ? [op, ...op.also] : []));
     const names = created.map(({ name }) => name).filter((name) => !name.startsWith(SHARED_NAME));
@@ -14,7 +14,7 @@ test('requests that name several topics: each name of the ledger is created by o
   }
 });
 
-test('requests that name several topics: no name twice; some have one that is refused before one that is not', () => {
+test('multi-topic requests have distinct names, and some put an invalid topic before a valid one', () => {
   let mixed = 0;
   for (const op of ops.flat()) {
     if (!('also' in op)) continue;
@@ -25,7 +25,7 @@ test('requests that name several topics: no name twice; some have one that is re
   expect(mixed).toBeGreaterThan(50);
 });
 
-test('elections: of some partitions, and of all', () => {
+test('generates elections for some partitions and for all', () => {
   const places = ops.flat().flatMap((op) => (op.kind === 'electLeaders' ? [op.place !== null] : []));
   expect(new Set(places).size).toBe(2);
 });

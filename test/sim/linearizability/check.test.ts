@@ -32,91 +32,91 @@ function verdict(...history: Op[]): string {
 const GOOD = 'linearizable';
 const BAD = 'not linearizable';
 
-test('nothing happened: good', () => {
+test('an empty history is linearizable', () => {
   expect(verdict()).toBe(GOOD);
 });
 
-test('one after the other: a read of the last write is good, of the one before it (stale read) is bad', () => {
+test('accepts a read of the last write and rejects a stale read', () => {
   expect(verdict(write(0, 1, 1), write(2, 3, 2), read(4, 5, 2))).toBe(GOOD);
   expect(verdict(write(0, 1, 1), write(2, 3, 2), read(4, 5, 1))).toBe(BAD);
 });
 
-test('a read beside a write: sees the old or the new value, and no third', () => {
+test('a read concurrent with a write may see the old or the new value, but no other', () => {
   expect(verdict(write(0, 10, 1), read(2, 3, 0))).toBe(GOOD);
   expect(verdict(write(0, 10, 1), read(2, 3, 1))).toBe(GOOD);
   expect(verdict(write(0, 10, 1), read(2, 3, 7))).toBe(BAD);
 });
 
-test('two reads beside a write, one after the other: old then new is good, new then old is bad', () => {
+test('two consecutive reads during a write may see old then new, but not new then old', () => {
   expect(verdict(write(0, 10, 1), read(1, 2, 0), read(3, 4, 1))).toBe(GOOD);
   expect(verdict(write(0, 10, 1), read(1, 2, 1), read(3, 4, 0))).toBe(BAD);
 });
 
-test('two reads beside a write that cross: new and old is good', () => {
+test('two overlapping reads during a write may see the new and the old value', () => {
   expect(verdict(write(0, 10, 1), read(1, 5, 1), read(2, 6, 0))).toBe(GOOD);
 });
 
-test('two writers and two readers that disagree on the order of the writes: bad', () => {
+test('rejects two readers that disagree on the order of two writes', () => {
   const writes = [write(0, 10, 1), write(0, 10, 2)];
   expect(verdict(...writes, read(11, 12, 1), read(13, 14, 1))).toBe(GOOD);
   expect(verdict(...writes, read(11, 12, 1), read(13, 14, 2))).toBe(BAD);
 });
 
-test('lost update: two swaps from the same value both done: bad; one of them: good', () => {
+test('rejects two successful swaps from the same value, and accepts one', () => {
   expect(verdict(swap(0, 10, 0, 1, true), swap(0, 10, 0, 2, true))).toBe(BAD);
   expect(verdict(swap(0, 10, 0, 1, true), swap(0, 10, 0, 2, false))).toBe(GOOD);
 });
 
-test('an acknowledged write is gone: bad', () => {
+test('rejects a history that loses an acknowledged write', () => {
   expect(verdict(write(0, 1, 1), read(2, 3, 0))).toBe(BAD);
 });
 
-test('applied twice: a value that was overwritten comes back: bad', () => {
+test('rejects a history in which an overwritten value comes back', () => {
   expect(verdict(write(0, 1, 1), write(2, 3, 2), read(4, 5, 2), read(6, 7, 1))).toBe(BAD);
 });
 
-test('a failed swap that could not have failed: bad; beside a write that explains it: good', () => {
+test('rejects a failed swap unless a concurrent write explains it', () => {
   expect(verdict(swap(0, 1, 0, 1, false))).toBe(BAD);
   expect(verdict(write(0, 5, 9), swap(0, 1, 0, 1, false), read(6, 7, 9))).toBe(GOOD);
 });
 
-test('a write of unknown outcome: seen late, or never: good; seen and then not seen: bad', () => {
+test('a write of unknown outcome may appear late or never, but may not disappear again', () => {
   const unknown = lost(write(0, 1, 1));
   expect(verdict(unknown, read(50, 51, 0), read(60, 61, 1))).toBe(GOOD);
   expect(verdict(unknown, read(50, 51, 0), read(60, 61, 0))).toBe(GOOD);
   expect(verdict(unknown, read(50, 51, 1), read(60, 61, 0))).toBe(BAD);
 });
 
-test('a write of unknown outcome cannot be seen before it was asked for: bad', () => {
+test('rejects a read that sees a write of unknown outcome before it was sent', () => {
   expect(verdict(read(0, 1, 1), lost(write(2, 3, 1)))).toBe(BAD);
 });
 
-test('a write of unknown outcome is applied once: bad when it is needed twice', () => {
+test('rejects a history that needs a write of unknown outcome to be applied twice', () => {
   expect(verdict(lost(write(0, 1, 1)), read(2, 3, 1), write(4, 5, 2), read(6, 7, 1))).toBe(BAD);
 });
 
-test('return and call at the same moment count as concurrent', () => {
+test('treats a return and a call at the same moment as concurrent', () => {
   expect(verdict(write(0, 5, 1), read(5, 6, 0))).toBe(GOOD);
 });
 
-test('not linearizable: names the order it found and where it was stuck', () => {
+test('shows the order found so far and where it got stuck if a history is not linearizable', () => {
   const stale = read(4, 5, 1);
   const result = check(registerModel, [write(0, 1, 1), write(2, 3, 2), stale]);
   expect(result).toMatchObject({ stuckAt: stale, order: [{ input: { value: 1 } }, { input: { value: 2 } }] });
 });
 
-test('too much to search: undecided', () => {
+test('returns undecided if the search is too large', () => {
   expect(check(registerModel, [write(0, 1, 1), read(2, 3, 1)], 1).kind).toBe('undecided');
 });
 
-test('many concurrent writes and reads: decided fast', () => {
+test('decides quickly on many concurrent writes and reads', () => {
   const history: Op[] = [];
   for (let i = 0; i < 60; i++) history.push(write(i, i + 20, i % 5), read(i + 3, i + 9, i % 5));
   for (let i = 0; i < 20; i++) history.push(lost(write(i, i + 1, 100 + i)));
   expect(check(registerModel, history).kind).not.toBe('undecided');
 });
 
-test('small histories: the same verdict as trying every order', () => {
+test('agrees with a brute-force search on small histories', () => {
   const value = fc.integer({ min: 0, max: 2 });
   const input: fc.Arbitrary<readonly [RegisterInput, RegisterOutput]> = fc.oneof(
     value.map((seen) => [{ kind: 'read' }, { value: seen }] as const),

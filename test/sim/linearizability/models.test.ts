@@ -29,24 +29,24 @@ describe('topic model', () => {
   ];
   const missing: Step<TopicInput, TopicOutput> = [{ kind: 'read' }, { kind: 'missing' }];
 
-  test('created, seen, deleted, missing: holds; seen after the deletion: does not', () => {
+  test('a topic may be seen between its creation and deletion, but not afterwards', () => {
     expect(holds(topicModel, [create, seen('a'), remove, missing])).toBe(true);
     expect(holds(topicModel, [create, remove, seen('a')])).toBe(false);
   });
 
-  test('created twice without a deletion: does not hold; the second refused: holds', () => {
+  test('a second creation without a deletion must be rejected', () => {
     expect(holds(topicModel, [create, [create[0], { kind: 'created', id: 'b' }]])).toBe(false);
     expect(holds(topicModel, [create, [create[0], { kind: 'exists' }]])).toBe(true);
     expect(holds(topicModel, [[create[0], { kind: 'exists' }]])).toBe(false);
   });
 
-  test('a creation of unknown outcome: may show at any time, under one id only', () => {
+  test('a creation of unknown outcome may appear at any time, but under only one id', () => {
     expect(holds(topicModel, [maybeCreate, missing, seen('x'), seen('x')])).toBe(true);
     expect(holds(topicModel, [maybeCreate, seen('x'), seen('y')])).toBe(false);
     expect(holds(topicModel, [maybeCreate, seen('x'), missing])).toBe(false);
   });
 
-  test('growth: seen; to no more than there is: refused; lost growth: does not hold', () => {
+  test('added partitions must stay visible, and adding none must be rejected', () => {
     const grow: Step<TopicInput, TopicOutput> = [{ kind: 'grow', count: 5 }, { kind: 'grown' }];
     const again: Step<TopicInput, TopicOutput> = [{ kind: 'grow', count: 5 }, { kind: 'not more' }];
     expect(holds(topicModel, [create, grow, seen('a', 5), again])).toBe(true);
@@ -55,7 +55,7 @@ describe('topic model', () => {
     expect(holds(topicModel, [create, again])).toBe(false);
   });
 
-  test('a deletion names the topic that was there', () => {
+  test('a deletion must return the topic that existed', () => {
     expect(holds(topicModel, [create, [remove[0], { kind: 'deleted', id: 'b' }]])).toBe(false);
     expect(holds(topicModel, [[remove[0], { kind: 'missing' }], create])).toBe(true);
   });
@@ -71,7 +71,7 @@ describe('broker model', () => {
     { kind },
   ];
 
-  test('epochs grow with each incarnation, and are kept by the same one', () => {
+  test('each new incarnation gets a higher epoch, and the same incarnation keeps its epoch', () => {
     expect(holds(brokerModel, [register('a', 5), register('a', 5), register('b', 9)])).toBe(true);
     expect(holds(brokerModel, [register('a', 5), register('a', 6)])).toBe(false);
     expect(holds(brokerModel, [register('a', 5), register('b', 5)])).toBe(false);
@@ -80,13 +80,13 @@ describe('broker model', () => {
     ).toBe(false);
   });
 
-  test('an incarnation that was replaced is told so', () => {
+  test('a replaced incarnation must get an error', () => {
     expect(holds(brokerModel, [register('a', 5), act(5, 'current'), register('b', 9), act(5, 'stale')])).toBe(true);
     expect(holds(brokerModel, [register('a', 5), register('b', 9), act(5, 'current')])).toBe(false);
     expect(holds(brokerModel, [register('a', 5), act(5, 'stale')])).toBe(false);
   });
 
-  test('a registration of unknown outcome: shows under one epoch', () => {
+  test('a registration of unknown outcome appears under only one epoch', () => {
     const seen: Step<BrokerInput, BrokerOutput> = [{ kind: 'read' }, { kind: 'seen', incarnation: 'a', epoch: 5 }];
     expect(
       holds(brokerModel, [register('a', null), [{ kind: 'read' }, { kind: 'missing' }], seen, act(5, 'current')]),
@@ -102,7 +102,7 @@ describe('partition model', () => {
   ];
   const seen = (epoch: number): Step<PartitionInput, PartitionOutput> => [{ kind: 'read' }, { kind: 'seen', epoch }];
 
-  test('epochs only grow, by swaps and by themselves', () => {
+  test("partition epochs only grow, by ISR changes or by the controller's own changes", () => {
     expect(
       holds(partitionModel, [
         seen(0),
@@ -114,14 +114,14 @@ describe('partition model', () => {
     expect(holds(partitionModel, [seen(4), seen(3)])).toBe(false);
   });
 
-  test('two swaps from the same epoch: does not hold', () => {
+  test('rejects two successful changes from the same epoch', () => {
     expect(
       holds(partitionModel, [swap(0, { kind: 'swapped', epoch: 1 }), swap(0, { kind: 'swapped', epoch: 1 })]),
     ).toBe(false);
     expect(holds(partitionModel, [swap(0, { kind: 'swapped', epoch: 1 }), swap(0, { kind: 'too late' })])).toBe(true);
   });
 
-  test('refused as too late, though nothing later is ever seen: does not hold', () => {
+  test('rejects a stale-epoch error if no later epoch is ever seen', () => {
     expect(holds(partitionModel, [swap(3, { kind: 'too late' }), seen(3)])).toBe(false);
   });
 });

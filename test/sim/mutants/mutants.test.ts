@@ -4,7 +4,7 @@ import { readMutants } from './mutant.ts';
 
 const mutants = readMutants();
 
-test('mutants: each says what it is, and a third is modelled on a published bug', () => {
+test('every planted bug has a description, and a third are modelled on published bugs', () => {
   expect(mutants.length).toBeGreaterThanOrEqual(60);
   for (const { name, area, killers } of mutants) {
     expect(area, name).toMatch(/^(votes|voters|reads|log|disk|snapshots|time|controller|driver|client|kafka)$/);
@@ -15,7 +15,7 @@ test('mutants: each says what it is, and a third is modelled on a published bug'
   for (const { name, after } of modelled) expect(after, name).toMatch(/^[^,:].*, https:\/\/\S+$/);
 });
 
-test('mutants: each applies to the source as it is', () => {
+test('every planted bug applies to the current source', () => {
   const stale = mutants.flatMap(({ name, path }) => {
     const { status, stderr } = spawnSync('git', ['apply', '--check', path], { encoding: 'utf8' });
     return status === 0 ? [] : [`${name}: ${stderr}`];

@@ -31,7 +31,7 @@ const elected = (electionType: ElectionType, partitions: Results, isNamed = fals
   law.answered(answer(from, { kind: 'reply', reply: { kind: 'ElectLeaders', partitions } }, log.nowMs));
 };
 
-test('M30: the first replica could lead and is said not to, or has no result: fires; it was elected: silent', () => {
+test('reports a preferred election that skips or omits an available first replica (M30)', () => {
   log.commit(partitionChange({ leader: 2 }));
   log.nowMs = 2000;
   breaks('M30', () => elected('PREFERRED', one('PREFERRED_LEADER_NOT_AVAILABLE')));
@@ -48,7 +48,7 @@ test('M30: the first replica could lead and is said not to, or has no result: fi
   breaks('M30', () => elected('PREFERRED', one(null)));
 });
 
-test('M30: elected is another than the first replica: fires; where there was no leader: silent', () => {
+test('reports a preferred election of another replica, unless there was no leader (M30)', () => {
   log.commit(partitionChange({ leader: 2 }));
   log.nowMs = 2000;
   log.commit(partitionChange({ leader: 3 }));
@@ -60,7 +60,7 @@ test('M30: elected is another than the first replica: fires; where there was no 
   elected('PREFERRED', one(null), false, 3010);
 });
 
-test('M30: not available, and out of the ISR or fenced: silent', () => {
+test('accepts "not available" for a preferred replica that is fenced or out of the ISR (M30)', () => {
   log.commit(partitionChange({ leader: 2, isr: [2, 3] }));
   log.nowMs = 2000;
   elected('PREFERRED', one('PREFERRED_LEADER_NOT_AVAILABLE'));
@@ -71,7 +71,7 @@ test('M30: not available, and out of the ISR or fenced: silent', () => {
   elected('PREFERRED', one('PREFERRED_LEADER_NOT_AVAILABLE'));
 });
 
-test('M30: unclean elections: who is active can lead, and only where nobody does', () => {
+test('requires an unclean election to pick an active replica, and only if there is no leader (M30)', () => {
   log.commit(partitionChange({ leader: 1, isr: [1] }));
   log.nowMs = 2000;
   elected('UNCLEAN', []);
@@ -85,7 +85,7 @@ test('M30: unclean elections: who is active can lead, and only where nobody does
   elected('UNCLEAN', one('ELIGIBLE_LEADERS_NOT_AVAILABLE'));
 });
 
-test('M30: what does not exist is unknown, and nothing else is', () => {
+test('requires an election to report exactly the missing partitions as unknown (M30)', () => {
   elected('PREFERRED', one('UNKNOWN_TOPIC_OR_PARTITION', 1), true);
   breaks('M30', () => elected('PREFERRED', one('ELECTION_NOT_NEEDED', 1), true));
   breaks('M30', () => elected('PREFERRED', one('UNKNOWN_TOPIC_OR_PARTITION'), true));

@@ -23,7 +23,7 @@ import { breaks } from './fixture.ts';
 import { HonestAnswers } from './honest-answers.ts';
 import type { Answer, Question } from './oracle.ts';
 
-describe('life of a broker', () => {
+describe('the broker lifecycle', () => {
   let ledSinceMs = 0;
   let log: CommittedLog;
   let law: BrokerLife;
@@ -50,14 +50,14 @@ describe('life of a broker', () => {
     law.answered(answer(from, { kind: 'reply', reply }));
   };
 
-  test('M10: unfenced before it has applied its registration: fires; after: silent', () => {
+  test('reports a broker that is unfenced before it has applied its registration (M10)', () => {
     log.commit(register(1, 0));
     breaks('M10', () => log.commit(change(1, 0, { fenced: false })));
     law.asked(question(heartbeat(1, 0, 1)));
     log.commit(change(1, 0, { fenced: false }));
   });
 
-  test('M10: told to go before another active broker knows: fires; once it knows: silent', () => {
+  test('reports a shutdown that is allowed before the other active brokers know of it (M10)', () => {
     const leave = (knows: boolean): void => {
       law = newLaw();
       log = new CommittedLog(law);
@@ -78,7 +78,7 @@ describe('life of a broker', () => {
     breaks('M10', () => leave(false));
   });
 
-  test('M10: fenced within its session: fires; after it, or at its wish: silent', () => {
+  test('reports a broker that is fenced within its session without asking for it (M10)', () => {
     const fence = (afterMs: number, wish: boolean): void => {
       law = newLaw();
       log = new CommittedLog(law);
@@ -94,7 +94,7 @@ describe('life of a broker', () => {
     breaks('M10', () => fence(900, false));
   });
 
-  test('M10 does not excuse a fencing by a request that was answered long ago', () => {
+  test('does not excuse a fencing by a request that was answered long ago (M10)', () => {
     const request = question({ ...heartbeat(1, 0, 10), wantFence: true });
     law.asked(request);
     const reply = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: true, shouldShutDown: false } as const;
@@ -104,7 +104,7 @@ describe('life of a broker', () => {
     breaks('M10', () => log.commit(change(1, 0, { fenced: true })));
   });
 
-  test('M10 lets a new leader fence within the first session only on evidence', () => {
+  test('lets a new leader fence within the first session only on evidence of a crash (M10)', () => {
     law.asked(question(heartbeat(1, 0, 10)));
     log.broker(1);
     beat(1, 0, 10);
@@ -114,7 +114,7 @@ describe('life of a broker', () => {
     log.commit(change(1, 0, { fenced: true }));
   });
 
-  test('M9: registered with another rack than it named: fires; with its own: silent', () => {
+  test('reports a broker that is registered with a different rack than it sent (M9)', () => {
     const asked = { ...registration(1), rack: 'a', logDirs: [uuid()] };
     law.asked(question(asked));
     const record = { ...register(1, 0, { rack: 'a' }), logDirs: asked.logDirs } as const;
@@ -122,7 +122,7 @@ describe('life of a broker', () => {
     log.commit(record);
   });
 
-  test('M9: another incarnation beside a living one: fires; after its session, or its departure: silent', () => {
+  test('reports a second incarnation that registers while the first is alive (M9)', () => {
     law.asked(question(heartbeat(1, 0, 10)));
     log.broker(1);
     beat(1, 0, 10);
@@ -137,7 +137,7 @@ describe('life of a broker', () => {
     log.commit(register(1, log.offset, { incarnation: 3 }));
   });
 
-  test('M9: heard as the incarnation before: fires; as the present one, or asked before it was registered: silent', () => {
+  test('reports an accepted heartbeat from an incarnation that was already replaced (M9)', () => {
     log.nowMs = 100;
     log.commit(register(1, log.offset));
     const early = question(heartbeat(1, 0, 1), log.nowMs);
@@ -152,7 +152,7 @@ describe('life of a broker', () => {
   });
 });
 
-describe('answers', () => {
+describe('responses', () => {
   let contents: PartitionContents;
   let law: HonestAnswers;
   let log: CommittedLog;
@@ -174,13 +174,13 @@ describe('answers', () => {
     return replied({ kind: 'CreateTopics', topics, validateOnly }, reply);
   };
 
-  test('M27: created without records, or with fewer partitions: fires; with them: silent', () => {
+  test('reports a created topic whose records are missing or have too few partitions (M27)', () => {
     law.answered(create('t', TOPIC, 1));
     breaks('M27', () => law.answered(create('t', TOPIC, 2)));
     breaks('M27', () => law.answered(create('u', uuid(), 1)));
   });
 
-  test('M27: created with other replicas or settings than asked for: fires; with these: silent', () => {
+  test('reports a topic that is created with other replicas or configs than requested (M27)', () => {
     breaks('M27', () => law.answered(create('t', TOPIC, 1, { replicationFactor: 2 })));
     const setting = { name: 'min.insync.replicas', value: '2' };
     breaks('M27', () => law.answered(create('t', TOPIC, 1, { configs: [setting] })));
@@ -188,7 +188,7 @@ describe('answers', () => {
     law.answered(create('t', TOPIC, 1, { configs: [setting] }));
   });
 
-  test('M27: a topic of a request without a result, or with that of another: fires; all of them in order: silent', () => {
+  test("reports a response in which a topic's result is missing or belongs to another topic (M27)", () => {
     const why = failure('TOPIC_ALREADY_EXISTS', 'it is there');
     const refusals = (...names: string[]): { name: string; result: Failure }[] =>
       names.map((name) => ({ name, result: why }));
@@ -211,13 +211,13 @@ describe('answers', () => {
     breaks('M27', () => law.answered(deletions('a')));
   });
 
-  test('M27: only checked, and yet there: fires', () => {
+  test('reports a topic that exists after a dry run (M27)', () => {
     breaks('M27', () => law.answered(create('t', TOPIC, 1, { validateOnly: true })));
     law.answered(create('tried', uuid(), 1, { validateOnly: true }));
     breaks('M27', () => log.commit({ kind: 'Topic', name: 'tried', topicId: uuid() }));
   });
 
-  test('M27: deleted, grown, registered, unfenced, unregistered without records: fires', () => {
+  test('reports a successful topic or broker change that has no records (M27)', () => {
     const said = (command: Question['command'], reply: Extract<CommandResult, { kind: 'reply' }>['reply']): void =>
       law.answered(replied(command, reply));
     const deleted = { kind: 'DeleteTopics', topics: [{ name: 't', topicId: TOPIC, failure: null }] } as const;
@@ -236,7 +236,7 @@ describe('answers', () => {
     breaks('M27', () => said({ kind: 'UnregisterBroker', brokerId: 1 }, { kind: 'UnregisterBroker' }));
   });
 
-  test('M27: told an epoch that was its own until it was unregistered: silent; one of another incarnation: fires', () => {
+  test('reports a registration response with the epoch of another incarnation (M27)', () => {
     log.commit({ kind: 'UnregisterBroker', brokerId: 1, brokerEpoch: 0 }, register(1, log.offset + 1));
     const told = (brokerEpoch: number): Answer => {
       const reply = { kind: 'RegisterBroker', brokerEpoch, heartbeatIntervalMs: 0 } as const;
@@ -247,7 +247,7 @@ describe('answers', () => {
     breaks('M27', () => law.answered(told(2)));
   });
 
-  test('M8: an ISR change by a member with an old epoch, at an old partition epoch, to another ISR: fires', () => {
+  test('reports an ISR change with a stale broker or partition epoch, or to the wrong ISR (M8)', () => {
     log.commit(partitionChange({ isr: [1, 2] }));
     /** `isr` has the epoch of each member. */
     const alter = (isr: Record<number, number>, partitionEpoch: number, brokerId = 1, brokerEpoch = 0): Answer => {

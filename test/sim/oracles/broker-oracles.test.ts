@@ -24,7 +24,7 @@ const stop: LeadershipEffect = {
   seen: true,
 };
 
-describe('C5: what a broker is told of its replicas', () => {
+describe('notifications to a broker about its replicas (C5)', () => {
   let oracle: ToldReplicas;
   let log: CommittedLog;
   beforeEach(() => {
@@ -34,7 +34,7 @@ describe('C5: what a broker is told of its replicas', () => {
     log.topic();
   });
 
-  test('as its metadata say: silent; not told of a replica, or of its end: fires', () => {
+  test('reports a missing notification about a new or removed replica', () => {
     breaks('C5', () => oracle.brokerSaw(1, log.state));
     oracle.brokerTold(1, leads('becomeLeader', 0, 0));
     oracle.brokerSaw(1, log.state);
@@ -44,7 +44,7 @@ describe('C5: what a broker is told of its replicas', () => {
     oracle.brokerSaw(1, log.state);
   });
 
-  test('another ISR of what it leads, or another leader epoch, that it was not told of: fires', () => {
+  test('reports a missing notification about a new ISR or leader epoch', () => {
     oracle.brokerTold(1, leads('becomeLeader', 0, 0));
     log.commit(partitionChange({ isr: [1, 2] }));
     breaks('C5', () => oracle.brokerSaw(1, log.state));
@@ -54,7 +54,7 @@ describe('C5: what a broker is told of its replicas', () => {
     breaks('C5', () => oracle.brokerSaw(1, log.state));
   });
 
-  test('a leader epoch twice, news of one it does not lead, the end of what it was not told of: fires', () => {
+  test('reports a repeated leader epoch, an update for a non-leader, and a stop of an unknown replica', () => {
     oracle.brokerTold(1, leads('becomeLeader', 3, 3));
     breaks('C5', () => oracle.brokerTold(1, leads('becomeLeader', 3, 4)));
     breaks('C5', () => oracle.brokerTold(1, leads('leaderUpdated', 4, 4)));
@@ -62,14 +62,14 @@ describe('C5: what a broker is told of its replicas', () => {
     breaks('C5', () => oracle.brokerTold(1, stop));
   });
 
-  test('a new process knows nothing yet: silent', () => {
+  test('accepts that a restarted broker has not been notified yet', () => {
     oracle.brokerTold(1, leads('becomeLeader', 3, 3));
     oracle.brokerStarted(1);
     oracle.brokerTold(1, leads('becomeLeader', 3, 3));
   });
 });
 
-test('M10: a heartbeat that claims more than its broker was given: fires', () => {
+test('reports a heartbeat that claims more metadata than the broker received (M10)', () => {
   const oracle = new HonestHeartbeats({ givenTo: () => 7 });
   oracle.brokerSent(1, heartbeat(1, 3, 7));
   breaks('M10', () => oracle.brokerSent(1, heartbeat(1, 3, 8)));

@@ -38,13 +38,13 @@ function committedLog(): { readonly world: Fixture; batch(end: number): Uint8Arr
   return { world, batch: (end) => world.history.find(end, 1)?.bytes ?? new Uint8Array(0) };
 }
 
-describe('C2: streams of followers', () => {
+describe('the log streams of brokers (C2)', () => {
   const start = (): { sink: FollowSink; batch(end: number): Uint8Array } => {
     const { world, batch } = committedLog();
     return { sink: new ObserverStreams(world).watch(101, null, DEAF), batch };
   };
 
-  test('all of the log, in order: silent; resumed where it was: silent', () => {
+  test('accepts the whole log in order, also when it is resumed', () => {
     const { world, batch } = committedLog();
     const oracle = new ObserverStreams(world);
     const first = oracle.watch(101, null, DEAF);
@@ -55,7 +55,7 @@ describe('C2: streams of followers', () => {
     breaks('C2', () => oracle.watch(101, position, DEAF).batches([batch(2)], offset(3), null));
   });
 
-  test('goes on from a place of another epoch: fires, even if nothing comes; from a snapshot after it: silent', () => {
+  test('reports a stream that resumes at a position of another epoch without a snapshot', () => {
     const { world, batch } = committedLog();
     const oracle = new ObserverStreams(world);
     for (const elsewhere of [0, 2]) {
@@ -68,7 +68,7 @@ describe('C2: streams of followers', () => {
     }
   });
 
-  test('a gap, a batch twice, one above the stable end, a stable end that falls: fires', () => {
+  test('reports a gap, a repeated or unstable batch, and a falling stable offset', () => {
     const gap = start();
     breaks('C2', () => gap.sink.batches([gap.batch(2)], offset(3), null));
     const twice = start();
@@ -81,7 +81,7 @@ describe('C2: streams of followers', () => {
     breaks('C2', () => falls.sink.batches([], offset(1), null));
   });
 
-  test('what is not committed, or has other bytes: fires', () => {
+  test('reports a batch that is uncommitted or has different bytes', () => {
     const early = start();
     early.sink.batches([early.batch(1), early.batch(2), early.batch(3)], offset(3), null);
     breaks('C2', () => early.sink.batches([early.batch(4)], offset(4), null));
@@ -91,7 +91,7 @@ describe('C2: streams of followers', () => {
     breaks('C2', () => other.sink.batches([changed], offset(1), null));
   });
 
-  test('a snapshot of what is not committed, or one inside another: fires; then the log goes on from its end', () => {
+  test('reports an uncommitted or nested snapshot, and expects the log to continue at its end', () => {
     const { sink, batch } = start();
     sink.snapshotBegin({ offset: offset(2), epoch: epoch(1) }, 1);
     sink.snapshotEnd();
@@ -104,7 +104,7 @@ describe('C2: streams of followers', () => {
   });
 });
 
-test('X1: a message that loses something on its way: fires', () => {
+test('reports a message that loses data in encoding (X1)', () => {
   const oracle = new FaithfulCodec();
   const carry = (received: unknown): void => {
     for (let message = 0; message < 5; message++)
@@ -114,7 +114,7 @@ test('X1: a message that loses something on its way: fires', () => {
   breaks('X1', () => carry({ number: 1, command: {} }));
 });
 
-describe('C1: histories of clients', () => {
+describe('client histories (C1)', () => {
   const topic = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
   const create: Question['command'] = { kind: 'CreateTopics', topics: [topic], validateOnly: false };
   const reply = (reply: Reply): CommandResult => ({ kind: 'reply', reply });
@@ -134,7 +134,7 @@ describe('C1: histories of clients', () => {
     return oracle;
   };
 
-  test('a list without what was created before: fires where reads are proven, or when it is too old for today', () => {
+  test('reports a list that lacks an earlier topic, once it is staler than allowed', () => {
     const empty = reply({ kind: 'ListTopics', topics: [] });
     const history = (mostStale: number, askedMs: number) =>
       told(new ClientHistories(mostStale), [create, created, 10], [list, empty, askedMs]);
@@ -144,7 +144,7 @@ describe('C1: histories of clients', () => {
     expect(history(50, 20).operations).toBe(2);
   });
 
-  test('created twice: fires; the first of unknown outcome: silent', () => {
+  test('reports a topic that is created twice, unless the first outcome is unknown', () => {
     const unknown: CommandResult = { kind: 'failed', failure: { code: 'OUTCOME_UNKNOWN', message: '' }, leader: null };
     const refused: CommandResult = { kind: 'failed', failure: { code: 'NOT_CONTROLLER', message: '' }, leader: null };
     const history = (first: CommandResult, second: CommandResult) =>
@@ -155,7 +155,7 @@ describe('C1: histories of clients', () => {
     breaks('C1', () => history(refused, exists).atEnd());
   });
 
-  test('a refusal from the past: fires; of a controller that was replaced and may not know it: silent, a read of its: fires', () => {
+  test('reports a stale rejection, unless it comes from a leader that may not know it was replaced', () => {
     const deleted = reply({ kind: 'DeleteTopics', topics: [{ name: 't', topicId: ONE_UUID, failure: null }] });
     const deletion: Step = [{ kind: 'DeleteTopics', topics: [{ name: 't' }] }, deleted];
     const history = (ignorantMs: number, last: Step) =>
@@ -166,7 +166,7 @@ describe('C1: histories of clients', () => {
     breaks('C1', () => history(15, [list, listed]).atEnd());
   });
 
-  test('how stale an answer may be: grows with pauses and with what a connection can hold, and is nothing with proven reads', () => {
+  test('the allowed staleness grows with pauses and buffering, and is zero for linearizable reads', () => {
     const drawn = generate('lite', 1);
     const scenario = { ...drawn, faults: [], config: { ...drawn.config, readsAreProven: false } };
     const paused = { ...scenario, faults: [{ kind: 'pause', atMs: 1, node: 1, durationMs: 700 } as const] };
@@ -176,7 +176,7 @@ describe('C1: histories of clients', () => {
   });
 });
 
-test('R10: acknowledged and gone, refused and there, taken by nobody: fires', () => {
+test('reports a lost acknowledged topic, an existing rejected one, and a false name conflict (R10)', () => {
   const ledger = new ClientLedger();
   ledger.creating('a', 1);
   ledger.checkState(1, new MetadataState());
@@ -188,7 +188,7 @@ test('R10: acknowledged and gone, refused and there, taken by nobody: fires', ()
   breaks('R10', () => ledger.foundTaken('b'));
 });
 
-test('C4: a read without what was acknowledged, or with what was deleted: fires where reads are proven', () => {
+test('reports a linearizable read that misses an acknowledged creation or deletion (C4)', () => {
   const ledger = new ClientLedger();
   const reads = new StrongReads({ ledger, readsAreProven: true });
   ledger.creating('a', 1);
@@ -203,7 +203,7 @@ test('C4: a read without what was acknowledged, or with what was deleted: fires 
   breaks('C4', () => reads.checkRead(ledger.expectations(), new Set(['a'])));
 });
 
-test('L2: unanswered by who leads no more, or by who is healed: fires; answered, just asked, or dead: silent', () => {
+test('reports a request left unanswered by a former leader or a healed node (L2)', () => {
   let nowMs = 0;
   const leader = node(1, { role: 'leader' });
   const follower = node(1, {});

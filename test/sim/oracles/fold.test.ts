@@ -65,7 +65,7 @@ function opened(): Ledger {
 }
 
 describe('the replay of the committed log', () => {
-  test('M20: a transaction inside another, an end without a begin: fires; an aborted one leaves no trace', () => {
+  test('reports a nested transaction and an end without a begin, and drops an aborted one (M20)', () => {
     const ledger = opened();
     ledger.commit(BEGIN);
     ledger.commit(VERSION);
@@ -84,11 +84,11 @@ describe('the replay of the committed log', () => {
     expect(aborted.fold.state.features.metadataVersion).toBe(21);
   });
 
-  test('M25: a committed record that cannot be replayed: fires', () => {
+  test('reports a committed record that cannot be replayed (M25)', () => {
     breaks('M25', () => opened().commit({ kind: 'UnregisterBroker', brokerId: 4, brokerEpoch: 1 }));
   });
 
-  test('M28: an epoch that opens without its leader, with another, or changes it half way: fires', () => {
+  test('reports an epoch whose leader record is missing, wrong, or changed later (M28)', () => {
     breaks('M28', () => new Ledger().commit(VERSION));
     breaks('M28', () => new Ledger().control(1, leaderChange(2)));
     const ledger = opened();
@@ -96,7 +96,7 @@ describe('the replay of the committed log', () => {
     opened().control(2, leaderChange(2));
   });
 
-  test('M22: a node whose image is not what the committed log comes to: fires', () => {
+  test('reports a node whose image differs from the replayed log (M22)', () => {
     const ledger = opened();
     ledger.commit(VERSION);
     ledger.images.compareFold(ledger.fold.state, 1);
@@ -141,7 +141,7 @@ describe('snapshots', () => {
     new SnapshotFiles({ witness: world, images }).diskOp(1, { kind: 'rename', from: `${to}.part`, to });
   }
 
-  test('R12: of what is not committed, not durable, or other than the log comes to: fires', () => {
+  test('reports a snapshot that is uncommitted, not durable, or differs from the log (R12)', () => {
     rename({ offset: 2, epoch: 1 }, [VERSION]);
     breaks('R12', () => rename({ offset: 3, epoch: 1 }, [VERSION]));
     breaks('R12', () => rename({ offset: 2, epoch: 2 }, [VERSION]));
@@ -149,7 +149,7 @@ describe('snapshots', () => {
     breaks('M22', () => rename({ offset: 2, epoch: 1 }, []));
   });
 
-  test('M23: equal offsets with snapshots that differ: fires; the same twice: silent', () => {
+  test('reports two different snapshots at the same offset (M23)', () => {
     const oracle = new SnapshotReplay();
     const view = node(1, {}, [1]);
     view.state.apply(VERSION, 0);
@@ -161,7 +161,7 @@ describe('snapshots', () => {
   });
 });
 
-test('M22: other images at one offset and epoch: fires; of other epochs: silent', () => {
+test('reports different images at the same offset and epoch (M22)', () => {
   const oracle = new EqualImages(new History());
   const one = node(1, {}, [1]);
   const same = node(2, {}, [1]);
@@ -177,7 +177,7 @@ test('M22: other images at one offset and epoch: fires; of other epochs: silent'
   breaks('M22', () => oracle.check(other));
 });
 
-test('M24: something is left where everything was rolled back: fires; nothing: silent', () => {
+test('reports state that remains after everything was rolled back (M24)', () => {
   const oracle = new EqualImages(new History());
   const view = node(1, {}, []);
   oracle.check(view);
@@ -185,7 +185,7 @@ test('M24: something is left where everything was rolled back: fires; nothing: s
   breaks('M22', () => oracle.check(view));
 });
 
-test('M24: a leader that goes back to another state than the committed one: fires, be the offset a sample or not', () => {
+test('reports a leader that rolls back to a state other than the committed one, at any offset (M24)', () => {
   const withTopics = (id: number, count: number): NodeView => {
     const view = node(id, { role: 'leader' }, []);
     for (let n = 0; n < count; n++) {

@@ -24,7 +24,7 @@ describe('feature levels', () => {
     law.asked(question({ kind: 'UpdateFeatures', updates, validateOnly: false }));
   };
 
-  test('M19: a level that nobody has asked for, or in the other direction: fires', () => {
+  test('reports a feature level change that was not requested or goes the wrong way (M19)', () => {
     breaks('M19', () => log.commit(level(30)));
     ask(31, 'SAFE_DOWNGRADE');
     breaks('M19', () => log.commit(level(31)));
@@ -32,7 +32,7 @@ describe('feature levels', () => {
     log.commit(level(33));
   });
 
-  test('M19: a safe downgrade that loses metadata: fires; an unsafe one, or one that loses nothing: silent', () => {
+  test('reports a safe downgrade that loses metadata (M19)', () => {
     ask(28, 'SAFE_DOWNGRADE');
     log.commit(level(28));
     ask(22, 'SAFE_DOWNGRADE');
@@ -41,7 +41,7 @@ describe('feature levels', () => {
     log.commit(level(21));
   });
 
-  test('M19: an ACL for a range of addresses below the level that has them: fires', () => {
+  test('reports an ACL for an address range at a level that does not support it (M19)', () => {
     const range: MetadataRecord = {
       kind: 'AccessControlEntry',
       id: uuid(),
@@ -56,7 +56,7 @@ describe('feature levels', () => {
     breaks('M19', () => log.commit(range));
   });
 
-  test('M19: described at another level than it is: fires', () => {
+  test('reports a response that shows the wrong feature level (M19)', () => {
     const describes = (is: number): void => {
       const features = [{ name: 'metadata.version', minVersion: 17, maxVersion: 33, level: is }];
       const reply = { kind: 'DescribeFeatures', features, endOffset: 1 } as const;
@@ -67,7 +67,7 @@ describe('feature levels', () => {
   });
 });
 
-describe('settings', () => {
+describe('configs', () => {
   let log: CommittedLog;
   let law: Settled;
   beforeEach(() => {
@@ -79,7 +79,7 @@ describe('settings', () => {
     return { kind: 'Config', resourceType: 'GROUP', resourceName, name: 'consumer.session.timeout.ms', value };
   };
 
-  test('M16: a value that makes no sense, of nobody, or of a broker that is not there: fires', () => {
+  test('reports a config with an invalid value, no resource, or an unknown broker (M16)', () => {
     log.commit(set('45000'));
     breaks('M16', () => log.commit(set('0')));
     breaks('M16', () => log.commit(set('45000', '')));
@@ -87,7 +87,7 @@ describe('settings', () => {
     breaks('M16', () => log.commit(ofBroker));
   });
 
-  test('M16: said to be set, and is not: fires', () => {
+  test('reports a config change that is acknowledged but not applied (M16)', () => {
     const resource = { resourceType: 'GROUP', resourceName: 'g' } as const;
     const said = (value: string): void => {
       const configs = [{ name: 'consumer.session.timeout.ms', operation: 'SET', value }] as const;

@@ -3,7 +3,7 @@ import { offset } from '../../../src/base/ids.ts';
 import { segmentPath } from '../../../src/engine/storage/layout.ts';
 import { Fixture, SEGMENT } from './fixture.ts';
 
-test('rebuild: after power loss: only what is left, and durable', () => {
+test('after a power loss, tracks only the batches that remain, and marks them durable', () => {
   const world = new Fixture();
   world.write(1, 0, 1);
   world.write(1, 1, 1, 1, false);
@@ -14,7 +14,7 @@ test('rebuild: after power loss: only what is left, and durable', () => {
   expect([book.endOffset, book.durableEnd(names)]).toEqual([1, 1]);
 });
 
-test('rebuild: the first batch is damaged: nothing, though the next segment is whole', () => {
+test('tracks nothing after a corrupt first batch, even if the next segment is intact', () => {
   const world = new Fixture();
   world.write(1, 0, 1);
   const { names, book } = world.disk(1);
@@ -31,7 +31,7 @@ test('rebuild: the first batch is damaged: nothing, though the next segment is w
   expect(book.endOffset).toBe(0);
 });
 
-test('truncate: batches beyond the cut: forgotten', () => {
+test('forgets the batches beyond a truncation', () => {
   const world = new Fixture();
   world.write(1, 0, 1);
   world.write(1, 1, 1);

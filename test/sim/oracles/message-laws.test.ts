@@ -32,12 +32,12 @@ function led(leader: Partial<RaftStatus> = {}) {
   };
 }
 
-test('R25: a follower takes the epoch of who has no vote, right after its leader has answered: fires', () => {
+test("reports a follower that adopts a non-voter's epoch right after hearing from its leader (R25)", () => {
   const { oracle, take } = led();
   breaks('R25', () => oracle.requestArrives(FOLLOWER, voteRequest(OUTSIDER, 5), take));
 });
 
-test('R25: … of a voter, or some time after the answer, or when the leader leads no more: silent', () => {
+test('accepts a newer epoch from a voter, or after the leader went silent or resigned (R25)', () => {
   const first = led();
   first.oracle.requestArrives(FOLLOWER, voteRequest(3, 5), first.take);
   const second = led();
@@ -47,7 +47,7 @@ test('R25: … of a voter, or some time after the answer, or when the leader lea
   third.oracle.requestArrives(FOLLOWER, voteRequest(OUTSIDER, 5), third.take);
 });
 
-test('R25: the last epoch there is: fires; the one before it: silent', () => {
+test('reports a node that adopts the maximum epoch, but not the one before it (R25)', () => {
   const { oracle } = led();
   oracle.afterEvent(node(1, { epoch: epoch(MAX_EPOCH - 1) }));
   breaks('R25', () => oracle.afterEvent(node(1, { epoch: epoch(MAX_EPOCH) })));
@@ -56,7 +56,7 @@ test('R25: the last epoch there is: fires; the one before it: silent', () => {
 const own = node(1, { role: 'leader', epoch: epoch(4), logEndOffset: offset(9), logEndEpoch: epoch(3) });
 const law = new HeededAnswers({ view: () => own });
 
-test('a pre-vote for a log that is behind: fires; for an equal one, or denied: silent', () => {
+test('reports a pre-vote that is granted to a node whose log is behind', () => {
   const of = (lastOffset: number, lastOffsetEpoch: number): RaftRequest => ({
     ...(voteRequest(2, 4) as VoteRequest),
     preVote: true,
@@ -69,7 +69,7 @@ test('a pre-vote for a log that is behind: fires; for an equal one, or denied: s
   breaks('R28', () => law.response(1, 2, vote(4, true), of(20, 2)));
 });
 
-test('a newer epoch in an answer to a leader: fires where it goes on; silent where the answer teaches nothing', () => {
+test('reports a leader that keeps leading after a valid response with a newer epoch', () => {
   const { clusterId, replica, incarnationId, voter } = voteRequest(1, 4) as VoteRequest;
   const begun = { clusterId, replica, incarnationId, voter, epoch: epoch(4), leaderEndpoints: [] } as const;
   const asked: RaftRequest = { kind: 'BeginQuorumEpoch', ...begun };
@@ -85,7 +85,7 @@ test('a newer epoch in an answer to a leader: fires where it goes on; silent whe
   breaks('R28', () => law.responseArrives(1, asked, answer(5), () => {}));
 });
 
-test('batches from another place than was asked for: fires', () => {
+test('reports batches that do not start at the requested offset', () => {
   const batch = (base: number): StoredBatch => ({
     baseOffset: offset(base),
     endOffset: offset(base + 1),
@@ -112,13 +112,13 @@ const ask = (everyMs: number, error: 'NONE' | 'NOT_LEADER_OR_FOLLOWER'): void =>
   }
 };
 
-test('R26: asks in vain without a pause: fires; with pauses, or answered: silent', () => {
+test('reports a node that repeats a failing request without backoff (R26)', () => {
   breaks('R26', () => ask(0.4, 'NOT_LEADER_OR_FOLLOWER'));
   ask(5, 'NOT_LEADER_OR_FOLLOWER');
   ask(0.4, 'NONE');
 });
 
-test('R27: more was committed when the question came: fires; only after it: silent', () => {
+test('reports a read offset below what was committed when the request arrived (R27)', () => {
   let committed = 7;
   const oracle = new FreshReadOffsets({ committedEnd: () => committed });
   const { clusterId, replica, incarnationId } = fetch(2, 0);

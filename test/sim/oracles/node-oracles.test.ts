@@ -17,8 +17,8 @@ import { VoterChanges } from './voter-laws.ts';
 const FOLLOWS = { role: 'follower', leader: { id: 2, endpoints: [] } } as const;
 const LEADS = { role: 'leader', leader: { id: 1, endpoints: [] }, epochStartOffset: offset(0) } as const;
 
-describe('oracles of a node', () => {
-  test('R11: a voter more, or a voter with another disk: fires; a disk that becomes known: silent', () => {
+describe('invariants of a node', () => {
+  test('reports a voter that vanishes or changes its directory, but not a newly learned one (R11)', () => {
     const oracle = new VoterChanges([1, 2, 3], false, new History());
     const withDisk = (id: number, directoryId: Uuid): Partial<RaftStatus> => {
       return { voters: node(1, {}).raft.voters.map((voter) => (voter.id === id ? { ...voter, directoryId } : voter)) };
@@ -30,7 +30,7 @@ describe('oracles of a node', () => {
     breaks('R11', () => oracle.afterEvent(node(3, { voters: node(1, {}).raft.voters.slice(1) })));
   });
 
-  test('R13: a leader that names another, a follower of nobody, an end before what is committed: fires', () => {
+  test('reports a status with a wrong or missing leader, or a log end below the high watermark (R13)', () => {
     const oracle = new LegalState();
     oracle.afterEvent(node(1, LEADS));
     oracle.afterEvent(node(1, FOLLOWS));
@@ -44,7 +44,7 @@ describe('oracles of a node', () => {
     breaks('R13', () => oracle.afterEvent(node(1, { ...FOLLOWS, durableEndOffset: offset(1) })));
   });
 
-  test('R13: stable above what is committed, a standby that has applied more, a follower that decides: fires', () => {
+  test('reports a stable or applied offset that is too high, and a follower that is active (R13)', () => {
     const oracle = new LegalState();
     const committed = node(1, { ...FOLLOWS, highWatermark: offset(1) }, [1, 1]);
     oracle.afterEvent({ ...committed, stableOffset: 1 });
@@ -54,7 +54,7 @@ describe('oracles of a node', () => {
     breaks('R13', () => oracle.afterEvent(committed));
   });
 
-  test('R21: a snapshot goes while it is being sent: fires; later, another one, or after a new start: silent', () => {
+  test('reports a snapshot that is deleted while it is being sent (R21)', () => {
     let nowMs = 0;
     const world = new Fixture();
     const oracle = new SentSnapshots({ witness: world, now: () => nowMs, fetchTimeoutMs: 100 });
@@ -75,7 +75,7 @@ describe('oracles of a node', () => {
     remove();
   });
 
-  test('R21: a snapshot is offered that is not there: fires', () => {
+  test('reports a snapshot that is offered but does not exist (R21)', () => {
     const world = new Fixture();
     const oracle = new SentSnapshots({ witness: world, now: () => 0, fetchTimeoutMs: 100 });
     const snapshotId = { offset: offset(7), epoch: epoch(1) };
@@ -88,14 +88,14 @@ describe('oracles of a node', () => {
     offer();
   });
 
-  test('R17: events without end at one moment: fires', () => {
+  test('reports endless events at one moment (R17)', () => {
     const oracle = new SameInstant({ now: () => 5 });
     breaks('R17', () => {
       for (let i = 0; i < 100_000; i++) oracle.afterEvent(node(1, {}));
     });
   });
 
-  test('R17: a queue beyond its limit: fires; at it: silent', () => {
+  test('reports a queue beyond its limit (R17)', () => {
     const view = (load: Partial<ReturnType<NodeView['load']>>): NodeView => {
       const plain = node(1, {});
       return { ...plain, load: () => ({ ...plain.load(), ...load }) };
@@ -128,8 +128,8 @@ class Receiver {
   }
 }
 
-describe('oracles of messages', () => {
-  test('R15: a request of another cluster, or for another disk, that changes something: fires', () => {
+describe('invariants of messages', () => {
+  test('reports a request for another cluster or directory that changes the state (R15)', () => {
     const receiver = new Receiver();
     const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
     const foreign: RaftRequest = { ...voteRequest(2, 9), clusterId: 'other' };
@@ -148,14 +148,14 @@ describe('oracles of messages', () => {
     oracle.requestArrives(1, meant, () => receiver.become({ epoch: epoch(9) }));
   });
 
-  test('R15: what is due anyway is done with whatever comes: silent', () => {
+  test('accepts a change that was due anyway when a foreign request arrives (R15)', () => {
     const receiver = new Receiver();
     receiver.view = { ...receiver.view, isDue: true };
     const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
     oracle.requestArrives(1, { ...fetch(2, 0), clusterId: 'other' }, () => receiver.become({ role: 'prospective' }));
   });
 
-  test('R15: another cluster is told of our epoch: fires', () => {
+  test('reports a node that reveals its epoch to another cluster (R15)', () => {
     const oracle = new Strangers({ view: () => null, clusterId: 'c' });
     const asked = fetch(2, 0);
     const refusal: RaftResponse = { ...vote(0, false), error: 'INCONSISTENT_CLUSTER_ID' };
@@ -165,7 +165,7 @@ describe('oracles of messages', () => {
     breaks('R15', () => oracle.response(1, STRANGER_ID, vote(1, false), asked));
   });
 
-  test('R16: an answer of an older epoch, or to a question of one, that changes something: fires; of this epoch: silent', () => {
+  test('reports a response from an older epoch that changes the state (R16)', () => {
     const receiver = new Receiver();
     const oracle = new StaleResponses({ view: () => receiver.view });
     const raises = (): void => receiver.become({ highWatermark: offset(0), epoch: epoch(5) });
@@ -178,7 +178,7 @@ describe('oracles of messages', () => {
     breaks('R16', () => oracle.responseArrives(1, voteRequest(1, 5), vote(4, true), raises));
   });
 
-  test('L8: a leader without fetches for two fetch timeouts: fires; with them, or after a pause: silent', () => {
+  test('reports a leader that keeps leading for two fetch timeouts without fetches (L8)', () => {
     let now = 0;
     const oracle = new CutOffLeaders({ now: () => now, fetchTimeoutMs: 400 });
     const leader = node(1, { ...LEADS, epoch: epoch(3) });

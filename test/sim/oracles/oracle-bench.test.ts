@@ -3,7 +3,7 @@ import { scenarioSchema } from '../scenario.ts';
 import { World } from '../world/world.ts';
 import { LegalState } from './node-laws.ts';
 
-test('an oracle that stumbles over what it is shown: reported as its law, with what it stumbled over', () => {
+test('reports an oracle that throws as a violation of its invariant, with the error', () => {
   const { bench } = new World(scenarioSchema.parse({ profile: 'lite', seed: 1 }));
   const oracle = new LegalState();
   bench.guard(() => {

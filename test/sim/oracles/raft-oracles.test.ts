@@ -17,14 +17,14 @@ beforeEach(() => {
   world = new Fixture();
 });
 
-test('R1: two leaders of one epoch: fires; of two epochs: silent', () => {
+test('reports two leaders in the same epoch (R1)', () => {
   const oracle = new OneLeaderPerEpoch({ now: () => 0 });
   oracle.afterEvent(node(1, { role: 'leader', epoch: epoch(1) }));
   oracle.afterEvent(node(2, { role: 'leader', epoch: epoch(2) }));
   breaks('R1', () => oracle.afterEvent(node(2, { role: 'leader', epoch: epoch(1) })));
 });
 
-test('R2: a second candidate in the same epoch: fires; the same one again: silent', () => {
+test('reports a vote for a second candidate in the same epoch (R2)', () => {
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -35,7 +35,7 @@ test('R2: a second candidate in the same epoch: fires; the same one again: silen
   breaks('R2', () => oracle.response(1, 3, vote(3, true), voteRequest(3, 3)));
 });
 
-test('R2: the vote of an epoch once more, to another disk under the same id: fires; refused: silent', () => {
+test('reports a second vote in an epoch for the same node id on another directory (R2)', () => {
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
@@ -43,7 +43,7 @@ test('R2: the vote of an epoch once more, to another disk under the same id: fir
   breaks('R2', () => oracle.response(1, TWIN_ID, vote(3, true), voteRequest(2, 3)));
 });
 
-test('R2: a vote that is not on disk: fires; on disk, or the disk knows a later epoch: silent', () => {
+test('reports a vote that is sent before it is on disk (R2)', () => {
   const oracle = new OneVotePerEpoch(world);
   world.saveEpoch(1, 3, 3);
   breaks('R2', () => oracle.response(1, 2, vote(3, true), voteRequest(2, 3)));
@@ -53,21 +53,21 @@ test('R2: a vote that is not on disk: fires; on disk, or the disk knows a later 
   oracle.response(3, 1, vote(3, true), voteRequest(1, 3));
 });
 
-test('R2: a voter that asks for votes of an epoch it gave its own away in: fires', () => {
+test('reports a node that campaigns in an epoch in which it voted for another (R2)', () => {
   const oracle = new OneVotePerEpoch(world);
   world.saveEpoch(1, 3, 2);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
   breaks('R2', () => oracle.request(1, 3, voteRequest(1, 3)));
 });
 
-test('R2: a leader that granted its vote to another: fires', () => {
+test('reports a leader that granted its vote to another node (R2)', () => {
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
   oracle.response(1, 2, vote(3, true), voteRequest(2, 3));
   breaks('R2', () => oracle.afterEvent(node(1, { role: 'leader', epoch: epoch(3) })));
 });
 
-test('R2: a leader without the votes of a majority: fires; with them: silent', () => {
+test('reports a leader without the votes of a majority (R2)', () => {
   for (const voter of [1, 2]) world.saveEpoch(voter, 3, 1);
   const leader = node(1, { role: 'leader', epoch: epoch(3), voters: VOTERS });
   breaks('R2', () => new OneVotePerEpoch(world).afterEvent(leader));
@@ -76,7 +76,7 @@ test('R2: a leader without the votes of a majority: fires; with them: silent', (
   oracle.afterEvent(leader);
 });
 
-test('R2: a vote where the voter knew of a leader as it was asked: fires; where it learned of one later: silent', () => {
+test('reports a vote from a node that already knew the leader when it was asked (R2)', () => {
   for (const voter of [1, 2]) world.saveEpoch(voter, 3, 3);
   const oracle = new OneVotePerEpoch(world);
   const leader = { id: 2, endpoints: [] };
@@ -88,7 +88,7 @@ test('R2: a vote where the voter knew of a leader as it was asked: fires; where 
   breaks('R2', () => oracle.response(1, 3, vote(3, true), voteRequest(3, 3)));
 });
 
-test('R3: a message above the durable epoch: fires; at it: silent; an epoch that falls: fires', () => {
+test('reports a message above the durable epoch, and an epoch that decreases (R3)', () => {
   const oracle = new DurableEpochs(world);
   world.saveEpoch(1, 4);
   oracle.request(1, 2, fetch(1, 0, 4));
@@ -99,7 +99,7 @@ test('R3: a message above the durable epoch: fires; at it: silent; an epoch that
   breaks('R3', () => oracle.afterEvent(node(2, { epoch: epoch(3) })));
 });
 
-test('R4: another batch under the same offset and epoch: fires; the same: silent', () => {
+test('reports two different batches with the same offset and epoch (R4)', () => {
   world.write(1, 0, 1);
   world.write(2, 0, 1);
   world.write(3, 0, 2, 9);
@@ -111,14 +111,14 @@ test('R4: another batch under the same offset and epoch: fires; the same: silent
   });
 });
 
-test('R4: equal batches on other histories: fires', () => {
+test('reports equal batches that follow different histories (R4)', () => {
   world.write(1, 0, 1, 1);
   world.write(1, 1, 3, 5);
   world.write(2, 0, 2, 2);
   breaks('R4', () => world.write(2, 1, 3, 5));
 });
 
-test('R5: a leader without the committed end: fires; with it: silent', () => {
+test('reports a leader that lacks committed records (R5)', () => {
   const ledger = new CommitLedger(world);
   world.write(1, 0, 1);
   ledger.afterEvent(node(1, { highWatermark: offset(1) }, [1]));
@@ -132,7 +132,7 @@ test('R5: a leader without the committed end: fires; with it: silent', () => {
   breaks('R5', () => oracle.afterEvent(node(2, { role: 'leader', epoch: epoch(10) }, [1, 8])));
 });
 
-test('R6: another batch committed at the same end: fires', () => {
+test('reports two different committed batches with the same end offset (R6)', () => {
   const oracle = new CommitLedger(world);
   world.write(1, 0, 1);
   world.write(2, 0, 2, 7);
@@ -141,7 +141,7 @@ test('R6: another batch committed at the same end: fires', () => {
   breaks('R6', () => oracle.afterEvent(node(2, { highWatermark: offset(1) }, [2])));
 });
 
-test('R6: a longer history that does not go on from the ledger: fires', () => {
+test('reports a committed log that does not extend the one committed before (R6)', () => {
   const oracle = new CommitLedger(world);
   world.write(1, 0, 1);
   oracle.afterEvent(node(1, { highWatermark: offset(1) }, [1]));
@@ -150,7 +150,7 @@ test('R6: a longer history that does not go on from the ledger: fires', () => {
   breaks('R6', () => oracle.afterEvent(node(2, { highWatermark: offset(2) }, [2, 2])));
 });
 
-test('R7: committed on one durable disk of three: fires; on two: silent', () => {
+test('reports a commit that is durable on only one of three disks (R7)', () => {
   const oracle = new DurableMajority(world);
   world.write(1, 0, 1);
   world.write(2, 0, 1, 1, false);
@@ -160,7 +160,7 @@ test('R7: committed on one durable disk of three: fires; on two: silent', () => 
   oracle.afterEvent(leader);
 });
 
-test('R7: counted by voters that change in the same event: silent; in a later one: fires', () => {
+test('counts a commit by the old voters only in the event that changes them (R7)', () => {
   for (const voter of [1, 2]) world.write(voter, 0, 1);
   const of = (voters: VoterSet, end: number): NodeView =>
     node(1, { role: 'leader', voters, highWatermark: end === 0 ? null : offset(end) }, [1]);
@@ -174,7 +174,7 @@ test('R7: counted by voters that change in the same event: silent; in a later on
   breaks('R7', () => later.afterEvent(of(without, 1)));
 });
 
-test('R8: a high watermark that falls, or a log cut below it: fires; after a restart: silent', () => {
+test('reports a falling high watermark or a truncation below it, except after a restart (R8)', () => {
   const oracle = new HighWatermarkRises(new Fixture());
   oracle.afterEvent(node(1, { highWatermark: offset(2) }, [1, 1]));
   breaks('R8', () => oracle.afterEvent(node(1, { highWatermark: offset(1) }, [1, 1])));
@@ -183,7 +183,7 @@ test('R8: a high watermark that falls, or a log cut below it: fires; after a res
   oracle.afterEvent(node(1, { highWatermark: null }, [1]));
 });
 
-test('R8: a leader of the newest epoch that has committed less than anybody: fires; of an older one: silent', () => {
+test('reports a leader of the newest epoch whose high watermark is below an earlier commit (R8)', () => {
   world.write(1, 0, 1);
   world.write(1, 1, 1);
   new CommitLedger(world).afterEvent(node(1, { highWatermark: offset(2) }, [1, 1]));
@@ -193,14 +193,14 @@ test('R8: a leader of the newest epoch that has committed less than anybody: fir
   breaks('R8', () => oracle.afterEvent(node(3, { role: 'leader', epoch: epoch(4), highWatermark: offset(1) }, [1, 4])));
 });
 
-test('R9: a leader that commits nothing of its own epoch: fires', () => {
+test('reports a leader that commits without a record of its own epoch (R9)', () => {
   const oracle = new OwnEpochFirst();
   const leads = { role: 'leader', epoch: epoch(2) } as const;
   oracle.afterEvent(node(1, { ...leads, highWatermark: offset(3) }, [1, 1, 2]));
   breaks('R9', () => oracle.afterEvent(node(1, { ...leads, highWatermark: offset(2) }, [1, 1, 2])));
 });
 
-test('R14: vouching for what is not durable: fires; a shorter log after a restart: fires', () => {
+test('reports an acknowledged offset that is not durable or is missing after a restart (R14)', () => {
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
@@ -210,7 +210,7 @@ test('R14: vouching for what is not durable: fires; a shorter log after a restar
   breaks('R14', () => oracle.request(1, 2, fetch(1, 2)));
 });
 
-test('R14 accepts a shorter log after a restart if it ends in a later epoch', () => {
+test('accepts a shorter log after a restart if it ends in a later epoch (R14)', () => {
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
   world.write(1, 1, 1);
@@ -218,7 +218,7 @@ test('R14 accepts a shorter log after a restart if it ends in a later epoch', ()
   oracle.started(node(1, { logEndEpoch: epoch(9) }, [9], 2));
 });
 
-test('R14: a log cut while running: no longer vouched for', () => {
+test('accepts a shorter log after a restart if the running node had truncated it (R14)', () => {
   const oracle = new VouchedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
@@ -226,7 +226,7 @@ test('R14: a log cut while running: no longer vouched for', () => {
   oracle.started(node(1, {}, [], 2));
 });
 
-test('R18: a successor before one with more of the log, or none named: fires; the most first: silent', () => {
+test('reports a resigning leader that names no successors or does not rank them by log end (R18)', () => {
   const oracle = new Succession();
   const leads = { role: 'leader', epoch: epoch(1) } as const;
   const end = (...named: number[]): void => oracle.request(1, 2, endOfEpoch(named));
@@ -263,7 +263,7 @@ test('R18: a successor before one with more of the log, or none named: fires; th
 const voter = { id: 3, directoryId: ONE_UUID, endpoints: [], kraftVersion: { min: 0, max: 1 } };
 
 for (const isAdded of [false, true])
-  test(`R24: who was removed votes again: ${isAdded ? 'somebody has added it: silent' : 'fires'}`, () => {
+  test(`${isAdded ? 'accepts a removed voter that is added again' : 'reports a removed voter that returns by itself'} (R24)`, () => {
     let voters = [1, 2, 3];
     const oracle = new RemovedVoters({ committed: () => voters });
     const becomes = (next: number[]): void => {

@@ -28,7 +28,7 @@ import { Reassignments } from './reassignment-laws.ts';
 import { SoundConfigs } from './settings-laws.ts';
 
 describe('epochs', () => {
-  test('M5: a change that says nothing, M14: an id used again: fires', () => {
+  test('reports an empty partition change (M5) and a reused topic id (M14)', () => {
     const log = new CommittedLog(new PartitionEpochs());
     log.topic();
     log.commit(partitionChange({ isr: [1, 2] }));
@@ -43,7 +43,7 @@ describe('epochs', () => {
     }
   });
 
-  test('M9: an epoch that is not the first offset, or of another incarnation: fires', () => {
+  test("reports a broker epoch that is not its record's offset or is another incarnation's (M9)", () => {
     const log = new CommittedLog(new BrokerEpochs());
     log.broker(1);
     breaks('M9', () => log.commit(register(2, 77)));
@@ -53,7 +53,7 @@ describe('epochs', () => {
     log.commit(change(1, 0, { fenced: true }));
   });
 
-  test('M17: a block that does not lie beyond the last: fires', () => {
+  test('reports a producer id block that does not follow the last one (M17)', () => {
     const log = new CommittedLog(new ProducerIdBlocks());
     const block = (nextProducerId: number): MetadataRecord => {
       return { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId };
@@ -63,7 +63,7 @@ describe('epochs', () => {
     breaks('M17', () => log.commit(block(2000)));
   });
 
-  test('M17: a block told to two brokers, or to another than took it: fires', () => {
+  test('reports a producer id block that is given to two brokers or to the wrong one (M17)', () => {
     const law = new ProducerIdBlocks();
     const log = new CommittedLog(law);
     log.commit({ kind: 'ProducerIds', brokerId: 1, brokerEpoch: 7, nextProducerId: 1000 });
@@ -79,7 +79,7 @@ describe('epochs', () => {
     breaks('M17', () => told(7));
   });
 
-  test('M13: a reassignment that goes on though all are in sync, or that never began: fires', () => {
+  test('reports a reassignment that stays open although all are in sync, or that never began (M13)', () => {
     const contents = new PartitionContents({ now: () => 0 });
     const law = new Reassignments(contents);
     const log = new CommittedLog(law);
@@ -97,7 +97,7 @@ describe('epochs', () => {
     breaks('M13', () => law.answered(replied(command, reply)));
   });
 
-  test('M28: bootstrap records a second time, or not first: fires', () => {
+  test('reports bootstrap records that are repeated or do not come first (M28)', () => {
     const bootstrap: MetadataRecord = { kind: 'FeatureLevel', name: 'metadata.version', level: 21 };
     const log = new CommittedLog(new BootstrapOnce());
     log.commit(bootstrap);
@@ -116,7 +116,7 @@ describe('elections', () => {
   });
   const unclean = partitionChange({ leader: 2, isr: [2], leaderRecoveryState: 'RECOVERING' });
 
-  test('M7: a leader from outside the ISR: fires, unless someone asked for it', () => {
+  test('reports a leader from outside the ISR unless an unclean election was requested (M7)', () => {
     breaks('M7', () => log.commit(unclean));
     law.asked(question({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null }));
     breaks('M7', () => log.commit(unclean));
@@ -128,7 +128,7 @@ describe('elections', () => {
     log.commit(unclean);
   });
 
-  test('M7: the last known leader though the ELR has members: fires; they have registered anew or left with it: silent', () => {
+  test('reports the election of the last known leader while the ELR has members (M7)', () => {
     const leaderless = partitionChange({ isr: [], leader: -1, elr: [3], lastKnownElr: [2] });
     log = new CommittedLog(law);
     log.topic({ isr: [2, 3], leader: 2 });
@@ -150,12 +150,12 @@ describe('elections', () => {
     log.commit(last, log.unregistration(3));
   });
 
-  test('M7: a leader from outside that is not alone in the ISR: fires', () => {
+  test('reports an uncleanly elected leader that is not alone in the ISR (M7)', () => {
     law.asked(question({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: null }));
     breaks('M7', () => log.commit(partitionChange({ leader: 2, isr: [1, 2], leaderRecoveryState: 'RECOVERING' })));
   });
 
-  test('M6: recovering without an unclean election, not recovering after one, or not alone: fires', () => {
+  test('reports a leader recovery state that does not match the election or the ISR (M6)', () => {
     breaks('M6', () => log.commit(partitionChange({ leaderRecoveryState: 'RECOVERING' })));
     law.asked(question({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: null }));
     breaks('M6', () => log.commit(partitionChange({ leader: 2, isr: [2] })));
@@ -163,7 +163,7 @@ describe('elections', () => {
     breaks('M6', () => log.commit(partitionChange({ isr: [2, 3] })));
   });
 
-  test('M3: into the ELR from outside the ISR: fires; from the ISR: silent', () => {
+  test('reports a replica that enters the ELR from outside the ISR (M3)', () => {
     breaks('M3', () => log.commit(partitionChange({ elr: [2] })));
     law.before(
       {
@@ -178,7 +178,7 @@ describe('elections', () => {
   });
 });
 
-describe('eligible replicas', () => {
+describe('eligible leader replicas', () => {
   let law: EligibleReplicas;
   let log: CommittedLog;
   beforeEach(() => {
@@ -200,7 +200,7 @@ describe('eligible replicas', () => {
     return register(3, log.offset, { incarnation: 0 });
   }
 
-  test('M3: out of the ISR below the minimum, and not eligible: fires; at the minimum: silent', () => {
+  test('reports a replica that leaves an ISR below the minimum and does not enter the ELR (M3)', () => {
     breaks('M3', () => log.commit(partitionChange({ isr: [1], elr: [2] })));
     log.commit(restored);
     log.commit(partitionChange({ isr: [1, 2] }));
@@ -208,25 +208,25 @@ describe('eligible replicas', () => {
     breaks('M3', () => log.commit(partitionChange({ isr: [], leader: -1, elr: [1] })));
   });
 
-  test('M3: registered anew without a clean stop, and still eligible: fires', () => {
+  test('reports a broker that stays in the ELR after an unclean restart (M3)', () => {
     log.commit(shrunk);
     breaks('M3', () => log.commit(again(false)));
   });
 
-  test('M3: registered anew after a clean stop, and not eligible: fires; still eligible: silent', () => {
+  test('reports a broker that is dropped from the ELR after a clean restart (M3)', () => {
     log.commit(shrunk);
     breaks('M3', () => log.commit(partitionChange({ elr: [2] }), again(true)));
     log.commit(restored);
     log.commit(shrunk, again(true));
   });
 
-  test('M3: unregistered: eligible nowhere', () => {
+  test('requires an unregistered broker to leave every ELR (M3)', () => {
     breaks('M3', () => log.commit(shrunk, log.unregistration(3)));
   });
 });
 
-describe('placement and settings', () => {
-  test('M15: replicas on strangers, on fenced brokers without need, on one rack, an ISR that leaves out an active one: fires', () => {
+describe('placement and configs', () => {
+  test('reports replicas on unknown or needlessly fenced brokers or one rack, and a short ISR (M15)', () => {
     const newTopic = (others: Partial<PartitionRecord>): void => {
       const log = new CommittedLog(new Placement());
       log.commit(register(1, 0, { rack: 'a' }));
@@ -247,14 +247,14 @@ describe('placement and settings', () => {
     breaks('M15', () => log.commit({ kind: 'Topic', name: 't', topicId: TOPIC }, newPartition({ replicas: [1, 2] })));
   });
 
-  test('M15: a further partition with fewer replicas than the first: fires; with as many: silent', () => {
+  test('reports an added partition with fewer replicas than the first (M15)', () => {
     const log = new CommittedLog(new Placement());
     log.topic();
     breaks('M15', () => log.commit(newPartition({ partition: 1, replicas: [1, 2] })));
     log.commit(newPartition({ partition: 1 }));
   });
 
-  test('M16: an unknown setting, a value without sense, a topic that is not there: fires', () => {
+  test('reports an unknown config, an invalid value, and a config of a missing topic (M16)', () => {
     const log = new CommittedLog(new SoundConfigs());
     log.topic();
     const config = (name: string, value: string, resourceName = 't'): MetadataRecord => {
@@ -266,15 +266,15 @@ describe('placement and settings', () => {
     breaks('M16', () => log.commit(config('min.insync.replicas', '2', 'nobody')));
   });
 
-  test('R15: a broker of another cluster is registered: fires', () => {
+  test('reports the registration of a broker from another cluster (R15)', () => {
     const law = new ForeignBrokers({ clusterId: 'ours' });
     law.asked(question({ ...registration(1), clusterId: 'theirs' }));
     breaks('R15', () => new CommittedLog(law).commit(register(1, 0)));
   });
 });
 
-describe('departures', () => {
-  test('M11: a broker is fenced and leads on, or stays in the ISR: fires; its partitions go with it: silent', () => {
+describe('fencing and deletion', () => {
+  test('reports a fenced broker that keeps leading or stays in an ISR (M11)', () => {
     const log = new CommittedLog(new Departures());
     log.topic();
     breaks('M11', () => log.commit(change(1, 0, { fenced: true })));
@@ -284,7 +284,7 @@ describe('departures', () => {
     other.commit(partitionChange({ isr: [2, 3], leader: 2 }), change(1, 0, { fenced: true }));
   });
 
-  test('M14: a topic goes, and a setting of it stays: fires', () => {
+  test('reports a config that outlives its topic (M14)', () => {
     const log = new CommittedLog(new Departures());
     log.topic();
     const config: MetadataRecord = {
@@ -303,7 +303,7 @@ describe('departures', () => {
     configs.all = all;
   });
 
-  test("M12: a replica in another broker's directory, or in none: fires", () => {
+  test("reports a replica that is in no directory or in another broker's (M12)", () => {
     const log = new CommittedLog(new ReplicaDirectories());
     log.topic();
     const [, first, second, third] = DIRECTORIES as [Uuid, Uuid, Uuid, Uuid];
@@ -314,7 +314,7 @@ describe('departures', () => {
 });
 
 describe('reassignments', () => {
-  test('M13: a replica leaves without a new leader epoch, or the move ends too early: fires; taken back: silent', () => {
+  test('reports a reassignment that ends too early or drops a replica without a new leader epoch (M13)', () => {
     const log = new CommittedLog(new Reassignments(new PartitionContents({ now: () => 0 })));
     log.topic({ replicas: [1, 2] });
     log.commit(partitionChange({ replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [1] }));
@@ -326,7 +326,7 @@ describe('reassignments', () => {
 });
 
 describe('designated leaders', () => {
-  test('M7: another one than was designated leads uncleanly: fires', () => {
+  test('reports an unclean election of a replica other than the designated one (M7)', () => {
     const law = new Elections();
     const log = new CommittedLog(law);
     log.topic({ isr: [1] });
@@ -364,7 +364,7 @@ function cluster(): { readonly log: CommittedLog; loses(directory: Uuid): Metada
 
 const moves = partitionChange({ isr: [2], leader: 2 });
 
-test('its replicas move with its loss: silent; they lead on, or stay in an ISR: fires', () => {
+test('reports a replica in a failed directory that keeps leading or stays in the ISR', () => {
   const sound = cluster();
   sound.log.commit(moves, sound.loses(DIRECTORIES[1] as Uuid));
   const leads = cluster();
@@ -373,18 +373,18 @@ test('its replicas move with its loss: silent; they lead on, or stay in an ISR: 
   breaks('M11', () => stays.log.commit(partitionChange({ leader: 2 }), stays.loses(DIRECTORIES[1] as Uuid)));
 });
 
-test('replicas in another directory move with its loss: fires', () => {
+test('reports a change to replicas in a directory that did not fail', () => {
   const { log, loses } = cluster();
   breaks('M11', () => log.commit(moves, { ...moves, partition: 1 }, loses(DIRECTORIES[1] as Uuid)));
 });
 
-test('the last member of an ISR stays, without leading: silent', () => {
+test('accepts that the last ISR member stays in the ISR without leading', () => {
   const { log, loses } = cluster();
   log.commit(partitionChange({ isr: [1] }));
   log.commit(partitionChange({ leader: -1 }), loses(DIRECTORIES[1] as Uuid));
 });
 
-test('a replica in it is elected: fires; one in another directory: silent', () => {
+test('reports the election of a replica in a failed directory', () => {
   const { log, loses } = cluster();
   log.commit(moves, loses(DIRECTORIES[1] as Uuid));
   log.commit(partitionChange({ partition: 1, leader: 2 }));

@@ -35,7 +35,7 @@ const ask = (oracle: OneProcessServed, incarnationId: Uuid, error: 'NONE' | 'DUP
   return request;
 };
 
-test('R23: two are served within a fetch timeout: fires; refused, or after that: silent', () => {
+test('reports two processes of one replica that are served within a fetch timeout (R23)', () => {
   const oracle = new OneProcessServed({ now: () => nowMs, fetchTimeoutMs: FETCH_TIMEOUT_MS });
   ask(oracle, FIRST, 'NONE');
   ask(oracle, SECOND, 'DUPLICATE_INCARNATION');
@@ -45,7 +45,7 @@ test('R23: two are served within a fetch timeout: fires; refused, or after that:
   breaks('R23', () => ask(oracle, FIRST, 'NONE'));
 });
 
-test('R23: the connection of the first is gone on which it waited: silent; it was back before: fires', () => {
+test('accepts a second process once the first has disconnected, but not the first again (R23)', () => {
   const oracle = new OneProcessServed({ now: () => nowMs, fetchTimeoutMs: FETCH_TIMEOUT_MS });
   oracle.cancelled(1, ask(oracle, FIRST, 'NONE'));
   const parked = ask(oracle, SECOND, 'NONE');
@@ -60,7 +60,7 @@ const refuse = (oracle: RefusedProcessStops, untilMs: number): void => {
   }
 };
 
-test('R22: refused for longer than four fetch timeouts: fires; with a break, or served in between: silent', () => {
+test('reports a process that keeps running after four fetch timeouts of rejections (R22)', () => {
   const oracle = new RefusedProcessStops({ now: () => nowMs, fetchTimeoutMs: FETCH_TIMEOUT_MS });
   refuse(oracle, 4 * FETCH_TIMEOUT_MS);
   nowMs += FETCH_TIMEOUT_MS;
@@ -70,7 +70,7 @@ test('R22: refused for longer than four fetch timeouts: fires; with a break, or 
   breaks('R22', () => refuse(oracle, 14 * FETCH_TIMEOUT_MS));
 });
 
-test('R22: gives up before it was refused for so long: fires; after that: silent', () => {
+test('reports a process that gives up before it has been rejected for long enough (R22)', () => {
   const oracle = new RefusedProcessStops({ now: () => nowMs, fetchTimeoutMs: FETCH_TIMEOUT_MS });
   breaks('R22', () => oracle.gaveUp(FIRST_COPY_ID));
   refuse(oracle, 3 * FETCH_TIMEOUT_MS);
@@ -79,7 +79,7 @@ test('R22: gives up before it was refused for so long: fires; after that: silent
   oracle.gaveUp(FIRST_COPY_ID);
 });
 
-test('R2: the vote of an epoch is given to both: fires; to one of them, again: silent', () => {
+test('reports a vote that is granted to both processes of a replica in one epoch (R2)', () => {
   const world = new Fixture();
   world.saveEpoch(1, 3, 2);
   const oracle = new OneVotePerEpoch(world);
@@ -89,7 +89,7 @@ test('R2: the vote of an epoch is given to both: fires; to one of them, again: s
   breaks('R2', () => oracle.response(1, 2, vote(3, true), voteRequest(2, 3)));
 });
 
-test('R18: what a refused process claims to have does not count: silent', () => {
+test('ignores the log end that a rejected process claims (R18)', () => {
   const oracle = new Succession();
   const leader = node(1, { role: 'leader' }, [0, 0, 0, 0]);
   oracle.afterEvent(leader);

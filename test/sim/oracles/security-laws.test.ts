@@ -48,7 +48,7 @@ const password = (iterations: number) => {
 const answered = (command: Command, reply: Reply): void =>
   law.answered(answer(question(command, log.nowMs), { kind: 'reply', reply }, log.nowMs));
 
-test('M18: what says the same twice, changes nothing or makes no sense: fires', () => {
+test('reports a security record that is a duplicate, changes nothing or is invalid (M18)', () => {
   log.commit(acl(), quota(100), { kind: 'UserScramCredential', ...password(4096) });
   breaks('M18', () => log.commit(acl()));
   breaks('M18', () => log.commit(quota(100)));
@@ -58,12 +58,12 @@ test('M18: what says the same twice, changes nothing or makes no sense: fires', 
   log.commit(acl({ host: '10.0.0.1' }), quota(null));
 });
 
-test('M18: what was only to be checked is committed: fires', () => {
+test('reports a dry run that is committed (M18)', () => {
   breaks('M18', () => log.commit(acl({ principal: `User:${TRIED}` })));
   breaks('M18', () => log.commit(quota(1, [{ type: 'user', name: TRIED }])));
 });
 
-test('M18: the index has forgotten who is denied: fires', () => {
+test('reports an ACL index that has lost a deny rule (M18)', () => {
   log.commit(acl());
   const { index } = log.state.acls;
   const add = index.add.bind(index);
@@ -73,7 +73,7 @@ test('M18: the index has forgotten who is denied: fires', () => {
   breaks('M18', () => log.commit(acl({ permissionType: 'DENY', host: '10.1.0.0/16' })));
 });
 
-test('M18: described as it was while it was asked for: silent; as it never was: fires', () => {
+test('reports a description that matches no state during the request (M18)', () => {
   log.commit(acl());
   log.nowMs = 100;
   const describe = { kind: 'DescribeAcls', filter: ALL_ACLS } as const;
@@ -84,7 +84,7 @@ test('M18: described as it was while it was asked for: silent; as it never was: 
   breaks('M18', () => answered(ofOthers, { kind: 'DescribeAcls', acls: [ACL] }));
 });
 
-test('M18: said to be done and never committed, or refused though sound: fires', () => {
+test('reports a success that is never committed, and a valid request that is rejected (M18)', () => {
   const create = { kind: 'CreateAcls', acls: [ACL], validateOnly: false } as const;
   const done = { failure: null };
   const refused = { failure: failure('INVALID_REQUEST', 'no') };
@@ -105,7 +105,7 @@ test('M18: said to be done and never committed, or refused though sound: fires',
   breaks('M18', () => answered(remove, { kind: 'DeleteAcls', results: [{ acls: [ACL] }] }));
 });
 
-test('M18: a password that was never given, or weaker than allowed: fires', () => {
+test('reports a credential that was never requested or is weaker than allowed (M18)', () => {
   const give = (iterations: number): Command => {
     return { kind: 'AlterUserScramCredentials', deletions: [], upsertions: [password(iterations)] };
   };

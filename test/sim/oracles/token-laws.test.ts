@@ -33,13 +33,13 @@ beforeEach(() => {
   log = new CommittedLog(law);
 });
 
-test('a token that lasts too long: fires; as long as it may: silent', () => {
+test('reports a token that lives longer than allowed', () => {
   breaks('M32', () => log.commit(token({ maxTimestampMs: 1001 + MAX_MS })));
   breaks('M32', () => log.commit(token({ expiryTimestampMs: 1001 + MAX_MS })));
   log.commit(token());
 });
 
-test('another end after it has expired: fires; just before: silent', () => {
+test('reports a token that is renewed after it has expired', () => {
   log.commit(token());
   law.asked(ask('RenewDelegationToken', 'User:bob'));
   log.nowMs = 1100;
@@ -48,7 +48,7 @@ test('another end after it has expired: fires; just before: silent', () => {
   breaks('M32', () => log.commit(token({ expiryTimestampMs: 1600 })));
 });
 
-test('another end for which nobody has asked who may: fires; its owner or a renewer has: silent', () => {
+test('reports an expiry change that neither the owner nor a renewer requested', () => {
   log.commit(token());
   law.asked(ask('RenewDelegationToken', 'User:eve'));
   breaks('M32', () => log.commit(token({ expiryTimestampMs: 1200 })));
@@ -57,7 +57,7 @@ test('another end for which nobody has asked who may: fires; its owner or a rene
   breaks('M32', () => log.commit(token({ owner: 'User:eve' })));
 });
 
-test('one that has expired is not removed although its owner says so: fires; not renewed: silent', () => {
+test('reports a refusal to remove an expired token, but not a refusal to renew it', () => {
   const result = { code: 'DELEGATION_TOKEN_EXPIRED', message: '' } as const;
   const told = (kind: 'RenewDelegationToken' | 'ExpireDelegationToken', periodMs: number | null): void =>
     law.answered(answer(ask(kind, 'User:alice', periodMs), { kind: 'reply', reply: { kind, result } }));

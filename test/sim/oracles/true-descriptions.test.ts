@@ -66,7 +66,7 @@ const brokers = (...described: BrokerDescription[]): void => {
   law.answered(answer(from, { kind: 'reply', reply: { kind: 'DescribeBrokers', brokers: described } }));
 };
 
-test('M29: a partition with any field that its epoch never had: fires; as the log has it, even what it was: silent', () => {
+test('reports a described partition with a field that it never had in that epoch (M29)', () => {
   log.topic();
   topics();
   log.commit(partitionChange({ isr: [1, 2] }));
@@ -90,7 +90,7 @@ test('M29: a partition with any field that its epoch never had: fires; as the lo
     breaks('M29', () => topics(wrong));
 });
 
-test('M29: a topic under a name or with settings that are not its own: fires; under its own, with them: silent', () => {
+test('reports a described topic with the wrong name or configs (M29)', () => {
   log.topic();
   log.nowMs += STALE_MS + 1;
   const setting = { resourceType: 'TOPIC', resourceName: 't', name: 'min.insync.replicas', value: '2' } as const;
@@ -104,7 +104,7 @@ test('M29: a topic under a name or with settings that are not its own: fires; un
   breaks('M29', () => topics({}, 'other', [['min.insync.replicas', '2']]));
 });
 
-test('M29: a list with a foreign id, too many partitions, or out of order: fires; the topics as they are: silent', () => {
+test('reports a topic list with a wrong id, too many partitions, or the wrong order (M29)', () => {
   log.topic();
   list(['t', TOPIC, 1]);
   const second = uuid();
@@ -115,7 +115,7 @@ test('M29: a list with a foreign id, too many partitions, or out of order: fires
   breaks('M29', () => list(['t', TOPIC, 2]));
 });
 
-test('M29: a broker with any field that it did not have then: fires; as it is, or was a moment ago: silent', () => {
+test('reports a described broker with a field that it did not have at that time (M29)', () => {
   log.topic();
   const then = [1, 2, 3].map((id) => broker(id));
   brokers(...then);
@@ -132,7 +132,7 @@ test('M29: a broker with any field that it did not have then: fires; as it is, o
   breaks('M29', () => brokers(...then));
 });
 
-test('M29: brokers as no single unit left them: fires', () => {
+test('reports a broker list that matches no single committed state (M29)', () => {
   log.topic();
   const [first] = [broker(1)];
   log.commit(partitionChange({ leader: 2, isr: [1, 2] }));

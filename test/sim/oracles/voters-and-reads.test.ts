@@ -21,7 +21,7 @@ function voters(...ids: number[]): VoterSet {
   return ids.map((id) => ({ id, directoryId: ONE_UUID, endpoints: [], kraftVersion: { min: 0, max: 1 } }));
 }
 
-describe('changes of the voters', () => {
+describe('voter changes', () => {
   let nowMs = 0;
 
   /** The leader of three voters, with a log of four records, all committed. */
@@ -44,7 +44,7 @@ describe('changes of the voters', () => {
   };
   const CHANGED = { voters: voters(1, 2), votersOffset: 4, logEndOffset: offset(5) };
 
-  test('R11: before the change before is committed, or anything of this epoch: fires; after: silent', () => {
+  test('reports a voter change before the previous one, or any record of the epoch, is committed (R11)', () => {
     for (const highWatermark of [offset(1), null]) {
       const early = led({ highWatermark });
       early.oracle.arrived(1, fetch(2, 4));
@@ -55,14 +55,14 @@ describe('changes of the voters', () => {
     leads(CHANGED);
   });
 
-  test('R11: begun while too few of those there will be are heard of: fires', () => {
+  test('reports a voter change that begins while too few of the new voters are reachable (R11)', () => {
     const { oracle, leads } = led();
     oracle.arrived(1, fetch(2, 4));
     nowMs = 3 * FETCH_TIMEOUT_MS;
     breaks('R11', () => leads(CHANGED));
   });
 
-  test('R11: a vote for who never had what was there lately: fires; for who has it: silent', () => {
+  test('reports the addition of a voter that has not caught up (R11)', () => {
     const added = { voters: voters(1, 2, 3, 4), votersOffset: 5, logEndOffset: offset(6) };
     for (const [from, isBehind] of [
       [3, true],
@@ -79,8 +79,8 @@ describe('changes of the voters', () => {
   });
 });
 
-describe('voters by the log', () => {
-  test('R11: a node that counts others than its log names: fires; those it names: silent', () => {
+describe('the voters in the log', () => {
+  test('reports a node that uses other voters than its log names (R11)', () => {
     const history = new History();
     const oracle = new VoterChanges([1, 2, 3], true, history);
     const goesBy = (...ids: number[]): void =>
@@ -98,7 +98,7 @@ describe('voters by the log', () => {
   });
 });
 
-describe('proven reads', () => {
+describe('linearizable reads', () => {
   let nowMs = 0;
   const LEADS = { role: 'leader', epoch: epoch(2), voters: voters(1, 2, 3) } as const;
   const READ = { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } } as const;
@@ -114,21 +114,21 @@ describe('proven reads', () => {
     return { oracle, reply: () => oracle.answered(answer(read, READ)) };
   };
 
-  test('R19: answered though nobody has fetched since: fires; with a majority that has: silent', () => {
+  test('reports a read that is answered before a majority has fetched (R19)', () => {
     const { oracle, reply } = asked();
     breaks('R19', reply);
     oracle.request(2, 1, fetch(2, 0, 2));
     reply();
   });
 
-  test('R19: only an observer has fetched, or a voter of another epoch: fires', () => {
+  test('does not count the fetch of an observer or of another epoch towards a read (R19)', () => {
     const { oracle, reply } = asked();
     oracle.request(4, 1, fetch(4, 0, 2));
     oracle.request(3, 1, fetch(3, 0, 1));
     breaks('R19', reply);
   });
 
-  test('R19: a leader that has removed itself counts for nothing: fires; with both others: silent', () => {
+  test('does not count a leader that has removed itself towards a read (R19)', () => {
     const { oracle, reply } = asked();
     nowMs = 5;
     oracle.afterEvent(node(1, { ...LEADS, voters: voters(2, 3) }));
@@ -173,7 +173,7 @@ describe('proven reads', () => {
     };
   };
 
-  test('R19: a leader tells a read offset though nobody has fetched since it was asked: fires; with a majority: silent', () => {
+  test('reports a read offset that is sent before a majority has fetched (R19)', () => {
     const { oracle, tell } = askedAtFollower();
     nowMs = 13;
     breaks('R19', () => tell(7));
@@ -181,7 +181,7 @@ describe('proven reads', () => {
     tell(7);
   });
 
-  test('R19: a leader tells a read offset as it removes a voter: those that stay are counted', () => {
+  test('counts only the remaining voters for a read offset sent during a removal (R19)', () => {
     const four = { ...LEADS, voters: voters(1, 2, 3, 4) };
     const { oracle, tell } = askedAtFollower(four);
     nowMs = 13;
@@ -190,7 +190,7 @@ describe('proven reads', () => {
     tell(7, LEADS);
   });
 
-  test('R19: a follower answers before it is that far, or was told anything: fires; once it is: silent', () => {
+  test('reports a follower that answers before it has received and reached the read offset (R19)', () => {
     const { oracle, tell, reply } = askedAtFollower();
     breaks('R19', () => reply(9));
     nowMs = 13;
@@ -200,7 +200,7 @@ describe('proven reads', () => {
     reply(7);
   });
 
-  test('R19: a follower was told before the question came to it: fires', () => {
+  test('reports a follower that uses a read offset from before the read arrived (R19)', () => {
     const { oracle, tell } = askedAtFollower();
     nowMs = 13;
     oracle.request(3, 1, fetch(3, 0, 2));
@@ -212,7 +212,7 @@ describe('proven reads', () => {
     breaks('R19', () => oracle.answered(answer(late, { kind: 'reply', reply })));
   });
 
-  test('R19: a local answer: silent', () => {
+  test('accepts a local read without any fetch (R19)', () => {
     const { oracle } = asked();
     oracle.answered(answer(question({ kind: 'ListTopics', consistency: 'local' }, nowMs), READ));
   });
@@ -224,7 +224,7 @@ describe('proven reads', () => {
   });
 });
 
-describe('local answers', () => {
+describe('local reads', () => {
   const topic = (name: string): MetadataRecord => ({ kind: 'Topic', name, topicId: ONE_UUID });
 
   /** A topic at offset 4. */
@@ -242,14 +242,14 @@ describe('local answers', () => {
     law.answered(replied({ kind: 'ListTopics', consistency: 'local' }, reply));
   };
 
-  test('R20: what was committed at its offset: silent; too much for it, or too little: fires', () => {
+  test('reports a local read that shows more or less than was committed at its offset (R20)', () => {
     local(withTopic(), 4, []);
     local(withTopic(), 5, ['t']);
     breaks('R20', () => local(withTopic(), 4, ['t']));
     breaks('R20', () => local(withTopic(), 5, []));
   });
 
-  test('R20: a node goes back: fires; after a new start: silent', () => {
+  test('reports a local read that goes back in time, except after a restart (R20)', () => {
     const law = withTopic();
     local(law, 5, ['t']);
     breaks('R20', () => local(law, 4, []));
@@ -257,7 +257,7 @@ describe('local answers', () => {
     local(law, 4, []);
   });
 
-  test('R20: an answer that says that it is of another node: fires', () => {
+  test('reports a local read that names the wrong node (R20)', () => {
     breaks('R20', () => local(withTopic(), 5, ['t'], 2));
   });
 });

@@ -6,7 +6,7 @@ import { Fixture, node } from '../oracles/fixture.ts';
 import { differences } from './differences.ts';
 import { unequalImages } from './investigation.ts';
 
-test('differences: nested values: a line for each place where they part', () => {
+test('prints one line for each difference between nested values', () => {
   const one = { topics: [{ name: 'a', epochs: [1, 2] }], next: null };
   const other = { topics: [{ name: 'a', epochs: [1, 3, 4] }], next: 7 };
   expect(differences(one, other, ['node 1', 'node 2'])).toEqual([
@@ -17,7 +17,7 @@ test('differences: nested values: a line for each place where they part', () => 
   expect(differences(one, one, ['a', 'b'])).toEqual([]);
 });
 
-test('unequal images: what M22 says: names the images to watch for', () => {
+test('the report of unequal images names the images to watch for', () => {
   const oracle = new EqualImages(new Fixture().history);
   const empty = new MetadataState();
   empty.advanceTo(offset(1));

@@ -8,7 +8,7 @@ function event(number: number, node: number, from: number, kind: string): { numb
   return { number, event: { timeMs: number / 2, node, from, kind, ...rest } };
 }
 
-test('lanes: messages both ways, a fault, an event of nobody: as drawn', () => {
+test('draws messages in both directions, a fault, and an event without a node', () => {
   const events = [
     event(1, 1, -1, 'timer'),
     event(2, 3, 1, 'net.request'),

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { minimize } from './list-removal.ts';
 
-test('minimize: a failure that needs some of the items: just those are left, in order', () => {
+test('keeps only the items that a failure needs, in order', () => {
   const problem = fc
     .uniqueArray(fc.nat(60), { maxLength: 30 })
     .chain((items) => fc.record({ items: fc.constant(items), needed: fc.subarray(items) }));
@@ -14,7 +14,7 @@ test('minimize: a failure that needs some of the items: just those are left, in 
   );
 });
 
-test('minimize: any failure: the result fails, and without any single item it does not', () => {
+test('the minimized list still fails, and passes without any one of its items', () => {
   const items = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 20 });
   fc.assert(
     fc.property(items, (numbers) => {

@@ -36,7 +36,7 @@ function scenarioWithCrash(): Scenario {
   }
 }
 
-test('scenario: fails by a crash and an operation: these two are left, in a plain small world', () => {
+test('shrinks a failing scenario to the one crash and one operation that cause it', () => {
   const scenario = scenarioWithCrash();
   const shrunk = shrinkScenario(scenario, LONG_MS, noOpAfterCrash());
   expect(shrunk?.violation.oracle).toBe('T1');
@@ -50,11 +50,11 @@ test('scenario: fails by a crash and an operation: these two are left, in a plai
   expect(byPath.ops).toHaveLength(1);
 });
 
-test('scenario: does not fail: nothing to shrink', () => {
+test('does not shrink a scenario that passes', () => {
   expect(shrinkScenario({ ...generate('lite', 2), faults: [], ops: [] }, LONG_MS)).toBeNull();
 });
 
-test('passes: any scenario: what they propose is a scenario that can be run', () => {
+test('every scenario that a shrinking pass proposes is valid', () => {
   for (const profile of ['lite', 'swarm'] as const) {
     for (let seed = 1; seed <= 3; seed++) {
       const scenario = generate(profile, seed);

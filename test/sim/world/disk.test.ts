@@ -40,7 +40,7 @@ function contents(disk: SimDisk, path: string): string | null {
   return file === undefined ? null : new TextDecoder().decode(file.volatile.read(0, file.volatile.size));
 }
 
-test.each(CRASH_MODES)('a name that is lost: is gone, and power loss (%s) brings no change of it back', (how) => {
+test.each(CRASH_MODES)('a lost file name does not come back after a power loss (%s)', (how) => {
   const { disk, port } = world(1);
   port.runSync([write('a', 'old'), flush('a'), FLUSH_ROOT]);
   disk.names.rename('a', 'b');
@@ -52,7 +52,7 @@ test.each(CRASH_MODES)('a name that is lost: is gone, and power loss (%s) brings
   expect(contents(disk, 'a')).toBe('old');
 });
 
-test('crash: whatever was appended and acknowledged by a flush: survives every crash at every moment', () => {
+test('flushed data survives a crash at any moment', () => {
   fc.assert(
     fc.property(fc.nat(), mode, fc.nat(120), fc.array(fc.integer({ min: 1, max: 2000 })), (seed, how, steps, sizes) => {
       const { timeline, disk, process, port } = world(seed);
@@ -80,7 +80,7 @@ test('crash: whatever was appended and acknowledged by a flush: survives every c
   );
 });
 
-test('crash: unflushed bytes: any byte is old or new, never invented', () => {
+test('after a crash, each unflushed byte has its old or its new value', () => {
   fc.assert(
     fc.property(
       fc.nat(),
@@ -103,14 +103,14 @@ test('crash: unflushed bytes: any byte is old or new, never invented', () => {
   );
 });
 
-test('crash: a file flushed but not its directory: the name may be lost', () => {
+test('a crash may lose a flushed file whose directory was not flushed', () => {
   const { disk, port } = world(1);
   port.runSync([write('f', 'x'), flush('f')]);
   disk.losePower('lost');
   expect(contents(disk, 'f')).toBeNull();
 });
 
-test('crash: a replaced file: the old or the new one, whole, when the new one was flushed before the rename', () => {
+test('a crash leaves the whole old or new file if the new one was flushed before the rename', () => {
   fc.assert(
     fc.property(fc.nat(), mode, (seed, how) => {
       const { disk, port } = world(seed);
@@ -126,14 +126,14 @@ test('crash: a replaced file: the old or the new one, whole, when the new one wa
   );
 });
 
-test('crash: a file renamed without a flush: the name may lead to nothing', () => {
+test('a crash may lose the content of a file that was renamed without a flush', () => {
   const { disk, port } = world(1);
   port.runSync([write('tmp', 'words'), { kind: 'rename', from: 'tmp', to: 'state' }, FLUSH_ROOT]);
   disk.losePower('lost');
   expect(contents(disk, 'state')).toBe('');
 });
 
-test('crash: a lost truncation: nothing written after it survives', () => {
+test('if a crash loses a truncation, nothing written after it survives', () => {
   fc.assert(
     fc.property(fc.nat(), mode, (seed, how) => {
       const { disk, port } = world(seed);
@@ -146,7 +146,7 @@ test('crash: a lost truncation: nothing written after it survives', () => {
   );
 });
 
-test('flush: writes that come after its start: not covered', () => {
+test('a flush does not cover writes that come after its start', () => {
   const { timeline, disk, port } = world(3);
   port.runSync([write('f', 'a'), flush('f'), FLUSH_ROOT]);
   let flushed = false;
@@ -160,7 +160,7 @@ test('flush: writes that come after its start: not covered', () => {
   expect(contents(disk, 'f')).toBe('a');
 });
 
-test('lanes: a hung log lane: the state lane goes on; operations of a lane keep their order', () => {
+test('a hung log lane does not block the state lane, and each lane keeps its order', () => {
   const { timeline, port } = world(4);
   const order: string[] = [];
   port.run('log', [write('l', 'x'), flush('l')], () => order.push('log 1'));
@@ -171,7 +171,7 @@ test('lanes: a hung log lane: the state lane goes on; operations of a lane keep 
   expect(order).toContain('state');
 });
 
-test('faults: no space and a failed flush: reported to the run, which ends there', () => {
+test('a full disk or a failed flush ends the run of operations with an error', () => {
   const { timeline, disk, port } = world(5);
   port.runSync([write('f', 'a'), flush('f'), FLUSH_ROOT]);
   disk.limitSpace(2);
@@ -188,7 +188,7 @@ test('faults: no space and a failed flush: reported to the run, which ends there
   expect(contents(disk, 'f')).toBe('az');
 });
 
-test('process: dead: nothing it queued happens any more', () => {
+test('the queued operations of a dead process are not executed', () => {
   const { timeline, disk, process, port } = world(6);
   port.run('log', [write('f', 'x')], () => expect.unreachable());
   process.die();

@@ -19,7 +19,7 @@ function event(timeMs: number, sequence: number): SimEvent {
 }
 
 describe('event heap', () => {
-  test('order: any mix of pushes and pops: as a sorted list gives them', () => {
+  test('pops events in sorted order for any mix of pushes and pops', () => {
     const action = fc.oneof(fc.nat(20), fc.constant('pop' as const));
     fc.assert(
       fc.property(fc.array(action, { maxLength: 200 }), (actions) => {
@@ -41,7 +41,7 @@ describe('event heap', () => {
 });
 
 describe('timeline', () => {
-  test('step: ties, nested scheduling, cancelled events: one order, time never back', () => {
+  test('runs tied, nested and cancelled events in a fixed order, and time never goes back', () => {
     const timeline = new Timeline();
     const seen: string[] = [];
     const note =
@@ -59,7 +59,7 @@ describe('timeline', () => {
     expect(seen).toEqual(['a@5', 'b@5', 'c@5', 'late@5']);
   });
 
-  test('trace: equal histories and one other mark: equal and other hashes', () => {
+  test('equal histories have equal trace hashes, and one different mark changes the hash', () => {
     const hashOf = (mark: number): string => {
       const timeline = new Timeline();
       timeline.at(1, 'a', 1, () => {}, null, mark);

@@ -9,7 +9,7 @@ import {
 import { aRaftRequest, aRaftResponse } from '../../net/peer/arbitraries.ts';
 import { withoutNews, withUnknownFields } from './former-release.ts';
 
-test('fields of a later release: in any message, outside and inside its body: are skipped', () => {
+test('skips the fields of a later release in any message, inside and outside its body', () => {
   fc.assert(
     fc.property(aRaftRequest, aRaftResponse, (request, response) => {
       const asked = encodeRaftRequest(request);
@@ -21,7 +21,7 @@ test('fields of a later release: in any message, outside and inside its body: ar
   );
 });
 
-test('what it does not say: the process, a wish to vote, hashes', () => {
+test('an older release sends no incarnation id, join flag or state hashes', () => {
   fc.assert(
     fc.property(aRaftRequest, (request) => {
       const told = withoutNews(request);

@@ -20,7 +20,7 @@ function fetchAnswer(): Uint8Array {
   return encodeRaftResponse(answer(content), [BATCH]);
 }
 
-test('records: any bit of them flipped: the codec finds out', () => {
+test('the codec detects any flipped bit in the records', () => {
   const sent = fetchAnswer();
   expect(decodeRaftResponse(sent).kind).toBe('Fetch');
   for (let bit = (sent.length - PAYLOAD) * 8; bit < sent.length * 8; bit += 101) {
@@ -29,7 +29,7 @@ test('records: any bit of them flipped: the codec finds out', () => {
   }
 });
 
-test('records: taken for good though they are bad: told', () => {
+test('reports a decoder that accepts corrupt records', () => {
   const sent = fetchAnswer();
   const blind = (bytes: Uint8Array): RaftResponse => {
     const batch = { baseOffset: offset(0), endOffset: offset(1), epoch: epoch(3), control: null, bytes };

@@ -93,14 +93,14 @@ function connected(seed: number, answers = true) {
   return { world, a, b };
 }
 
-test('sound: many requests on one connection: answered in order', () => {
+test('answers many requests on one connection in order', () => {
   const { world, a } = twoHosts(1);
   for (let i = 0; i < 50; i++) a.send(2, i);
   world.runFor(1000);
   expect(a.outcomes).toEqual(Array.from({ length: 50 }, (_, i) => `ok ${i}`));
 });
 
-test('peer dead: connection refused: the request fails, once', () => {
+test('fails a request exactly once if the peer refuses the connection', () => {
   const world = new TestWorld(2);
   const a = new TestHost(world, 1);
   a.send(2, 7);
@@ -108,7 +108,7 @@ test('peer dead: connection refused: the request fails, once', () => {
   expect(a.outcomes).toEqual(['failed 7']);
 });
 
-test('peer dies: parked requests: fail, then the connection is reported lost', () => {
+test('fails the waiting requests and then reports the lost connection when the peer dies', () => {
   const { world, a, b } = connected(3, false);
   b.process.die();
   world.network.died(b.process, false);
@@ -116,7 +116,7 @@ test('peer dies: parked requests: fail, then the connection is reported lost', (
   expect(a.outcomes).toEqual(['failed 0', 'lost 2']);
 });
 
-test('peer silent: the machine is gone: found out by keep-alive', () => {
+test('detects a vanished machine by keep-alive', () => {
   const { world, a, b } = connected(4, false);
   b.process.die();
   world.network.died(b.process, true);
@@ -126,7 +126,7 @@ test('peer silent: the machine is gone: found out by keep-alive', () => {
   expect(a.outcomes).toEqual(['failed 0', 'lost 2']);
 });
 
-test('asker gone: a parked request: cancelled at the server, its answer ignored', () => {
+test('cancels a waiting request at the server when its caller is gone', () => {
   const { world, a, b } = connected(5, false);
   a.process.die();
   world.network.died(a.process, false);
@@ -137,7 +137,7 @@ test('asker gone: a parked request: cancelled at the server, its answer ignored'
   expect(a.outcomes).toEqual([]);
 });
 
-test('short cut: healed before the keep-alive: late, nothing lost, still in order', () => {
+test('a partition that heals before the keep-alive delays messages but keeps them in order', () => {
   const { world, a } = connected(6);
   world.links.cut(1, 2);
   for (let i = 1; i < 10; i++) a.send(2, i);
@@ -148,7 +148,7 @@ test('short cut: healed before the keep-alive: late, nothing lost, still in orde
   expect(a.outcomes).toEqual(Array.from({ length: 10 }, (_, i) => `ok ${i}`));
 });
 
-test('two cuts: the second one while what the first has held is under way again: still in order', () => {
+test('keeps the order if a second partition starts while delayed messages are in flight', () => {
   for (let seed = 100; seed < 140; seed++) {
     const { world, a } = connected(seed);
     world.links.cut(1, 2);
@@ -166,7 +166,7 @@ test('two cuts: the second one while what the first has held is under way again:
   }
 });
 
-test('broken connection: what still arrives meets a cut: gone, and what is behind it too', () => {
+test('drops the remaining messages of a broken connection once one of them hits a partition', () => {
   let delivered = 0;
   for (let seed = 200; seed < 260; seed++) {
     const { world, a, b } = connected(seed);
@@ -185,7 +185,7 @@ test('broken connection: what still arrives meets a cut: gone, and what is behin
   expect(delivered).toBeGreaterThan(60);
 });
 
-test('narrow link: wide again: what waited in its queue comes at once, in order', () => {
+test('delivers the queued messages at once and in order when a narrow link recovers', () => {
   const { world, a } = connected(7);
   world.links.narrow(1, 2, { bytesPerMs: 0.01, queueBytes: 1e6 });
   for (let i = 1; i < 5; i++) a.send(2, i);
@@ -196,7 +196,7 @@ test('narrow link: wide again: what waited in its queue comes at once, in order'
   expect(a.outcomes).toEqual(Array.from({ length: 5 }, (_, i) => `ok ${i}`));
 });
 
-test('a name hangs: connections that stand go on, new ones fail after their time, and come when it is answered', () => {
+test('a hanging name lookup leaves open connections working and makes new ones time out', () => {
   const { world, a } = connected(8);
   world.links.hangingNames.add(2);
   a.send(2, 1);
@@ -214,7 +214,7 @@ test('a name hangs: connections that stand go on, new ones fail after their time
   expect(a.outcomes.at(-1)).toBe('ok 3');
 });
 
-test('faults: any mix: each request has exactly one outcome', () => {
+test('every request has exactly one outcome under any mix of faults', () => {
   for (let seed = 10; seed < 60; seed++) {
     const { world, a, b } = twoHosts(seed);
     const random = new RandomStreams(seed).stream('test');

@@ -55,27 +55,30 @@ function afterPowerLoss(disk: MemoryDisk): string[] {
   return contentOf(new LogHarness(left, OPTIONS).log, left);
 }
 
-it.each(['write', 'flush'] as const)('reports a %s that fails on a full disk, and writes everything once there is space', (kind) => {
-  const disk = newDisk();
-  const { h, content } = written(disk, 3);
-  fill(disk, [kind], 0.5);
-  content.push(common(h.append()), common(h.append()));
-  h.log.flush();
-  disk.pump();
-  expect(h.noSpace).toBeGreaterThan(0);
-  expect([h.errors, h.log.hasSpace, h.log.durableEndOffset]).toEqual([[], false, 6]);
-  expect(afterPowerLoss(disk)).toHaveLength(3);
+it.each(['write', 'flush'] as const)(
+  'reports a %s that fails on a full disk, and writes everything once there is space',
+  (kind) => {
+    const disk = newDisk();
+    const { h, content } = written(disk, 3);
+    fill(disk, [kind], 0.5);
+    content.push(common(h.append()), common(h.append()));
+    h.log.flush();
+    disk.pump();
+    expect(h.noSpace).toBeGreaterThan(0);
+    expect([h.errors, h.log.hasSpace, h.log.durableEndOffset]).toEqual([[], false, 6]);
+    expect(afterPowerLoss(disk)).toHaveLength(3);
 
-  h.log.retrySpace();
-  disk.pump();
-  expect([h.log.hasSpace, h.log.durableEndOffset]).toEqual([false, 6]);
+    h.log.retrySpace();
+    disk.pump();
+    expect([h.log.hasSpace, h.log.durableEndOffset]).toEqual([false, 6]);
 
-  disk.fault = () => null;
-  h.log.retrySpace();
-  disk.pump();
-  expect([h.log.hasSpace, h.log.durableEndOffset]).toEqual([true, 8]);
-  expect(afterPowerLoss(disk)).toEqual(content);
-});
+    disk.fault = () => null;
+    h.log.retrySpace();
+    disk.pump();
+    expect([h.log.hasSpace, h.log.durableEndOffset]).toEqual([true, 8]);
+    expect(afterPowerLoss(disk)).toEqual(content);
+  },
+);
 
 it('a clean stop with half a batch on disk is not seen as corruption at the next start', () => {
   const disk = newDisk();

@@ -36,9 +36,19 @@ test('sends a password only to an encrypted listener', () => {
 
 test.each([
   ['no broker is active', null, [broker(101, true, 'PLAINTEXT')], 'no broker is active'],
-  ['the open listener is reserved for brokers', null, [broker(101, false, 'PLAINTEXT', 'SASL_SSL')], 'protect the console with passwords'],
+  [
+    'the open listener is reserved for brokers',
+    null,
+    [broker(101, false, 'PLAINTEXT', 'SASL_SSL')],
+    'protect the console with passwords',
+  ],
   ['no listener accepts passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that takes passwords'],
-  ['the user logged in with a certificate', 'certificate', [broker(101, false, 'SSL')], 'log in to the console with a password'],
+  [
+    'the user logged in with a certificate',
+    'certificate',
+    [broker(101, false, 'SSL')],
+    'log in to the console with a password',
+  ],
 ] as const)('fails with advice if %s', (_, login, brokers, message) => {
   expect(() => brokerLogin(login, brokers, CONFIG)).toThrow(message);
 });
