@@ -72,7 +72,7 @@ export function topic(name: string, partitions: number, replicationFactor = 3): 
 }
 
 /** Waits until a command succeeds after the controllers were restarted. */
-export async function firstAnswer(admin: AdminClient): Promise<void> {
+export async function firstResponse(admin: AdminClient): Promise<void> {
   for (;;) {
     try {
       await admin.execute({ kind: 'CreateTopics', topics: [], validateOnly: false });

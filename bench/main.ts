@@ -12,7 +12,7 @@ import {
   BENCH_YAML,
   createTopic,
   diagnose,
-  firstAnswer,
+  firstResponse,
   heartbeat,
   inFlight,
   registerPaperBrokers,
@@ -56,7 +56,7 @@ async function startup(): Promise<void> {
       await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
       const restarted = performance.now();
       cluster.startAll();
-      await firstAnswer(admin);
+      await firstResponse(admin);
       again.push(performance.now() - restarted);
     });
   }
@@ -166,7 +166,7 @@ async function million(): Promise<void> {
     await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
     const restarted = performance.now();
     cluster.startAll();
-    await firstAnswer(admin);
+    await firstResponse(admin);
     note('start with 1,000,000 partitions in the log → first answer', ms(performance.now() - restarted));
   });
 }
@@ -179,7 +179,7 @@ async function withCluster(
   const startedMs = performance.now();
   const admin = cluster.admin(120_000);
   try {
-    await firstAnswer(admin);
+    await firstResponse(admin);
     await run(cluster, admin, startedMs);
   } catch (error) {
     console.error(cluster.logTails());

@@ -7,7 +7,7 @@ import {
   createTopic,
   diagnose,
   eventsOf,
-  firstAnswer,
+  firstResponse,
   registerPaperBrokers,
   residentBytes,
 } from './fixture.ts';
@@ -90,9 +90,9 @@ export async function snapshots(
 
   const started = performance.now();
   cluster.start(fresh);
-  let most = 0;
+  let max = 0;
   await until(async () => {
-    most = Math.max(most, residentBytes(cluster.pid(fresh) ?? 0));
+    max = Math.max(max, residentBytes(cluster.pid(fresh) ?? 0));
     const { voters, highWatermark } = await admin.describeQuorum();
     const end = voters.find(({ id }) => id === fresh)?.logEndOffset ?? -1;
     return highWatermark !== null && end >= highWatermark && eventsOf(cluster, fresh, 'snapshot-loaded').length > 0;
@@ -104,12 +104,12 @@ export async function snapshots(
     during.map((s) => s.maxStallMs.toFixed(1)).join(' / '),
     '≤ 20 ms',
   );
-  note('resident memory meanwhile: most of the receiver', `${mib(most)} MiB`);
+  note('resident memory meanwhile: most of the receiver', `${mib(max)} MiB`);
 
   await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
   const restarted = performance.now();
   cluster.startAll();
-  await firstAnswer(admin);
+  await firstResponse(admin);
   note('start from snapshots with 1,000,000 partitions → first answer', ms(performance.now() - restarted));
 }
 

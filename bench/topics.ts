@@ -6,7 +6,7 @@ import { ZERO_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import { encodeRequest } from '../src/net/kafka/wire/frames.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
-import { diagnose, firstAnswer, inFlight, registerPaperBrokers, residentBytes, topic } from './fixture.ts';
+import { diagnose, firstResponse, inFlight, registerPaperBrokers, residentBytes, topic } from './fixture.ts';
 import { ms, perSecond } from './table.ts';
 
 const TOPICS = 100_000;
@@ -63,7 +63,7 @@ export async function topics(
   await Promise.all(cluster.ids.map((id) => cluster.kill(id)));
   const restarted = performance.now();
   cluster.startAll();
-  await firstAnswer(admin);
+  await firstResponse(admin);
   note(`start with ${TOPICS} topics after kill -9 → first answer`, ms(performance.now() - restarted));
 }
 

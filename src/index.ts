@@ -3,9 +3,10 @@
  * ({@link BrokerClient}), or run a
  * controller inside your own program ({@link Controller}). All that is exported here is public and follows semantic versioning; nothing else is.
  */
-export type { BoundUse } from './base/bound.ts';
+
 export { ERROR_NUMBERS, type ErrorCode, type Failure, QuorateError } from './base/error.ts';
 export type { Epoch, NodeId, Offset, OffsetAndEpoch } from './base/ids.ts';
+export type { BoundUse } from './base/limiter.ts';
 export type { NamedPassword, SaslMechanism, SaslUser } from './base/sasl.ts';
 export type { Uuid } from './base/uuid.ts';
 export {

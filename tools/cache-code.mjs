@@ -10,7 +10,7 @@ import { tryPort } from '../dist/cli/bind-error.js';
 import { AdminClient, BrokerClient } from '../dist/index.js';
 
 const PROGRAM = fileURLToPath(new URL('../dist/program/main.js', import.meta.url));
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const folder = mkdtempSync(join(tmpdir(), 'quorate-build-'));
 const options = { cwd: folder, env: { ...process.env, CACHE_CODE: 'true' } };
 
@@ -43,7 +43,7 @@ const clusterId = run('storage', 'random-uuid');
 for (const { id } of controllers) run('storage', 'format', '-t', clusterId, '--node-id', `${id}`);
 const stops = new Map(controllers.map(({ id }) => [id, start(id)]));
 
-const admin = AdminClient.connect({ bootstrap, timeoutMs: PATIENCE_MS, unreachableAfterMs: PATIENCE_MS });
+const admin = AdminClient.connect({ bootstrap, timeoutMs: TIMEOUT_MS, unreachableAfterMs: TIMEOUT_MS });
 const { leaderId } = await admin.describeQuorum();
 const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }];
 const broker = new BrokerClient({ brokerId: 101, bootstrap, listeners });

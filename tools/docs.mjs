@@ -6,16 +6,16 @@ import { pathToFileURL } from 'node:url';
 import { ERROR_NUMBERS } from '../dist/base/error.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
 import { SETTINGS } from '../dist/config/settings.js';
-import { OWN_BROKER_SETTINGS } from '../dist/controller/configs/broker-settings.js';
-import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS } from '../dist/controller/configs/other-configs.js';
-import { wantedOf } from '../dist/controller/configs/setting-types.js';
-import { TOPIC_SETTINGS } from '../dist/controller/configs/topic-configs.js';
+import { OWN_BROKER_CONFIGS } from '../dist/controller/configs/broker-config-definitions.js';
+import { wantedOf } from '../dist/controller/configs/config-types.js';
+import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS } from '../dist/controller/configs/other-configs.js';
+import { TOPIC_CONFIGS } from '../dist/controller/configs/topic-configs.js';
 import { METHOD_ROLES } from '../dist/net/channel/service-definitions.js';
 import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
 import { STRIMZI_METRICS } from '../dist/server/metrics/strimzi-metrics.js';
-import { BOUNDS } from '../dist/server/node/bounds.js';
 import { LOG_EVENTS } from '../dist/server/node/events.js';
+import { LIMIT_DESCRIPTIONS } from '../dist/server/node/limit-descriptions.js';
 import { membersOf } from './declared-members.mjs';
 
 /** @type {Readonly<Record<string, () => string>>} */
@@ -29,20 +29,20 @@ const TABLES = {
   topics: () =>
     table(
       ['setting', 'what it does', 'default', 'allowed', "brokers' setting"],
-      [...TOPIC_SETTINGS].map(([name, { values, defaultValue, brokerSetting, what }]) => [
+      [...TOPIC_CONFIGS].map(([name, { values, defaultValue, brokerConfig, what }]) => [
         code(name),
         what,
         code(defaultValue),
         wantedOf(values),
-        brokerSetting === name ? 'the same' : code(brokerSetting),
+        brokerConfig === name ? 'the same' : code(brokerConfig),
       ]),
     ),
-  "brokers' settings": () => otherSettingsTable(OWN_BROKER_SETTINGS),
-  groups: () => otherSettingsTable(GROUP_SETTINGS),
-  'client metrics': () => otherSettingsTable(CLIENT_METRICS_SETTINGS),
+  "brokers' settings": () => otherSettingsTable(OWN_BROKER_CONFIGS),
+  groups: () => otherSettingsTable(GROUP_CONFIGS),
+  'client metrics': () => otherSettingsTable(CLIENT_METRICS_CONFIGS),
   errors: errorsTable,
   events: () => meanings(['event', 'when'], LOG_EVENTS),
-  bounds: () => meanings(['name', 'what it counts'], BOUNDS),
+  bounds: () => meanings(['name', 'what it counts'], LIMIT_DESCRIPTIONS),
   roles: () =>
     table(
       ['role', 'methods'],
@@ -117,7 +117,7 @@ function settingsTable(section) {
   );
 }
 
-/** @param {import('../dist/controller/configs/setting-types.js').Settings} settings */
+/** @param {import('../dist/controller/configs/config-types.js').ConfigDefinitions} settings */
 function otherSettingsTable(settings) {
   return table(
     ['setting', 'what it does', 'default', 'allowed'],

@@ -32,12 +32,12 @@ const led = new Map();
 /** @type {NodeJS.Timeout | undefined} */
 let rejoinTimer;
 /** The same trouble is told once, however often it is tried again. */
-let lastTrouble = '';
+let lastError = '';
 
 /** @param {{ topicId: string, partition: number }} p */
 const keyOf = (p) => `${p.topicId}-${p.partition}`;
 /** @param {string} what @param {Partial<import('quorate').LocalPartition>} [p] @param {string} [more] */
-function say(what, p, more = '') {
+function report(what, p, more = '') {
   const epochs = p?.leaderEpoch === undefined ? '' : ` leaderEpoch=${p.leaderEpoch} isr=${p.isr}`;
   console.log(`broker ${id}: ${what}${p === undefined ? '' : ` ${p.topic}-${p.partition}${epochs}`}${more}`);
 }
@@ -64,28 +64,28 @@ const broker = new BrokerClient({
   ...(flags['cluster-id'] === undefined ? {} : { clusterId: flags['cluster-id'] }),
   onBecomeLeader: (p) => {
     led.set(keyOf(p), p);
-    say('leads', p);
+    report('leads', p);
   },
   onLeaderUpdated: (p) => {
     led.set(keyOf(p), p);
-    say('still leads', p);
+    report('still leads', p);
   },
   onBecomeFollower: (p) => {
     led.delete(keyOf(p));
-    say('follows', p, ` leader=${p.leader}`);
+    report('follows', p, ` leader=${p.leader}`);
   },
   onStopReplica: (p) => {
     led.delete(keyOf(p));
-    say(p.deleted ? 'deletes' : 'gives up', p);
+    report(p.deleted ? 'deletes' : 'gives up', p);
   },
   onMetadata: () => rejoinLater(REJOIN_MS),
   onFenced: (fenced) => {
-    lastTrouble = '';
-    say(fenced ? 'fenced' : 'unfenced');
+    lastError = '';
+    report(fenced ? 'fenced' : 'unfenced');
   },
   onTrouble: ({ code, message }) => {
-    if (code !== lastTrouble) console.error(`broker ${id}: ${code}: ${message}`);
-    lastTrouble = code;
+    if (code !== lastError) console.error(`broker ${id}: ${code}: ${message}`);
+    lastError = code;
   },
   onFatal: die,
 });
@@ -100,11 +100,11 @@ async function rejoin() {
   rejoinTimer = undefined;
   const cluster = broker.metadata;
   const alive = (cluster?.brokers() ?? []).filter((b) => !b.fenced && !b.inControlledShutdown).map((b) => b.brokerId);
-  const wishes = [...led.values()].flatMap(({ topicId, partition, isr, replicas }) => {
+  const requests = [...led.values()].flatMap(({ topicId, partition, isr, replicas }) => {
     const back = replicas.filter((replica) => !isr.includes(replica) && alive.includes(replica));
     return back.length === 0 ? [] : [broker.alterIsr({ topicId }, partition, [...isr, ...back])];
   });
-  const refused = (await Promise.allSettled(wishes)).filter(({ status }) => status === 'rejected');
+  const refused = (await Promise.allSettled(requests)).filter(({ status }) => status === 'rejected');
   if (refused.length > 0) rejoinLater(RETRY_MS);
 }
 
@@ -113,10 +113,10 @@ async function command(line) {
   const [word, topic = '', partition = '', members = ''] = line.trim().split(/\s+/);
   if (word === 'isr') {
     const altered = await broker.alterIsr(topic, Number(partition), members.split(',').map(Number));
-    say(`isr of ${topic}-${partition} is ${altered.isr} (partitionEpoch=${altered.partitionEpoch})`);
+    report(`isr of ${topic}-${partition} is ${altered.isr} (partitionEpoch=${altered.partitionEpoch})`);
   } else if (word === 'describe') {
-    say(`epoch ${broker.brokerEpoch}, metadata up to ${broker.metadata?.endOffset ?? 'none'}, leads ${led.size}`);
-    for (const p of led.values()) say('leads', p);
+    report(`epoch ${broker.brokerEpoch}, metadata up to ${broker.metadata?.endOffset ?? 'none'}, leads ${led.size}`);
+    for (const p of led.values()) report('leads', p);
   } else if (word === 'quit') await stop();
   else if (word !== '') console.error('commands: isr <topic> <partition> 1,2 | describe | quit');
 }
@@ -124,7 +124,7 @@ async function command(line) {
 async function stop() {
   clearTimeout(rejoinTimer);
   const { clean } = await broker.shutdown();
-  say(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
+  report(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
   process.exit(0);
 }
 
@@ -136,7 +136,7 @@ createInterface({ input: process.stdin }).on('line', (line) =>
 
 try {
   await broker.start();
-  say(`registered, epoch ${broker.brokerEpoch}`);
+  report(`registered, epoch ${broker.brokerEpoch}`);
   await broker.ready();
 } catch (error) {
   die(/** @type {import('quorate').QuorateError} */ (error));

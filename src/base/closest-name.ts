@@ -1,14 +1,14 @@
 /** "Did you mean": the known name that a mistyped one most resembles. */
 
-/** The closest of `names`, or null when none is within `most` edits. */
+/** The closest of `names`, or null when none is within `max` edits. */
 export function closestName(
   typed: string,
   names: Iterable<string>,
-  most: number = Math.max(1, Math.floor(typed.length / 3)),
+  max: number = Math.max(1, Math.floor(typed.length / 3)),
 ): string | null {
   const wanted = typed.toLowerCase();
   let best: string | null = null;
-  let bestDistance = most + 1;
+  let bestDistance = max + 1;
   for (const name of names) {
     const distance = editDistance(wanted, name.toLowerCase(), bestDistance);
     if (distance < bestDistance) {

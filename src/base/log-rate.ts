@@ -2,8 +2,8 @@
 export class LogRate {
   readonly #perSecond: number;
   #secondMs = Number.NEGATIVE_INFINITY;
-  #told = 0;
-  #untold = 0;
+  #logged = 0;
+  #dropped = 0;
 
   constructor(perSecond: number = 10) {
     this.#perSecond = perSecond;
@@ -11,14 +11,14 @@ export class LogRate {
 
   /** Returns how many lines were dropped since the last one, or null if this one is dropped too. */
   admit(nowMs: number): number | null {
-    if (nowMs - this.#secondMs >= 1000) [this.#secondMs, this.#told] = [nowMs, 0];
-    if (this.#told >= this.#perSecond) {
-      this.#untold++;
+    if (nowMs - this.#secondMs >= 1000) [this.#secondMs, this.#logged] = [nowMs, 0];
+    if (this.#logged >= this.#perSecond) {
+      this.#dropped++;
       return null;
     }
-    this.#told++;
-    const untold = this.#untold;
-    this.#untold = 0;
-    return untold;
+    this.#logged++;
+    const dropped = this.#dropped;
+    this.#dropped = 0;
+    return dropped;
   }
 }

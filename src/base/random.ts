@@ -4,8 +4,8 @@
 export interface Random {
   /** A whole number in 0 … 2^32 − 1. */
   nextUint32(): number;
-  /** A whole number in 0 … bound − 1. `bound` is at least 1 and at most 2^32. */
-  nextInt(bound: number): number;
+  /** A whole number in 0 … bound − 1. `limit` is at least 1 and at most 2^32. */
+  nextInt(limit: number): number;
   /** `n` random bytes. */
   bytes(n: number): Uint8Array;
 }
@@ -33,8 +33,8 @@ export class SeededRandom implements Random {
     return sum >>> 0;
   }
 
-  nextInt(bound: number): number {
-    return Math.floor((this.nextUint32() / 0x1_0000_0000) * bound);
+  nextInt(limit: number): number {
+    return Math.floor((this.nextUint32() / 0x1_0000_0000) * limit);
   }
 
   bytes(n: number): Uint8Array {

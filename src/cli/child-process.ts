@@ -51,18 +51,18 @@ export class SupervisedProcess {
     return this.#process.pid;
   }
 
-  /** Stops the process with SIGTERM, and kills it after `patienceMs`. Returns whether it stopped in time. */
-  async stop(patienceMs: number): Promise<boolean> {
+  /** Stops the process with SIGTERM, and kills it after `timeoutMs`. Returns whether it stopped in time. */
+  async stop(timeoutMs: number): Promise<boolean> {
     if (this.#hasEnded) return true;
     this.#process.kill('SIGTERM');
-    let wasPatient = true;
+    let stoppedInTime = true;
     const timer = setTimeout(() => {
-      wasPatient = false;
+      stoppedInTime = false;
       this.signal('SIGKILL');
-    }, patienceMs);
+    }, timeoutMs);
     await this.#ended;
     clearTimeout(timer);
-    return wasPatient;
+    return stoppedInTime;
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -70,7 +70,7 @@ export class SupervisedProcess {
   }
 
   /** Writes a line to its standard input. */
-  tell(line: string): void {
+  send(line: string): void {
     this.#process.stdin?.write(`${line}\n`);
   }
 }

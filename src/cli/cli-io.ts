@@ -1,6 +1,6 @@
 /** The interface between commands and the system. Tests replace it, to run any command in their own process and see its output. */
 import type { Random } from '../base/random.ts';
-import type { ServingQuestion } from '../client/is-serving.ts';
+import type { ServingProbe } from '../client/is-serving.ts';
 import type { LogLevel } from '../config/config.ts';
 import type { BrokerThread } from '../server/brokers/broker-thread.ts';
 import type { Logger } from '../server/node/logger.ts';
@@ -14,7 +14,7 @@ export interface CliIo {
   /** Everything else: standard error. */
   err(text: string): void;
   /** Asks the user at the terminal a question; null: there is no terminal. */
-  readonly ask: ((question: string) => Promise<string>) | null;
+  readonly ask: ((prompt: string) => Promise<string>) | null;
   /** Changes that cannot be undone must be confirmed, even by scripts: QUORATE_CONFIRM is `always`. */
   readonly mustConfirm: boolean;
   /** Width of the terminal in characters; null: standard output is not a terminal. */
@@ -36,11 +36,11 @@ export interface CliIo {
   /** Sends requests to Kafka's brokers. It does not keep the process alive. */
   openBrokers(): Promise<Pick<BrokerThread, 'ask'>>;
   /** Whether one controller serves. Throws UNREACHABLE when it does not answer. */
-  isServing(question: ServingQuestion): Promise<boolean>;
+  isServing(prompt: ServingProbe): Promise<boolean>;
   /** A logger for a node that runs in this process. */
   openLogger(node: { readonly nodeId: number; readonly log: { readonly level: LogLevel } }): Promise<Logger>;
-  /** Reads messages of the parent process from standard input: `says` gets each line, `gone` is called once when the parent has ended. */
-  onParent(parent: { gone(): void; says(line: string): void }): void;
+  /** Reads messages of the parent process from standard input: `onLine` gets each line, `gone` is called once when the parent has ended. */
+  onParent(parent: { gone(): void; onLine(line: string): void }): void;
   startController(options: StartOptions): Promise<RunningController>;
   /** Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A second signal ends the process at once. */
   readonly interrupted: AbortSignal;

@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
+import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig, ownIdOf } from '../config/node-config.ts';
 import { type ShownSetting, withoutSecrets } from '../config/shown-settings.ts';
-import { surroundingsOf } from '../config/surroundings.ts';
 import type { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { command, group } from './command.ts';
@@ -95,7 +95,7 @@ function contentOf({ config, broker }: Configuration): string {
 }
 
 function show({ io, print }: CliContext, options: ConfigOptions, named?: string): void {
-  const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config, surroundingsOf(options));
+  const { config, warnings, settings } = loadConfigOrDefault(named ?? options.config, hostEnvironmentOf(options));
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   const nodeId = options.nodeId ?? ownIdOf(config);
   // Throws if there is no such controller.

@@ -3,11 +3,11 @@ import { QuorateError } from '../base/error.ts';
 import type { Config, NodeConfig } from '../config/config.ts';
 import { variableName } from '../config/environment/environment-names.ts';
 import { ENVIRONMENT } from '../config/environment/environment-source.ts';
+import { type HostEnvironment, hostEnvironmentOf } from '../config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
 import { type BrokerDetails, loadBrokerDetails } from '../config/kafka/kafka-broker-details.ts';
 import { defaultFile, loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig } from '../config/node-config.ts';
-import { type Surroundings, surroundingsOf } from '../config/surroundings.ts';
 import type { CliIo } from './cli-io.ts';
 import { caught, usageError } from './errors.ts';
 import { argument, gather, type NodeOptions, option } from './options.ts';
@@ -22,7 +22,7 @@ export type NodeBroker = KafkaBroker & BrokerDetails;
 interface Source {
   /** The file of the configuration, or ENVIRONMENT. */
   readonly file: string;
-  readonly around: Surroundings;
+  readonly around: HostEnvironment;
   readonly warnings: readonly string[];
 }
 
@@ -52,7 +52,7 @@ export function withFile<Options extends ConfigOptions>(options: Options, named:
 
 /** Throws INVALID_ARGUMENT with one line for each problem. */
 export function loadConfiguration(options: ConfigOptions): Configuration {
-  const around = surroundingsOf(options);
+  const around = hostEnvironmentOf(options);
   const file = options.config ?? defaultFile(around) ?? ENVIRONMENT;
   const found = caught(() => loadKafkaBroker(options.config, around));
   if (found instanceof QuorateError) throw withControllerProblems(found, options, around);
@@ -64,8 +64,8 @@ export function loadConfiguration(options: ConfigOptions): Configuration {
 }
 
 /** Adds the problems of a controller in the same file, so that all can be corrected at once. */
-function withControllerProblems(error: QuorateError, options: ConfigOptions, around: Surroundings): QuorateError {
-  const other = caught(() => loadConfigOrDefault(options.config, around));
+function withControllerProblems(error: QuorateError, options: ConfigOptions, host: HostEnvironment): QuorateError {
+  const other = caught(() => loadConfigOrDefault(options.config, host));
   const more = other instanceof QuorateError ? other.message.split('\n') : [];
   const placeOf = (line: string): string => line.split(': ', 1)[0] ?? '';
   const lines = error.message.split('\n');

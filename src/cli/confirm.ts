@@ -30,17 +30,17 @@ export async function confirm(
     return;
   }
   if (isNamed && !io.mustConfirm) return;
-  const answer = await io.ask(`${what}. Go on? [y/N] `);
-  if (!/^\s*(y|yes)\s*$/i.test(answer)) throw usageError('nothing was changed');
+  const input = await io.ask(`${what}. Go on? [y/N] `);
+  if (!/^\s*(y|yes)\s*$/i.test(input)) throw usageError('nothing was changed');
 }
 
 /** Asks a question at the terminal; null: there is no terminal. */
-export function terminalQuestion(): ((question: string) => Promise<string>) | null {
+export function terminalPrompt(): ((prompt: string) => Promise<string>) | null {
   if (!isatty(0) || !isatty(2)) return null;
-  return async (question) => {
+  return async (prompt) => {
     const lines = createInterface({ input: process.stdin, output: process.stderr });
     try {
-      return await lines.question(question);
+      return await lines.question(prompt);
     } finally {
       lines.close();
     }

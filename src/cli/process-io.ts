@@ -8,7 +8,7 @@ import { ownVersion } from '../server/node/own-version.ts';
 import { standardStream } from '../server/node/standard-stream.ts';
 import { writeWhole } from '../server/node/write-whole.ts';
 import type { CliIo } from './cli-io.ts';
-import { terminalQuestion } from './confirm.ts';
+import { terminalPrompt } from './confirm.ts';
 import type { Admin, OpenAdminOptions } from './connection/admin.ts';
 import { typedLines } from './typed-lines.ts';
 
@@ -22,7 +22,7 @@ export function processIo(): CliIo {
     err: (text) => (signal === null ? print(2, text) : note(text)),
     columns: () => (process.stdout.isTTY === true ? process.stdout.columns : null),
     readLines: typedLines,
-    ask: terminalQuestion(),
+    ask: terminalPrompt(),
     mustConfirm: process.env.QUORATE_CONFIRM === 'always',
     color: isatty(1) && isatty(2) && !process.env.NO_COLOR,
     random: systemRandom,
@@ -33,7 +33,7 @@ export function processIo(): CliIo {
     // These load their modules only when they are called. Other commands start four times as fast without them.
     openAdmin,
     openBrokers: () => (brokers ??= openBrokers()),
-    isServing: async (question) => (await import('../client/is-serving.ts')).isServing(question),
+    isServing: async (probe) => (await import('../client/is-serving.ts')).isServing(probe),
     openLogger: async (node) =>
       (await import('../server/node/logger.ts')).createLogger({
         level: node.log.level,
@@ -41,8 +41,8 @@ export function processIo(): CliIo {
         destination: null,
         pretty: isatty(1) && !process.env.NO_COLOR,
       }),
-    onParent({ gone, says }) {
-      createInterface({ input: process.stdin }).on('line', says);
+    onParent({ gone, onLine }) {
+      createInterface({ input: process.stdin }).on('line', onLine);
       process.stdin.once('end', gone).once('error', gone);
     },
     startController: async (options) => (await import('../server/node/start-controller.ts')).startController(options),

@@ -101,12 +101,12 @@ function compileEarly(): void {
  * Lets the heap double between two full garbage collections. After a quiet time V8 allows it to grow by only a fifth, and a burst of
  * commands then causes one collection after the other.
  */
-function collectSeldom(): void {
+function reduceGarbageCollection(): void {
   setFlagsFromString('--heap-growing-percent=100');
 }
 
 // V8 accepts a cache only with the flags that it was written with.
 compileEarly();
-collectSeldom();
+reduceGarbageCollection();
 if (BUILD !== null && process.env.CACHE_CODE === 'true') process.once('exit', writeCache);
 load('./cli.js');

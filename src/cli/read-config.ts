@@ -1,7 +1,7 @@
 import type { Config, NodeConfig } from '../config/config.ts';
+import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig } from '../config/node-config.ts';
-import { surroundingsOf } from '../config/surroundings.ts';
 import type { CliIo } from './cli-io.ts';
 import type { GlobalOptions, NodeOptions } from './options.ts';
 
@@ -12,7 +12,7 @@ interface Overrides {
 
 /** Loads the configuration that the options name, or the default one. Prints warnings on standard error. */
 export function readConfig(io: CliIo, options: GlobalOptions & Overrides): Config {
-  const { config, warnings } = loadConfigOrDefault(options.config, surroundingsOf(options));
+  const { config, warnings } = loadConfigOrDefault(options.config, hostEnvironmentOf(options));
   for (const warning of warnings) io.err(`warning: ${warning}\n`);
   return config;
 }

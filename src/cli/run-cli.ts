@@ -9,9 +9,9 @@ import { addParts } from './command.ts';
 import { addCommands } from './commands.ts';
 import { addCompletionCommands } from './completion/completion-command.ts';
 import { EXIT_CODES, type ExitCode, exitCodeOf } from './exit-codes.ts';
-import { meant } from './meant-words.ts';
 import { COMMON_HEADING, HELP_TEXT, option, outputFormat } from './options.ts';
 import { splitShortOptions } from './short-options.ts';
+import { withSuggestion } from './suggestions.ts';
 
 export async function runCli(given: readonly string[], io: CliIo): Promise<number> {
   const context = new CliContext(io);
@@ -69,7 +69,7 @@ function reportUsage(io: CliIo, args: readonly string[], error: CommanderError):
   if (error.exitCode === 0) return EXIT_CODES.ok;
   if (error.code !== 'commander.help') {
     const message = error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');
-    report(io, args, 'INVALID_ARGUMENT', `${message}${meant(args, message)}`);
+    report(io, args, 'INVALID_ARGUMENT', `${message}${withSuggestion(args, message)}`);
   }
   return EXIT_CODES.usage;
 }

@@ -6,7 +6,6 @@
  * `OUTCOME_UNKNOWN` if a command was sent and its answer lost: it may have been applied or not.
  */
 
-import type { BoundUse } from '../base/bound.ts';
 import {
   type ErrorCode,
   errorOf,
@@ -17,6 +16,7 @@ import {
   throwFailure,
 } from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
+import type { BoundUse } from '../base/limiter.ts';
 import type { ScramMechanism } from '../metadata/security/security-records.ts';
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
@@ -59,7 +59,7 @@ import type {
   QuorumDescription,
 } from '../schema/descriptions.ts';
 import { AdminConnection } from './admin-connection.ts';
-import { type ChangeOptions, type ExecuteOptions, questionOf, type ReadOptions } from './call-options.ts';
+import { type ChangeOptions, type ExecuteOptions, queryOptionsOf, type ReadOptions } from './call-options.ts';
 import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
 import { readAddress } from './core/address.ts';
 import { AdminCore } from './core/admin-core.ts';
@@ -179,7 +179,7 @@ export class AdminClient {
 
   /** All topics by name. */
   listTopics(options: ReadOptions = {}): Promise<ListTopicsReply> {
-    return this.execute({ kind: 'ListTopics', ...questionOf(options) }, options);
+    return this.execute({ kind: 'ListTopics', ...queryOptionsOf(options) }, options);
   }
 
   /** Topics with their partitions; null: all. */
@@ -187,7 +187,7 @@ export class AdminClient {
     topics: readonly TopicSelector[] | null = null,
     options: ReadOptions = {},
   ): Promise<DescribeTopicsReply> {
-    return this.execute({ kind: 'DescribeTopics', topics, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeTopics', topics, ...queryOptionsOf(options) }, options);
   }
 
   /** Adds partitions; `count` is the total afterwards. */
@@ -212,7 +212,7 @@ export class AdminClient {
     brokerIds: readonly number[] | null = null,
     options: ReadOptions = {},
   ): Promise<DescribeBrokersReply> {
-    return this.execute({ kind: 'DescribeBrokers', brokerIds, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeBrokers', brokerIds, ...queryOptionsOf(options) }, options);
   }
 
   /** Explains the state of brokers and partitions, what to do, and what elections would do. */
@@ -220,7 +220,10 @@ export class AdminClient {
     what: Partial<Pick<ExplainCommand, 'brokerIds' | 'partitions'>>,
     options: ReadOptions = {},
   ): Promise<ExplainReply> {
-    return this.execute({ kind: 'Explain', brokerIds: [], partitions: [], ...what, ...questionOf(options) }, options);
+    return this.execute(
+      { kind: 'Explain', brokerIds: [], partitions: [], ...what, ...queryOptionsOf(options) },
+      options,
+    );
   }
 
   /** Moves partitions to other brokers; replicas null: cancels a running reassignment. Resolves when the reassignment has begun. */
@@ -237,7 +240,7 @@ export class AdminClient {
     topics: ListPartitionReassignmentsCommand['topics'] = null,
     options: ReadOptions = {},
   ): Promise<ListPartitionReassignmentsReply> {
-    return this.execute({ kind: 'ListPartitionReassignments', topics, ...questionOf(options) }, options);
+    return this.execute({ kind: 'ListPartitionReassignments', topics, ...queryOptionsOf(options) }, options);
   }
 
   /** Removes a broker for good. Its replicas are not moved. */
@@ -259,7 +262,7 @@ export class AdminClient {
     resources: DescribeConfigsCommand['resources'],
     options: ReadOptions = {},
   ): Promise<DescribeConfigsReply> {
-    return this.execute({ kind: 'DescribeConfigs', resources, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeConfigs', resources, ...queryOptionsOf(options) }, options);
   }
 
   /** Adds ACLs. Existing ones stay as they are. The reply has a result for each. */
@@ -277,12 +280,12 @@ export class AdminClient {
     filter: CommandOf<'DescribeAcls'>['filter'],
     options: ReadOptions = {},
   ): Promise<Replies['DescribeAcls']> {
-    return this.execute({ kind: 'DescribeAcls', filter, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeAcls', filter, ...queryOptionsOf(options) }, options);
   }
 
   /** All features, the levels that the controllers support, and the finalized levels. */
   describeFeatures(options: ReadOptions = {}): Promise<DescribeFeaturesReply> {
-    return this.execute({ kind: 'DescribeFeatures', ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeFeatures', ...queryOptionsOf(options) }, options);
   }
 
   /**
@@ -306,7 +309,7 @@ export class AdminClient {
     filter: CommandOf<'DescribeClientQuotas'>['filter'] = { parts: [], strict: false },
     options: ReadOptions = {},
   ): Promise<Replies['DescribeClientQuotas']> {
-    return this.execute({ kind: 'DescribeClientQuotas', filter, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeClientQuotas', filter, ...queryOptionsOf(options) }, options);
   }
 
   /** Sets a user's password for brokers with SASL/SCRAM; null removes it. The password itself is not sent. */
@@ -329,7 +332,7 @@ export class AdminClient {
     users: readonly string[] | null = null,
     options: ReadOptions = {},
   ): Promise<Replies['DescribeUserScramCredentials']> {
-    return this.execute({ kind: 'DescribeUserScramCredentials', users, ...questionOf(options) }, options);
+    return this.execute({ kind: 'DescribeUserScramCredentials', users, ...queryOptionsOf(options) }, options);
   }
 
   /** Commits a record, which proves that a majority can write, and counts the partitions with problems. */
@@ -372,13 +375,13 @@ export class AdminClient {
     const problems: string[] = [];
     let refusal: Failure | null = null;
     for (const address of addresses) {
-      const answer = await this.#ask(call, address, timeoutMs);
-      if (!('code' in answer)) return answer;
+      const response = await this.#ask(call, address, timeoutMs);
+      if (!('code' in response)) return response;
       // A closed client stops here, and so does an error that every controller would return.
-      if (this.#closing.signal.aborted || SAME_EVERYWHERE.has(answer.code)) throw errorOf(answer);
+      if (this.#closing.signal.aborted || SAME_EVERYWHERE.has(response.code)) throw errorOf(response);
       // A controller that has just started may not know a new password yet.
-      if (answer.code === 'CLUSTER_AUTHORIZATION_FAILED') refusal ??= answer;
-      problems.push(`${address}: ${answer.message}`);
+      if (response.code === 'CLUSTER_AUTHORIZATION_FAILED') refusal ??= response;
+      problems.push(`${address}: ${response.message}`);
     }
     throwFailure(refusal);
     const why = problems.join('; ');
@@ -397,7 +400,7 @@ export class AdminClient {
 
   /** The limit of this client: more than `maxOutstanding` `outstanding_commands` are refused with OVERLOADED. */
   bounds(): readonly BoundUse[] {
-    return [this.#core.bound()];
+    return [this.#core.limitUse()];
   }
 
   /** All metadata at one offset, for backups: with every change that was acknowledged before, or (`local`) as one controller has it. */
@@ -407,9 +410,9 @@ export class AdminClient {
     const { clusterId } = await this.describeQuorum(options);
     const end = options.consistency === 'local' ? null : await this.#provenEnd(options, signal);
     const { followMessages } = await import('./follow-records.ts');
-    const { foldMetadata } = await import('./metadata-snapshot.ts');
+    const { replayMetadata } = await import('./metadata-snapshot.ts');
     const signals = AbortSignal.any([this.#closing.signal, signal]);
-    return foldMetadata(followMessages(this.#followSource(), { fromBeginning: true }, signals), end, clusterId);
+    return replayMetadata(followMessages(this.#followSource(), { fromBeginning: true }, signals), end, clusterId);
   }
 
   /** An offset after every change that was acknowledged before the call. */
@@ -479,7 +482,7 @@ export class AdminClient {
     const events = {
       open: () => this.#loop.post({ kind: 'linkOpen', link }),
       lost: (why: Failure, isForeign: boolean) => this.#loop.post(lostLink(link, why, isForeign)),
-      answer: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
+      onResult: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
     };
     const { maxRequestBytes } = this.#core.options;
     this.#connections.set(link, new AdminConnection(address, this.#security.channels, events, maxRequestBytes));
@@ -491,19 +494,19 @@ export class AdminClient {
       connection?.send(number, request);
       return;
     }
-    const answer = (result: AdminResult): void => this.#loop.post({ kind: 'answer', link, number, result });
+    const response = (result: AdminResult): void => this.#loop.post({ kind: 'answer', link, number, result });
     const call = encodedOrFailure(request.kind, () => quorumCall(request));
     if ('code' in call) {
-      answer({ kind: 'failed', failure: call, leader: null });
+      response({ kind: 'failed', failure: call, leader: null });
       return;
     }
     void connection?.call(call.method, call.bytes, this.#core.options.silenceTimeoutMs, (bytes) => {
       if ('failure' in bytes) {
-        answer({ kind: 'failed', ...lostOrRefused(request, bytes) });
+        response({ kind: 'failed', ...lostOrRefused(request, bytes) });
         return;
       }
       const reply = readOrFailure(request.kind, () => call.read(bytes));
-      answer('code' in reply ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
+      response('code' in reply ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
     });
   }
 

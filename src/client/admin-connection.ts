@@ -6,7 +6,7 @@
 import { ERROR_NUMBERS, type ErrorCode, type Failure, failure } from '../base/error.ts';
 import { type ChannelTls, LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { FramedConnection } from '../net/peer/framed-connection.ts';
-import { GREETINGS } from '../net/port/first-words.ts';
+import { GREETINGS } from '../net/port/detect-protocol.ts';
 import type { Command } from '../schema/commands/commands.ts';
 import type { ControllerConnection } from './controller-connection.ts';
 import { DEFAULT_MAX_REQUEST_BYTES } from './core/admin-options.ts';
@@ -26,7 +26,7 @@ export class AdminConnection {
   #commands: Pick<ControllerConnection, 'send' | 'close'>;
   /** null: not needed yet. */
   #grpc: ControllerConnection | null = null;
-  #hasStood = false;
+  #wasEstablished = false;
   #isClosed = false;
 
   /** Connects at once. Commands larger than `maxRequestBytes` are refused here. */
@@ -42,20 +42,20 @@ export class AdminConnection {
     this.#maxRequestBytes = maxRequestBytes;
     const pipelines = new Pipelines(
       (name, frame) => this.#frames.send(name, frame),
-      { answer: events.answer, lost: (why) => this.#lost(why) },
+      { onResult: events.onResult, lost: (why) => this.#lost(why) },
       maxRequestBytes,
     );
     this.#commands = pipelines;
     this.#frames = new FramedConnection(GREETINGS.client, address, tls, CONNECT_TIMEOUT_MS, TIMES, {
       ready: () => {
-        this.#hasStood = true;
+        this.#wasEstablished = true;
         events.open();
       },
       frame: (name, bytes) => {
         if (name === 'commands' || name === 'session') pipelines.receive(name, bytes);
       },
       ended: (_wasAccepted, reason) => {
-        if (this.#hasStood) this.#lost(failureIn(reason));
+        if (this.#wasEstablished) this.#lost(failureIn(reason));
         else if (reason.startsWith(LOGIN_REFUSED)) this.#lost(failure('CLUSTER_AUTHORIZATION_FAILED', reason), true);
         else void this.#sendByGrpc();
       },

@@ -16,12 +16,12 @@ export function askController<T>(
   return new Promise((resolve) => {
     const connection = new ControllerConnection(address, tls, 'commands', {
       open: () => {
-        connection.call(method, bytes, timeoutMs, (answer) =>
-          end('failure' in answer ? answer.failure : readOrFailure(method.path, () => read(answer))),
+        connection.call(method, bytes, timeoutMs, (response) =>
+          end('failure' in response ? response.failure : readOrFailure(method.path, () => read(response))),
         );
       },
       lost: (why) => end(why),
-      answer: () => {},
+      onResult: () => {},
     });
     const end = (result: T | Failure): void => {
       clearTimeout(timer);

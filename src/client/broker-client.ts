@@ -124,7 +124,7 @@ export class BrokerClient {
   constructor(options: BrokerClientOptions) {
     this.#options = options;
     this.#security = new ClientSecurity(options, ({ code, message }) =>
-      this.#tell(options.onTrouble, failure(code, message)),
+      this.#notify(options.onTrouble, failure(code, message)),
     );
   }
 
@@ -260,7 +260,7 @@ export class BrokerClient {
         } catch (thrown) {
           if (!(thrown instanceof QuorateError) || this.#closed) throw thrown;
           if (thrown.code === 'CLUSTER_AUTHORIZATION_FAILED' || performance.now() >= giveUpMs) throw thrown;
-          this.#tell(this.#options.onTrouble, failure(thrown.code, thrown.message));
+          this.#notify(this.#options.onTrouble, failure(thrown.code, thrown.message));
         }
         await sleep(retryBackoffMaxMs, undefined, { signal });
       }
@@ -308,29 +308,29 @@ export class BrokerClient {
       case 'fatal':
         this.#fail(errorOf(effect.failure));
         this.#stopped.resolve({ clean: false });
-        this.#tellFatal(errorOf(effect.failure));
+        this.#reportFatal(errorOf(effect.failure));
         break;
       case 'becomeLeader':
-        this.#tell(options.onBecomeLeader, effect);
+        this.#notify(options.onBecomeLeader, effect);
         break;
       case 'becomeFollower':
-        this.#tell(options.onBecomeFollower, effect);
+        this.#notify(options.onBecomeFollower, effect);
         break;
       case 'leaderUpdated':
-        this.#tell(options.onLeaderUpdated, effect);
+        this.#notify(options.onLeaderUpdated, effect);
         break;
       case 'stopReplica':
-        this.#tell(options.onStopReplica, effect);
+        this.#notify(options.onStopReplica, effect);
         break;
       case 'metadataChanged':
-        if (this.metadata !== null) this.#tell(options.onMetadata, this.metadata);
+        if (this.metadata !== null) this.#notify(options.onMetadata, this.metadata);
         break;
       case 'fenced':
         if (!effect.fenced) this.#unfenced.resolve();
-        this.#tell(options.onFenced, effect.fenced);
+        this.#notify(options.onFenced, effect.fenced);
         break;
       case 'trouble':
-        this.#tell(options.onTrouble, effect.failure);
+        this.#notify(options.onTrouble, effect.failure);
         break;
       default:
         assertNever(effect);
@@ -341,7 +341,7 @@ export class BrokerClient {
     const connection = new ControllerConnection(address, this.#security.channels, 'session', {
       open: () => {},
       lost: (why, isForeign) => this.#loop.post(lostLink(link, why, isForeign)),
-      answer: (correlationId, result) => this.#loop.post({ kind: 'reply', link, correlationId, result }),
+      onResult: (correlationId, result) => this.#loop.post({ kind: 'reply', link, correlationId, result }),
     });
     this.#connections.set(link, connection);
   }
@@ -375,12 +375,12 @@ export class BrokerClient {
     this.#unfenced.reject(error);
   }
 
-  #tellFatal(error: QuorateError): void {
+  #reportFatal(error: QuorateError): void {
     if (this.#options.onFatal === undefined && this.#waiting === 0) throwUncaught(error);
-    this.#tell(this.#options.onFatal, error);
+    this.#notify(this.#options.onFatal, error);
   }
 
-  #tell<T>(handler: ((value: T) => void) | undefined, value: T): void {
+  #notify<T>(handler: ((value: T) => void) | undefined, value: T): void {
     try {
       handler?.(value);
     } catch (thrown) {

@@ -1,5 +1,5 @@
 /** Options of single calls. */
-import type { Consistency, Question } from '../schema/commands/commands.ts';
+import type { Consistency, Query } from '../schema/commands/commands.ts';
 
 export interface ExecuteOptions {
   /** How long this command may take. Milliseconds. Default: the client's `timeoutMs`. */
@@ -23,6 +23,6 @@ export interface ReadOptions extends ExecuteOptions {
 }
 
 /** The same option as a field of commands. */
-export function questionOf({ consistency }: ReadOptions): Question {
+export function queryOptionsOf({ consistency }: ReadOptions): Query {
   return consistency === undefined ? {} : { consistency };
 }

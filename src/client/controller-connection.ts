@@ -36,7 +36,7 @@ export class ControllerConnection {
   readonly #pipelines: Pipelines;
   readonly #streams = new Map<CommandStreamName, ClientDuplexStream<Buffer, Buffer>>();
   /** The connection was established once, so the other side uses TLS, or plain text, like this client. */
-  #hasStood = false;
+  #wasEstablished = false;
   /** Nothing is sent or received any more. */
   #over = false;
   /** The owner has closed the connection, and gets no more events. */
@@ -57,7 +57,7 @@ export class ControllerConnection {
     this.#tls = tls;
     this.#events = events;
     this.#channel = new ClientChannel(address, tls, CHANNEL_OPTIONS);
-    const own = { answer: events.answer, lost: (why: Failure) => this.#lost(why) };
+    const own = { onResult: events.onResult, lost: (why: Failure) => this.#lost(why) };
     this.#pipelines = new Pipelines((name, frame) => this.#stream(name).write(frame), own, maxRequestBytes);
     if (eager === null) return;
     this.#stream(eager);
@@ -78,9 +78,9 @@ export class ControllerConnection {
   ): void {
     if (this.#over) return;
     const deadline = Date.now() + timeoutMs;
-    this.#channel.unary(method, Buffer.from(request), deadline, (error, answer) => {
+    this.#channel.unary(method, Buffer.from(request), deadline, (error, response) => {
       if (this.#over) return;
-      done(error === null ? (answer ?? new Uint8Array(0)) : callFailureOf(error));
+      done(error === null ? (response ?? new Uint8Array(0)) : callFailureOf(error));
     });
   }
 
@@ -121,7 +121,7 @@ export class ControllerConnection {
     if (this.#over) return;
     const state = this.#channel.state(true);
     if (state === connectivityState.READY) {
-      this.#hasStood = true;
+      this.#wasEstablished = true;
       this.#events.open();
     } else {
       this.#channel.onceNot(state, Number.POSITIVE_INFINITY, () => this.#watch());
@@ -139,7 +139,7 @@ export class ControllerConnection {
     const { failure: why, fromController } = callFailureOf(error);
     const foreign = fromController ? null : foreignPort(this.#tls.isOn, error);
     if (foreign !== null) this.#lost(foreign, true);
-    else if (!fromController && !this.#hasStood && isSilent(error)) void this.#askWhy(why);
+    else if (!fromController && !this.#wasEstablished && isSilent(error)) void this.#askWhy(why);
     else this.#lost(why);
   }
 

@@ -1,6 +1,6 @@
 /** Encodes and decodes messages, and returns what is wrong with them as a failure. */
 import { type Failure, failure, messageOf, QuorateError } from '../base/error.ts';
-import { failureOf, readAnswer, readBytes } from '../schema/refuse.ts';
+import { failureOf, readBytes, readResponse } from '../schema/refuse.ts';
 
 /** Encodes what a caller has passed. `what` is the name in the failure. JavaScript callers may omit fields that the types require. */
 export function encodedOrFailure<T>(what: string, encode: () => T): T | Failure {
@@ -23,5 +23,5 @@ export function orFailure<T>(read: () => T): T | Failure {
 
 /** Reads an answer to `what`. */
 export function readOrFailure<T>(what: string, read: () => T): T | Failure {
-  return orFailure(() => readAnswer(`answer to ${what}`, () => readBytes(`answer to ${what}`, read)));
+  return orFailure(() => readResponse(`answer to ${what}`, () => readBytes(`answer to ${what}`, read)));
 }

@@ -5,7 +5,7 @@ import { epoch, type OffsetAndEpoch, offset } from '../base/ids.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { ChannelTls } from '../net/channel/channel-tls.ts';
 import { callFailureOf } from '../net/channel/status.ts';
-import { unfoldBatch, unfoldRecord } from '../schema/bytes/unfold.ts';
+import { expandBatch, expandRecord } from '../schema/bytes/expand-batch.ts';
 import type { ControllerDescription } from '../schema/descriptions.ts';
 import { ControllerConnection } from './controller-connection.ts';
 import { type FollowMessage, FollowReader } from './follow-reader.ts';
@@ -129,7 +129,7 @@ async function* messagesOf(
       // A controller that has just started may not know a new password yet.
       lost = isForeign ? failure('UNREACHABLE', why.message) : why;
     },
-    answer: () => {},
+    onResult: () => {},
   });
   const stream = connection.follow({ position, followerName: 'admin client', unfolded: false });
   if (stream === null) throw new QuorateError('UNREACHABLE', 'the connection was lost');
@@ -158,14 +158,14 @@ function* recordsOf(
   switch (message.kind) {
     case 'snapshotRecords':
       for (const bulk of message.records) {
-        for (const record of unfoldRecord(bulk)) {
+        for (const record of expandRecord(bulk)) {
           yield { offset: (snapshotId?.offset ?? 1) - 1, epoch: snapshotId?.epoch ?? 0, record, fromSnapshot: true };
         }
       }
       break;
     case 'batches':
       for (const batch of message.batches) {
-        for (const { offset: at, record } of unfoldBatch(batch)) {
+        for (const { offset: at, record } of expandBatch(batch)) {
           // The first batch may begin before the position, if that is inside it.
           if (at >= from) yield { offset: at, epoch: batch.epoch, record, fromSnapshot: false };
         }

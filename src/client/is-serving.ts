@@ -6,7 +6,7 @@ import { wordsOf } from '../net/channel/status.ts';
 import { healthCheckRequest, healthCheckResponse } from '../schema/health-check.ts';
 import { ClientSecurity, type ClientTls } from './client-tls.ts';
 
-export interface ServingQuestion {
+export interface ServingProbe {
   /** The host:port of its gRPC listener. */
   readonly address: string;
   readonly timeoutMs: number;
@@ -15,19 +15,19 @@ export interface ServingQuestion {
 }
 
 /** Throws UNREACHABLE if there is no answer. */
-export async function isServing({ address, timeoutMs, tls }: ServingQuestion): Promise<boolean> {
+export async function isServing({ address, timeoutMs, tls }: ServingProbe): Promise<boolean> {
   const security = new ClientSecurity(tls === null ? {} : { tls }, () => {});
   const channel = new ClientChannel(address, security.channels, {});
   try {
-    const answer = await new Promise<Buffer>((resolve, reject) => {
-      const question = Buffer.from(healthCheckRequest.encode({ service: '' }));
-      channel.unary(HEALTH_SERVICE.Check, question, Date.now() + timeoutMs, (error, bytes) => {
+    const response = await new Promise<Buffer>((resolve, reject) => {
+      const request = Buffer.from(healthCheckRequest.encode({ service: '' }));
+      channel.unary(HEALTH_SERVICE.Check, request, Date.now() + timeoutMs, (error, bytes) => {
         const why = error === null ? 'nothing came' : wordsOf(error);
         if (error === null && bytes !== undefined) resolve(bytes);
         else reject(new QuorateError('UNREACHABLE', `${address} does not answer: ${why}`));
       });
     });
-    return healthCheckResponse.decode(answer).status === 'SERVING';
+    return healthCheckResponse.decode(response).status === 'SERVING';
   } finally {
     channel.close();
     security.close();

@@ -7,7 +7,7 @@ import { type Epoch, epoch, type Offset, type OffsetAndEpoch, offset } from '../
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import { missingSecrets, secretText } from '../metadata/security/record-secrets.ts';
 import { snapshotContent } from '../metadata/snapshot-content.ts';
-import { StateFold } from '../metadata/state-fold.ts';
+import { StateReplayer } from '../metadata/state-replayer.ts';
 import { encodeSnapshot } from '../schema/bytes/snapshot.ts';
 import type { FollowedMessage } from './follow-records.ts';
 
@@ -25,52 +25,52 @@ export interface MetadataSnapshot {
 }
 
 /** Applies messages from the beginning until everything below `end` is included; null: everything that the sender has. */
-export async function foldMetadata(
+export async function replayMetadata(
   messages: AsyncIterable<FollowedMessage>,
   end: Offset | null,
   clusterId: string,
 ): Promise<MetadataSnapshot> {
-  let fold = new StateFold();
+  let replayer = new StateReplayer();
   let inSnapshot = false;
   let last: { readonly epoch: Epoch; readonly appendTimeMs: number } | null = null;
   for await (const { message, snapshotId } of messages) {
     switch (message.kind) {
       case 'snapshotBegin':
-        fold = new StateFold();
+        replayer = new StateReplayer();
         inSnapshot = true;
         break;
       case 'snapshotRecords':
-        fold.snapshotRecords(message.records, known(snapshotId).offset);
+        replayer.snapshotRecords(message.records, known(snapshotId).offset);
         break;
       case 'snapshotEnd':
-        fold.snapshotEnd(known(snapshotId).offset);
+        replayer.snapshotEnd(known(snapshotId).offset);
         inSnapshot = false;
         last = { epoch: known(snapshotId).epoch, appendTimeMs: message.lastContainedLogTimestampMs };
         break;
       case 'batches':
         // The stream broke within a snapshot, and the next controller has sent the whole log.
-        if (inSnapshot) fold = new StateFold();
+        if (inSnapshot) replayer = new StateReplayer();
         inSnapshot = false;
         for (const batch of message.batches) {
-          fold.batch(batch);
+          replayer.batch(batch);
           last = { epoch: epoch(batch.epoch), appendTimeMs: batch.appendTimeMs };
         }
         break;
     }
     const wanted = end ?? (message.kind === 'batches' ? message.stableEndOffset : Number.POSITIVE_INFINITY);
-    if (last !== null && fold.state.appliedEndOffset >= wanted && message.kind !== 'snapshotBegin')
-      return snapshotOf(fold, last, clusterId);
+    if (last !== null && replayer.state.appliedEndOffset >= wanted && message.kind !== 'snapshotBegin')
+      return snapshotOf(replayer, last, clusterId);
   }
   const what = end === null ? 'the metadata' : `the metadata below offset ${end}`;
   throw new QuorateError('REQUEST_TIMED_OUT', `${what} did not come in time`);
 }
 
 function snapshotOf(
-  fold: StateFold,
+  replayer: StateReplayer,
   last: { readonly epoch: Epoch; readonly appendTimeMs: number },
   clusterId: string,
 ): MetadataSnapshot {
-  const { state } = fold;
+  const { state } = replayer;
   const id = { endOffset: offset(state.appliedEndOffset), epoch: last.epoch };
   const head = { ...id, clusterId, lastContainedLogTimestampMs: last.appendTimeMs };
   return { ...head, missingSecrets: missingSecrets(state).map(secretText), bytes: savedSnapshotBytes(state, head) };

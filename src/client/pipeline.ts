@@ -1,7 +1,7 @@
 /** Numbered commands to a controller, and its answers. Commands of the same turn share a frame. */
 import { type Failure, failure, QuorateError } from '../base/error.ts';
 import { asBuffer } from '../net/channel/stream-writer.ts';
-import { type CommandStreamName, decodeAnswerFrame, encodeCommandFrame } from '../schema/command-frames.ts';
+import { type CommandStreamName, decodeResultFrame, encodeCommandFrame } from '../schema/command-frames.ts';
 import { type Command, isBrokerCommand } from '../schema/commands/commands.ts';
 import type { CommandResult } from '../schema/descriptions.ts';
 import { encodedOrFailure, orFailure } from './encoded.ts';
@@ -24,10 +24,10 @@ export interface ConnectionEvents {
    * because another program listens, a certificate is invalid, or the login was refused.
    */
   lost(why: Failure, isForeign: boolean): void;
-  answer(number: number, result: CommandResult): void;
+  onResult(number: number, result: CommandResult): void;
 }
 
-interface PipelineEvents extends Pick<ConnectionEvents, 'answer'> {
+interface PipelineEvents extends Pick<ConnectionEvents, 'onResult'> {
   /** The controller has sent an invalid frame. */
   lost(why: Failure): void;
 }
@@ -67,14 +67,14 @@ export class Pipelines {
     }
     // The answer looks like a refusal of the controller.
     const result: CommandResult = { kind: 'failed', failure: bytes, leader: null };
-    queueMicrotask(() => this.#answer(number, result));
+    queueMicrotask(() => this.#onResult(number, result));
   }
 
   /** Reads a frame of answers. */
   receive(name: CommandStreamName, frame: Uint8Array): void {
-    const answers = orFailure(() => decodeAnswerFrame(name, frame));
-    if ('code' in answers) this.#events.lost(failure('MALFORMED_MESSAGE', answers.message));
-    else for (const { number, result } of answers) this.#answer(this.#streams[name].widen(number), result);
+    const results = orFailure(() => decodeResultFrame(name, frame));
+    if ('code' in results) this.#events.lost(failure('MALFORMED_MESSAGE', results.message));
+    else for (const { number, result } of results) this.#onResult(this.#streams[name].widen(number), result);
   }
 
   /** Nothing is sent or reported any more. */
@@ -82,8 +82,8 @@ export class Pipelines {
     this.#isClosed = true;
   }
 
-  #answer(number: number, result: CommandResult): void {
-    if (!this.#isClosed) this.#events.answer(number, result);
+  #onResult(number: number, result: CommandResult): void {
+    if (!this.#isClosed) this.#events.onResult(number, result);
   }
 }
 

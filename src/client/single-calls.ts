@@ -20,7 +20,7 @@ import { unknownOutcome } from './core/request-effects.ts';
 export interface SingleCall<T> {
   readonly method: (typeof ADMIN_SERVICE)[keyof typeof ADMIN_SERVICE];
   readonly bytes: Uint8Array;
-  readonly read: (answer: Uint8Array) => T;
+  readonly read: (response: Uint8Array) => T;
 }
 
 const NOTHING = new Uint8Array(0);
@@ -50,7 +50,7 @@ export function localRead(command: ReadCommand): SingleCall<Replies[ReadKind]> {
   return {
     method: ADMIN_SERVICE[command.kind],
     bytes: request.encode(command),
-    read: (answer) => reply.decode(answer) as Replies[ReadKind],
+    read: (response) => reply.decode(response) as Replies[ReadKind],
   };
 }
 

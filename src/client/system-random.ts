@@ -4,6 +4,6 @@ import type { Random } from '../base/random.ts';
 
 export const systemRandom: Random = {
   nextUint32: () => randomInt(0x1_0000_0000),
-  nextInt: (bound) => randomInt(bound),
+  nextInt: (limit) => randomInt(limit),
   bytes: (n) => randomBytes(n),
 };

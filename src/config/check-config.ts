@@ -8,21 +8,21 @@ import { HEADROOM_BYTES, type SettingPath } from './settings.ts';
 
 /** `base` is the directory for relative paths. */
 export function configProblems(file: ClusterFile, base: string, kind: FileKind): ConfigProblem[] {
-  return [...boundProblems(file, kind), ...controllerProblems(file, base, kind), ...securityProblems(file)];
+  return [...limitProblems(file, kind), ...controllerProblems(file, base, kind), ...securityProblems(file)];
 }
 
 /** Checks the numbers whose ranges depend on other numbers. */
-function boundProblems(file: ClusterFile, kind: FileKind): ConfigProblem[] {
+function limitProblems(file: ClusterFile, kind: FileKind): ConfigProblem[] {
   const { defaults, timers, limits, log, groups } = file;
   const problems: ConfigProblem[] = [];
   const refuse = (path: SettingPath, allowed: string): void => {
     problems.push(problem(path, `is ${valueAt(file, path)}; allowed: ${allowed}`));
   };
-  const atMost = (path: SettingPath, bound: number, text: string): void => {
-    if (Number(valueAt(file, path)) > bound) refuse(path, `at most ${text}`);
+  const atMost = (path: SettingPath, limit: number, text: string): void => {
+    if (Number(valueAt(file, path)) > limit) refuse(path, `at most ${text}`);
   };
-  const atLeast = (path: SettingPath, bound: number, why: string): void => {
-    if (Number(valueAt(file, path)) < bound) refuse(path, `at least ${bound}, that is ${why}`);
+  const atLeast = (path: SettingPath, limit: number, why: string): void => {
+    if (Number(valueAt(file, path)) < limit) refuse(path, `at least ${limit}, that is ${why}`);
   };
 
   const { replicationFactor } = defaults;

@@ -39,10 +39,10 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
         const by = `the ${name} listener of controller ${entry.id}`;
         take(sameFor(bound), `the address ${entry.listeners[writtenAs]}`, [...path, 'listeners', writtenAs], index, by);
       }
-      const told = entry.advertised[name];
-      if (told !== undefined && reached !== null) {
+      const advertisedText = entry.advertised[name];
+      if (advertisedText !== undefined && reached !== null) {
         const by = `advertised for ${name} of controller ${entry.id}`;
-        take(sameFor(reached), `the address ${told}`, [...path, 'advertised', name], index, by);
+        take(sameFor(reached), `the address ${advertisedText}`, [...path, 'advertised', name], index, by);
       }
     }
     const http = entry.http === null ? null : parseAddress(entry.http);
@@ -112,14 +112,17 @@ function advertisedProblems(
   listeners: readonly Listener[],
   path: ConfigPath,
 ): ConfigProblem[] {
-  return Object.entries(advertised).flatMap(([name, told]) => {
+  return Object.entries(advertised).flatMap(([name, advertisedText]) => {
     const at = [...path, 'advertised', name];
     const problems: ConfigProblem[] = [];
     if (!listeners.some((listener) => listener.name === name))
       problems.push(problem(at, `there is no listener ${name}; allowed: names of listeners`));
-    if (isWildcardHost(parseAddress(told)?.host ?? ''))
+    if (isWildcardHost(parseAddress(advertisedText)?.host ?? ''))
       problems.push(
-        problem(at, `${told} cannot be reached by others; allowed: a host name or the address of one interface`),
+        problem(
+          at,
+          `${advertisedText} cannot be reached by others; allowed: a host name or the address of one interface`,
+        ),
       );
     return problems;
   });

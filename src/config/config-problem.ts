@@ -51,7 +51,7 @@ export interface ConfigSource {
   /** The path as written by the user. */
   pathText(path: ConfigPath): string;
   /** Whether the configuration contains a value for the path. */
-  says(path: ConfigPath): boolean;
+  defines(path: ConfigPath): boolean;
   /** The environment variable that sets the path, followed by the part of the path that its name does not cover; null: none does. */
   variableAt(path: ConfigPath): string | null;
 }

@@ -29,14 +29,16 @@ export function listenersOf(listeners: ListenerAddresses, advertised: ListenerAd
   const main = written.find(({ name }) => name === QUORATE) ?? written[0];
   if (main === undefined) return [];
   const all = [{ ...main, name: QUORATE }, ...written.filter(({ name }) => name !== QUORATE)];
-  const told = (name: string): Address | null => parseAddress(advertised[name] ?? '');
+  const advertisedAddress = (name: string): Address | null => parseAddress(advertised[name] ?? '');
   return all.map((listener): Listener => {
     const { name, writtenAs, bound } = listener;
-    const own = told(name) ?? told(writtenAs);
+    const own = advertisedAddress(name) ?? advertisedAddress(writtenAs);
     if (own !== null || !isWildcardHost(bound.host)) return { ...listener, reached: own ?? bound };
     // Another listener on the same port may have an advertised address.
-    const twin = all.find((other) => addressText(other.bound) === addressText(bound) && told(other.name) !== null);
-    return { ...listener, reached: twin === undefined ? null : told(twin.name) };
+    const twin = all.find(
+      (other) => addressText(other.bound) === addressText(bound) && advertisedAddress(other.name) !== null,
+    );
+    return { ...listener, reached: twin === undefined ? null : advertisedAddress(twin.name) };
   });
 }
 

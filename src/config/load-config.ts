@@ -14,6 +14,7 @@ import { ENVIRONMENT, environmentSource, hasControllers } from './environment/en
 import { ownId } from './environment/own-id.ts';
 import { mentionedIn } from './environment/placeholders.ts';
 import { fileText } from './file-text.ts';
+import { type HostEnvironment, thisMachine, workingDirectoryOf } from './host-environment.ts';
 import { describesNode, mountedFile, unusedVariablesWarning } from './kafka/image-variables.ts';
 import type { KafkaFile } from './kafka/kafka-file.ts';
 import { type KafkaInput, openKafkaFile } from './kafka/kafka-input.ts';
@@ -24,7 +25,6 @@ import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.t
 import { deepFreeze } from './plain-data.ts';
 import { type ControllerEntry, checkShape } from './schema.ts';
 import { type ShownSetting, shownSettings } from './shown-settings.ts';
-import { type Surroundings, thisMachine, workingDirectoryOf } from './surroundings.ts';
 import { renameSynonyms } from './synonyms.ts';
 import { readYaml } from './yaml-source.ts';
 
@@ -37,16 +37,16 @@ export interface LoadedConfig {
 }
 
 /** Reads the named file, or else the default file, or else the environment variables. */
-export function loadConfigOrDefault(named: string | undefined, around: Surroundings = thisMachine): LoadedConfig {
-  const file = named ?? defaultFile(around);
-  if (file === null && isInEnvironment(around)) return configOfEnvironment(around);
-  return loadConfig(file ?? DEFAULT_CONFIG_FILE, around);
+export function loadConfigOrDefault(named: string | undefined, host: HostEnvironment = thisMachine): LoadedConfig {
+  const file = named ?? defaultFile(host);
+  if (file === null && isInEnvironment(host)) return configOfEnvironment(host);
+  return loadConfig(file ?? DEFAULT_CONFIG_FILE, host);
 }
 
 /** The file that counts if none is named: ./cluster.yaml, or else the one that is mounted for Kafka's container image. */
-export function defaultFile(around: Surroundings): string | null {
+export function defaultFile(host: HostEnvironment): string | null {
   if (existsSync(DEFAULT_CONFIG_FILE)) return DEFAULT_CONFIG_FILE;
-  return !hasControllers(around.environment) && existsSync(mountedFile(around)) ? mountedFile(around) : null;
+  return !hasControllers(host.environment) && existsSync(mountedFile(host)) ? mountedFile(host) : null;
 }
 
 /** Whether there is a configuration without naming a file. */
@@ -54,21 +54,21 @@ export function hasDefaultConfig(): boolean {
   return defaultFile(thisMachine) !== null || isInEnvironment(thisMachine);
 }
 
-function isInEnvironment({ environment }: Surroundings): boolean {
+function isInEnvironment({ environment }: HostEnvironment): boolean {
   return hasControllers(environment) || describesNode(environment);
 }
 
 /** The configuration without any file: Quorate's variables, or else those of Kafka's container images. */
-export function configOfEnvironment(around: Surroundings = thisMachine): LoadedConfig {
-  if (!hasControllers(around.environment) && describesNode(around.environment))
-    return finishKafka({ name: ENVIRONMENT, text: null }, around);
-  return finishOwn({ data: {}, source: environmentSource, problems: [] }, '', around);
+export function configOfEnvironment(host: HostEnvironment = thisMachine): LoadedConfig {
+  if (!hasControllers(host.environment) && describesNode(host.environment))
+    return finishKafka({ name: ENVIRONMENT, text: null }, host);
+  return finishOwn({ data: {}, source: environmentSource, problems: [] }, '', host);
 }
 
 /** Reads a cluster.yaml, or a Kafka file (recognized by `.properties` or by its keys). Throws QuorateError INVALID_ARGUMENT. */
-export function loadConfig(file: string, around: Surroundings = thisMachine): LoadedConfig {
+export function loadConfig(file: string, host: HostEnvironment = thisMachine): LoadedConfig {
   const { text, bytes } = readConfigFile(file);
-  return isKafkaFile(file, text) ? finishKafka({ name: file, text, bytes }, around) : parseConfig(file, text, around);
+  return isKafkaFile(file, text) ? finishKafka({ name: file, text, bytes }, host) : parseConfig(file, text, host);
 }
 
 /** The content of a configuration file, also as text. Throws QuorateError INVALID_ARGUMENT. */
@@ -98,21 +98,21 @@ export function isKafkaFile(file: string, text: string): boolean {
 }
 
 /** Like {@link loadConfig}, but with the content of the file. */
-export function parseConfig(file: string, text: string, around: Surroundings = thisMachine): LoadedConfig {
-  if (isKafkaFile(file, text)) return finishKafka({ name: file, text }, around);
-  const yaml = readYaml(file, text, around.environment);
-  return finishOwn(renameSynonyms(yaml.data, yaml), text, around);
+export function parseConfig(file: string, text: string, host: HostEnvironment = thisMachine): LoadedConfig {
+  if (isKafkaFile(file, text)) return finishKafka({ name: file, text }, host);
+  const yaml = readYaml(file, text, host.environment);
+  return finishOwn(renameSynonyms(yaml.data, yaml), text, host);
 }
 
-function finishKafka(input: KafkaInput, around: Surroundings): LoadedConfig {
-  const file = openKafkaFile(input, around);
-  const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, around), input.text ?? '', around);
+function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
+  const file = openKafkaFile(input, host);
+  const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, host), input.text ?? '', host);
   const loaded = load(file);
   const { config } = loaded;
   const hasTwoReadings = file.written().some(({ value, utf8Value = value }) => utf8Value !== value);
   const earlier = hasTwoReadings ? unlessInvalid(() => load(file.inUtf8())) : null;
   const security = earlier === null ? config.security : withUtf8Logins(config.security, earlier.config.security);
-  const { overrides = [] } = around;
+  const { overrides = [] } = host;
   return { ...loaded, config: deepFreeze({ ...config, security, ...(overrides.length > 0 ? { overrides } : {}) }) };
 }
 
@@ -126,26 +126,26 @@ function unlessInvalid(load: () => LoadedConfig): LoadedConfig | null {
 }
 
 /** For a configuration in Quorate's own format. */
-function finishOwn(written: WrittenConfig, text: string, around: Surroundings): LoadedConfig {
+function finishOwn(written: WrittenConfig, text: string, host: HostEnvironment): LoadedConfig {
   const { file } = written.source;
-  if ((around.overrides ?? []).length > 0) {
+  if ((host.overrides ?? []).length > 0) {
     const what = `--override sets keys of a Kafka .properties file, but ${file} has Quorate's own settings`;
     throw new QuorateError('INVALID_ARGUMENT', `${what}; use a QUORATE_… variable instead`);
   }
-  const loaded = finish(written, text, around);
+  const loaded = finish(written, text, host);
   const reader = file === ENVIRONMENT ? 'QUORATE_CONTROLLERS' : file;
-  const unused = describesNode(around.environment) ? unusedVariablesWarning(reader, text, [], around) : null;
+  const unused = describesNode(host.environment) ? unusedVariablesWarning(reader, text, [], host) : null;
   return unused === null
     ? loaded
     : { ...loaded, warnings: [...loaded.warnings, ...problemLines(written.source, [unused])] };
 }
 
 /** Applies the environment, checks the result, and builds the `Config`. `text`: the content of the file. */
-function finish(written: WrittenConfig | KafkaConfig, text: string, around: Surroundings): LoadedConfig {
-  const { environment } = around;
+function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEnvironment): LoadedConfig {
+  const { environment } = host;
   const kafka = 'nodeId' in written ? written : null;
   const kind = kafka === null ? 'yaml' : 'properties';
-  const own = ownId(around);
+  const own = ownId(host);
   const knownElsewhere = [...mentionedIn(text), ...(kafka === null ? [] : kafkaVariables(environment))];
   const overlaid = overlayEnvironment(written.data, written.source, environment, knownElsewhere);
   const { data, source } = overlaid;
@@ -153,7 +153,7 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, around: Surr
   if ((kafka !== null || overlaid.isIncomplete) && first.length > 0) throw configError(source, first);
   const shape = checkShape(data, kind);
   if (!('controllers' in shape)) throw configError(source, [...first, ...shape]);
-  const base = kafka === null ? dirname(resolve(source.file)) : workingDirectoryOf(around);
+  const base = kafka === null ? dirname(resolve(source.file)) : workingDirectoryOf(host);
   const problems = [...first, ...configProblems(shape, base, kind)];
   if (problems.length > 0) throw configError(source, problems);
   return {

@@ -247,8 +247,8 @@ export function checkShape(data: unknown, kind: FileKind): ClusterFile | readonl
 function withFollowers(file: ClusterFile): ClusterFile {
   for (const { section, name, setting } of ALL_SETTINGS) {
     if (setting.follows === undefined || valueAt(file, [section, name]) !== null) continue;
-    const most = Math.floor(Number(valueAt(file, [section, setting.follows.name])) / setting.follows.dividedBy);
-    put(file, [section, name], Math.min(Number(setting.default), Math.max(1, most)));
+    const max = Math.floor(Number(valueAt(file, [section, setting.follows.name])) / setting.follows.dividedBy);
+    put(file, [section, name], Math.min(Number(setting.default), Math.max(1, max)));
   }
   return file;
 }

@@ -41,7 +41,7 @@ interface KafkaKey {
   /** Multiply Kafka's value by this to get ours (default 1). */
   readonly factor?: number;
   /** The smallest value that Kafka accepts. */
-  readonly least?: number;
+  readonly min?: number;
   /** In Kafka, this value and smaller ones mean that there is no limit. */
   readonly unlimited?: number;
 }
@@ -66,7 +66,7 @@ function trueOrFalse(byDefault: boolean, described: Described): SwitchSetting {
 const defaults = {
   partitions: count(1, 1, 1_000_000, {
     what: 'Partitions of a new topic.',
-    kafka: { key: 'num.partitions', least: 1 },
+    kafka: { key: 'num.partitions', min: 1 },
   }),
   replicationFactor: count(1, 1, 32, {
     what: 'Replicas of each partition of a new topic.',
@@ -74,7 +74,7 @@ const defaults = {
   }),
   minInsyncReplicas: count(1, 1, 32, {
     what: 'In-sync replicas that a partition needs to accept writes.',
-    kafka: { key: 'min.insync.replicas', least: 1 },
+    kafka: { key: 'min.insync.replicas', min: 1 },
   }),
   uncleanLeaderElection: trueOrFalse(false, {
     what: 'A partition without in-sync replicas may elect a leader that lacks records.',
@@ -113,7 +113,7 @@ const timers = {
   }),
   noOpIntervalMs: milliseconds(500, 0, HOUR_MS, {
     what: 'How often an idle leader writes a no-op record, to check disk and quorum. 0: never.',
-    kafka: { key: 'metadata.max.idle.interval.ms', least: 0 },
+    kafka: { key: 'metadata.max.idle.interval.ms', min: 0 },
   }),
   brokerSessionTimeoutMs: milliseconds(9000, 50, HOUR_MS, {
     what: 'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders.',
@@ -129,18 +129,18 @@ const timers = {
   }),
   leaderImbalanceCheckIntervalMs: milliseconds(300_000, 0, 24 * HOUR_MS, {
     what: 'How often partitions get their preferred leaders back. 0: never.',
-    kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, least: 1 },
+    kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, min: 1 },
   }),
   quotaWindowMs: milliseconds(1000, 1000, HOUR_MS, {
     what: 'Length of a window for the quota controller_mutation_rate. See limits.quotaWindows.',
-    kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, least: 1 },
+    kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, min: 1 },
   }),
   commandTimeoutMs: milliseconds(30_000, 100, HOUR_MS, {
     what: 'A command that takes longer fails with REQUEST_TIMED_OUT or OUTCOME_UNKNOWN.',
   }),
   failedAuthenticationDelayMs: milliseconds(100, 0, 60_000, {
     what: 'How long a controller waits before it rejects a wrong password.',
-    kafka: { key: 'connection.failed.authentication.delay.ms', least: 0 },
+    kafka: { key: 'connection.failed.authentication.delay.ms', min: 0 },
   }),
   maxReauthMs: milliseconds(0, 0, YEAR_MS, {
     what: "How often clients of Kafka's protocol must authenticate again. 0: never.",
@@ -148,15 +148,15 @@ const timers = {
   }),
   tokenMaxLifetimeMs: milliseconds(7 * 24 * HOUR_MS, 1, 100 * YEAR_MS, {
     what: 'A delegation token expires after this long, however often it is renewed.',
-    kafka: { key: 'delegation.token.max.lifetime.ms', least: 1 },
+    kafka: { key: 'delegation.token.max.lifetime.ms', min: 1 },
   }),
   tokenExpiryTimeMs: milliseconds(24 * HOUR_MS, 1, 100 * YEAR_MS, {
     what: 'A delegation token expires after this long, unless it is renewed.',
-    kafka: { key: 'delegation.token.expiry.time.ms', least: 1 },
+    kafka: { key: 'delegation.token.expiry.time.ms', min: 1 },
   }),
   tokenExpiryCheckIntervalMs: milliseconds(HOUR_MS, 1000, YEAR_MS, {
     what: 'How often expired delegation tokens are removed.',
-    kafka: { key: 'delegation.token.expiry.check.interval.ms', least: 1 },
+    kafka: { key: 'delegation.token.expiry.check.interval.ms', min: 1 },
   }),
 };
 
@@ -172,7 +172,7 @@ const limits = {
   }),
   maxRequestBytes: bytes(16 * MIB, 128 * KIB, 512 * MIB, {
     what: 'Largest message in either direction. At least 64 KiB more than maxFetchBytes.',
-    kafka: { key: 'socket.request.max.bytes', least: 1 },
+    kafka: { key: 'socket.request.max.bytes', min: 1 },
   }),
   maxWaitingCommands: count(10_000, 1, 10_000_000, {
     what: 'Commands that may wait to be processed or committed.',
@@ -182,7 +182,7 @@ const limits = {
   }),
   quotaWindows: count(11, 1, 100_000, {
     what: 'After a pause, a client may use up the quota of this many windows (timers.quotaWindowMs) at once.',
-    kafka: { key: 'controller.quota.window.num', least: 1 },
+    kafka: { key: 'controller.quota.window.num', min: 1 },
   }),
   maxPartitionsPerRequest: count(10_000, 1, MAX_PARTITIONS, {
     what: 'New partitions that one request may create in a cluster of Kafka brokers.',
@@ -204,22 +204,22 @@ const SHARE = 'The same for share groups.';
 const STREAMS = 'The same for groups of Streams.';
 
 const groups = {
-  consumerMinSessionTimeoutMs: groupBound(45_000, `The shortest ${SESSION}`, 'consumer.min.session.timeout.ms'),
-  consumerMaxSessionTimeoutMs: groupBound(60_000, `The longest ${SESSION}`, 'consumer.max.session.timeout.ms'),
-  consumerMinHeartbeatIntervalMs: groupBound(5000, `The shortest ${HEARTBEAT}`, 'consumer.min.heartbeat.interval.ms'),
-  consumerMaxHeartbeatIntervalMs: groupBound(15_000, `The longest ${HEARTBEAT}`, 'consumer.max.heartbeat.interval.ms'),
-  shareMinSessionTimeoutMs: groupBound(45_000, SHARE, 'share.min.session.timeout.ms'),
-  shareMaxSessionTimeoutMs: groupBound(60_000, SHARE, 'share.max.session.timeout.ms'),
-  shareMinHeartbeatIntervalMs: groupBound(5000, SHARE, 'share.min.heartbeat.interval.ms'),
-  shareMaxHeartbeatIntervalMs: groupBound(15_000, SHARE, 'share.max.heartbeat.interval.ms'),
-  streamsMinSessionTimeoutMs: groupBound(45_000, STREAMS, 'streams.min.session.timeout.ms'),
-  streamsMaxSessionTimeoutMs: groupBound(60_000, STREAMS, 'streams.max.session.timeout.ms'),
-  streamsMinHeartbeatIntervalMs: groupBound(5000, STREAMS, 'streams.min.heartbeat.interval.ms'),
-  streamsMaxHeartbeatIntervalMs: groupBound(15_000, STREAMS, 'streams.max.heartbeat.interval.ms'),
+  consumerMinSessionTimeoutMs: groupLimit(45_000, `The shortest ${SESSION}`, 'consumer.min.session.timeout.ms'),
+  consumerMaxSessionTimeoutMs: groupLimit(60_000, `The longest ${SESSION}`, 'consumer.max.session.timeout.ms'),
+  consumerMinHeartbeatIntervalMs: groupLimit(5000, `The shortest ${HEARTBEAT}`, 'consumer.min.heartbeat.interval.ms'),
+  consumerMaxHeartbeatIntervalMs: groupLimit(15_000, `The longest ${HEARTBEAT}`, 'consumer.max.heartbeat.interval.ms'),
+  shareMinSessionTimeoutMs: groupLimit(45_000, SHARE, 'share.min.session.timeout.ms'),
+  shareMaxSessionTimeoutMs: groupLimit(60_000, SHARE, 'share.max.session.timeout.ms'),
+  shareMinHeartbeatIntervalMs: groupLimit(5000, SHARE, 'share.min.heartbeat.interval.ms'),
+  shareMaxHeartbeatIntervalMs: groupLimit(15_000, SHARE, 'share.max.heartbeat.interval.ms'),
+  streamsMinSessionTimeoutMs: groupLimit(45_000, STREAMS, 'streams.min.session.timeout.ms'),
+  streamsMaxSessionTimeoutMs: groupLimit(60_000, STREAMS, 'streams.max.session.timeout.ms'),
+  streamsMinHeartbeatIntervalMs: groupLimit(5000, STREAMS, 'streams.min.heartbeat.interval.ms'),
+  streamsMaxHeartbeatIntervalMs: groupLimit(15_000, STREAMS, 'streams.max.heartbeat.interval.ms'),
 };
 
-function groupBound(ms: number, what: string, key: string): NumberSetting {
-  return milliseconds(ms, 1, 24 * HOUR_MS, { what, kafka: { key: `group.${key}`, least: 1 } });
+function groupLimit(ms: number, what: string, key: string): NumberSetting {
+  return milliseconds(ms, 1, 24 * HOUR_MS, { what, kafka: { key: `group.${key}`, min: 1 } });
 }
 
 const log = {
@@ -235,14 +235,14 @@ const log = {
   }),
   snapshotIntervalBytes: bytes(20 * MIB, 64 * KIB, 16 * GIB, {
     what: 'Take a snapshot when the log has grown by this much since the last one.',
-    kafka: { key: 'metadata.log.max.record.bytes.between.snapshots', least: 1 },
+    kafka: { key: 'metadata.log.max.record.bytes.between.snapshots', min: 1 },
   }),
   snapshotIntervalRecords: count(1_000_000, 1000, 1_000_000_000, {
     what: 'Take a snapshot after this many new records.',
   }),
   snapshotIntervalMs: milliseconds(HOUR_MS, 1000, YEAR_MS, {
     what: 'Take a snapshot when the last one is this old, if there are new records.',
-    kafka: { key: 'metadata.log.max.snapshot.interval.ms', least: 0, unlimited: 0 },
+    kafka: { key: 'metadata.log.max.snapshot.interval.ms', min: 0, unlimited: 0 },
   }),
   retentionBytes: bytes(100 * MIB, 0, 1024 * GIB, {
     what: 'How much log to keep below the newest snapshot. A controller that is behind by less needs no snapshot.',

@@ -52,7 +52,7 @@ export function shownSettings(shape: unknown, source: ConfigSource, nodeId: Node
 }
 
 function originOf(path: ConfigPath, source: ConfigSource): string {
-  if (!source.says(path)) return DEFAULT;
+  if (!source.defines(path)) return DEFAULT;
   // One variable sets a whole list, so its name is enough.
   const variable = source.variableAt(path);
   if (variable !== null) return /^\w+/.exec(variable)?.[0] ?? variable;

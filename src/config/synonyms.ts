@@ -44,7 +44,7 @@ export function renameSynonyms(data: unknown, source: ConfigSource): WrittenConf
       file: source.file,
       placeOf: (path, atKey) => source.placeOf(translate(path), atKey),
       pathText: (path) => source.pathText(translate(path)),
-      says: (path) => source.says(translate(path)),
+      defines: (path) => source.defines(translate(path)),
       variableAt: (path) => source.variableAt(translate(path)),
     },
   };

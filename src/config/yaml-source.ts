@@ -48,7 +48,7 @@ export function readYaml(file: string, text: string, environment: Environment): 
     file,
     data,
     pathText,
-    says: (path) => (valueAt(data, path) ?? null) !== null,
+    defines: (path) => (valueAt(data, path) ?? null) !== null,
     variableAt: () => null,
     placeOf: (path, atKey) => placeAt(offsetOf(document, path, atKey)),
   };

@@ -56,7 +56,7 @@ export class BatchBuilder {
   }
 
   /** How many more records of `bytesEach` bytes fit. */
-  roomFor(bytesEach: number): number {
+  capacityFor(bytesEach: number): number {
     const byBytes = Math.floor((this.#limits.maxBatchBytes - this.#bytes) / bytesEach);
     return Math.max(0, Math.min(this.#limits.maxBatchOffsets - this.#offsets, byBytes));
   }

@@ -6,7 +6,7 @@
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
-import { minInsyncReplicas, neededInSync } from './configs/topic-settings.ts';
+import { minInsyncReplicas, neededInSync } from './configs/replication-rules.ts';
 import type { Decision } from './context.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 

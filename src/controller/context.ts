@@ -39,7 +39,7 @@ export interface OtherController {
 }
 
 /** The context of a question about the state of brokers and partitions. */
-export interface Inquiry extends ControllerContext {
+export interface QueryContext extends ControllerContext {
   readonly now: Now;
   /** Whether this is the active controller. Only that one gets heartbeats. */
   readonly isActive: boolean;

@@ -14,7 +14,6 @@ import type { MetadataState } from '../metadata/metadata-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import { type Command, isRead, type ReadCommand, type WriteCommand } from '../schema/commands/commands.ts';
-import { type Answer, type AnswerSteps, inOnePart, wholeAnswer } from './answer-steps.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
@@ -27,12 +26,12 @@ import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
 import { alterConfigs, mayAllowUncleanElections } from './configs/alter-configs.ts';
 import { describeConfigs, listConfigResources } from './configs/describe-configs.ts';
-import { canRequestLogEnds } from './configs/topic-settings.ts';
-import type { ControllerContext, Decision, Inquiry } from './context.ts';
+import { canRequestLogEnds } from './configs/replication-rules.ts';
+import type { ControllerContext, Decision, QueryContext } from './context.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
 import type { ControllerOptions } from './options.ts';
-import { answer, failed, type Now, type Outcome, type TickOutcome } from './outcome.ts';
+import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { alterPartitionReassignments } from './partitions/alter-partition-reassignments.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
@@ -40,6 +39,7 @@ import { listPartitionReassignments } from './partitions/list-partition-reassign
 import { LogEndElections } from './partitions/log-end-elections.ts';
 import { LogEndReports, type LogEndRequest, type LogEndResult } from './partitions/log-end-reports.ts';
 import { PeriodicWork } from './periodic-work.ts';
+import { inOnePart, type QuerySteps, type ReadReply, runToEnd } from './query-steps.ts';
 import { createAcls, deleteAcls, describeAcls } from './security/acls.ts';
 import { alterClientQuotas } from './security/alter-client-quotas.ts';
 import { alterScramCredentials } from './security/alter-scram-credentials.ts';
@@ -166,7 +166,7 @@ export class ControllerCore {
   execute(command: Command, now: Now, nextOffset: number): Outcome {
     if (isRead(command)) {
       const reply = this.read(command, now);
-      return 'code' in reply ? failed(reply) : answer(reply);
+      return 'code' in reply ? failed(reply) : replyOnly(reply);
     }
     if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
     if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);
@@ -175,15 +175,15 @@ export class ControllerCore {
   }
 
   /** Answers a question from the current state in one step, on any controller. */
-  read(command: ReadCommand, now: Now): Answer | Failure {
-    return wholeAnswer(this.ask(command, now));
+  read(command: ReadCommand, now: Now): ReadReply | Failure {
+    return runToEnd(this.ask(command, now));
   }
 
   /**
    * Answers a question in steps, on any controller. `state`: the newest one, or a later frozen one. Questions that have short
    * answers and need more than the state are answered in one step.
    */
-  ask(command: ReadCommand, now: Now, state: StateView = this.#context.state): AnswerSteps {
+  ask(command: ReadCommand, now: Now, state: StateView = this.#context.state): QuerySteps {
     const asked = { ...this.#context, state };
     switch (command.kind) {
       case 'ListTopics':
@@ -191,7 +191,7 @@ export class ControllerCore {
       case 'DescribeTopics':
         return describeTopics(asked, command);
       case 'DescribeBrokers':
-        return inOnePart(describeBrokers(this.#inquiry(now), command));
+        return inOnePart(describeBrokers(this.#queryContext(now), command));
       case 'DescribeConfigs':
         return describeConfigs(asked, command);
       case 'ListConfigResources':
@@ -207,7 +207,7 @@ export class ControllerCore {
       case 'DescribeAcls':
         return describeAcls(asked, command);
       case 'Explain':
-        return inOnePart(explain(this.#inquiry(now), command));
+        return inOnePart(explain(this.#queryContext(now), command));
       case 'DescribeFeatures':
         return inOnePart(describeFeatures(this.#context));
       default:
@@ -258,7 +258,7 @@ export class ControllerCore {
     return periodic.tick(decision) ?? (isDue ? elections.tick(decision) : null);
   }
 
-  #inquiry(now: Now): Inquiry {
+  #queryContext(now: Now): QueryContext {
     return { ...this.#context, now, isActive: this.#periodic !== null };
   }
 

@@ -2,16 +2,16 @@
 import { type Failure, failure } from '../base/error.ts';
 import { rowOf } from '../metadata/topics.ts';
 import type { ExplainCommand, ExplainReply } from '../schema/commands/explanations.ts';
-import { AnswerRoom } from './answer-room.ts';
 import { explainBroker } from './brokers/explain-broker.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
-import type { Inquiry } from './context.ts';
+import type { QueryContext } from './context.ts';
 import { explainPartition } from './partitions/explain-partition.ts';
+import { ResponseSizeBudget } from './response-size-budget.ts';
 
 /** This many take a few milliseconds. */
 const MAX_EXPLAINED = 500;
 
-export function explain(context: Inquiry, { brokerIds, partitions }: ExplainCommand): ExplainReply | Failure {
+export function explain(context: QueryContext, { brokerIds, partitions }: ExplainCommand): ExplainReply | Failure {
   if (brokerIds.length + partitions.length > MAX_EXPLAINED) {
     return failure(
       'INVALID_REQUEST',
@@ -19,7 +19,7 @@ export function explain(context: Inquiry, { brokerIds, partitions }: ExplainComm
     );
   }
   const { state } = context;
-  const room = new AnswerRoom(context.options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   const failed = new FailedDirectories();
   if (brokerIds.length > 0) failed.addRows(state, 0, state.partitions.rowEnd);
   const reply: ExplainReply = {
@@ -39,5 +39,5 @@ export function explain(context: Inquiry, { brokerIds, partitions }: ExplainComm
     }),
   };
   const explained = [...reply.brokers, ...reply.partitions];
-  return room.refusesTexts(explained.map((one) => ('code' in one ? one.message : one.summary))) ?? reply;
+  return budget.refusesTexts(explained.map((one) => ('code' in one ? one.message : one.summary))) ?? reply;
 }

@@ -61,10 +61,10 @@ const DEFAULTS = {
    * controller.quota.window.size.seconds].
    */
   quotaBurstSeconds: 11,
-  /** The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of GROUP_SETTINGS. */
+  /** The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of GROUP_CONFIGS. */
   groupRanges: new Map() as ReadonlyMap<string, readonly [min: number, max: number]>,
   /** The maximum size of an answer on the wire, in bytes. An answer that cannot fit is not collected. */
-  maxAnswerBytes: 16 * 1024 * 1024,
+  maxResponseBytes: 16 * 1024 * 1024,
   /** Milliseconds without an append after which a no-op record is due; 0: never [metadata.max.idle.interval.ms]. */
   noOpIntervalMs: 500,
   /** Whether leadership returns to preferred leaders automatically [auto.leader.rebalance.enable]. */
@@ -101,11 +101,8 @@ export function resolveControllerOptions(
   assert(options.maxBatchOffsets <= MAX_BATCH_OFFSETS, `maxBatchOffsets is at most ${MAX_BATCH_OFFSETS}`);
   for (const name of Object.keys(DEFAULTS) as (keyof typeof DEFAULTS)[]) {
     if (typeof DEFAULTS[name] !== 'number') continue;
-    const [value, least] = [options[name], MAY_BE_ZERO.includes(name) ? 0 : 1];
-    assert(
-      Number.isSafeInteger(value) && Number(value) >= least,
-      `${name} must be a whole number of at least ${least}`,
-    );
+    const [value, min] = [options[name], MAY_BE_ZERO.includes(name) ? 0 : 1];
+    assert(Number.isSafeInteger(value) && Number(value) >= min, `${name} must be a whole number of at least ${min}`);
   }
   assert(
     options.bootstrapRecords.every((record) => offsetSpan(record) === 1) &&

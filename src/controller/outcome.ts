@@ -46,7 +46,7 @@ export type Outcome = RecordsOutcome<Reply> | FailedOutcome | TransactionOutcome
 export type TickOutcome = RecordsOutcome<null> | TransactionOutcome<null>;
 
 /** The result of a command that writes nothing. */
-export function answer<R>(reply: R): RecordsOutcome<R> {
+export function replyOnly<R>(reply: R): RecordsOutcome<R> {
   return { kind: 'records', records: [], reply };
 }
 

@@ -6,7 +6,7 @@
 import { sometimes } from '../base/coverage.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
-import { electsUncleanly } from './configs/topic-settings.ts';
+import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
 import type { TickOutcome } from './outcome.ts';
 import type { Election } from './partitions/partition-change.ts';
@@ -148,8 +148,8 @@ export class PeriodicWork {
     const { maxElectionsPerTick, maxBatchOffsets, maxScanRowsPerStep } = decision.options;
     const nowMs = decision.now.monotonicMs;
     const builder = new BatchBuilder(decision.options);
-    const most = Math.min(maxElectionsPerTick, maxBatchOffsets);
-    const found = new Int32Array(most);
+    const max = Math.min(maxElectionsPerTick, maxBatchOffsets);
+    const found = new Int32Array(max);
     const step =
       election === 'PREFERRED'
         ? this.#scanImbalanced(sweep.nextRow, maxScanRowsPerStep, found, (id) => this.#mayLead(sweep, id, nowMs))

@@ -1,13 +1,13 @@
 /** Sorts and lists values of the state in steps. */
 import type { Failure } from '../base/error.ts';
 import { RunMerge } from '../metadata/run-merge.ts';
-import { AnswerRoom } from './answer-room.ts';
-import { type Asked, type Items, StepWork } from './answer-steps.ts';
+import { type Asked, type Items, StepWork } from './query-steps.ts';
+import { ResponseSizeBudget } from './response-size-budget.ts';
 
 /** The number of values that are sorted at once. */
 const RUN = 512;
 /** The work to check a value, and to sort one. */
-const LOOK = 300;
+const MAX_SCANNED = 300;
 const PLACE = 1_000;
 
 interface Keyed<V> {
@@ -27,7 +27,7 @@ export function* valuesInOrder<V>(
   const order = new RunMerge<Keyed<V>>((a, b) => (a.key < b.key ? -1 : 1));
   let run: Keyed<V>[] = [];
   for (const value of values) {
-    if (work.spend(LOOK)) yield null;
+    if (work.spend(MAX_SCANNED)) yield null;
     const verdict = admits(value);
     if (typeof verdict === 'object') return verdict;
     if (verdict) run.push({ key: keyOf(value), value });
@@ -59,9 +59,9 @@ export interface Listing<V, Item> {
 
 export function* listed<V, Item>({ options }: Asked, listing: Listing<V, Item>): Items<Item> {
   const { values, isWanted, keyOf, textsOf, itemOf, cost } = listing;
-  const room = new AnswerRoom(options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const work = new StepWork(options);
-  const admits = (value: V): boolean | Failure => isWanted(value) && (room.refusesTexts(textsOf(value)) ?? true);
+  const admits = (value: V): boolean | Failure => isWanted(value) && (budget.refusesTexts(textsOf(value)) ?? true);
   const wanted = yield* valuesInOrder(values, keyOf, admits, work);
   if ('code' in wanted) return wanted;
   for (const value of wanted) {

@@ -17,7 +17,7 @@ export interface BrokerRegistration extends RegisteredBroker {
 }
 
 /** Whether the broker's directories allow new replicas. */
-export function hasRoomForReplicas({
+export function acceptsNewReplicas({
   logDirs,
   cordonedLogDirs,
 }: Pick<BrokerRegistration, 'logDirs' | 'cordonedLogDirs'>): boolean {
@@ -61,7 +61,7 @@ export class BrokerTable {
 
   /** Brokers for new replicas, by id: not in controlled shutdown, and not with all directories cordoned. Fenced ones are included. */
   usable(): readonly BrokerRegistration[] {
-    this.#usable ??= this.all().filter((broker) => !broker.inControlledShutdown && hasRoomForReplicas(broker));
+    this.#usable ??= this.all().filter((broker) => !broker.inControlledShutdown && acceptsNewReplicas(broker));
     return this.#usable;
   }
 

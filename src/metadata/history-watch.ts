@@ -4,10 +4,10 @@
  * each batch. For the simulator and tests.
  */
 import type { Uuid } from '../base/uuid.ts';
+import { expandRecord } from './expand-record.ts';
 import type { MetadataRecord, PartitionChangeRecord } from './records.ts';
 import type { StateView } from './state-view.ts';
 import { rowOf } from './topics.ts';
-import { unfoldRecord } from './unfold-record.ts';
 
 interface Epochs {
   readonly leaderEpoch: number;
@@ -25,7 +25,7 @@ export class HistoryWatch {
   /** Checks a batch that `view` has applied, and returns what is wrong. Do not call it for batches that may be rolled back. */
   afterBatch(records: readonly MetadataRecord[], view: StateView): string[] {
     const touched = new Set<string>();
-    const found = records.flatMap((record) => unfoldRecord(record)).flatMap((record) => this.#follow(record, touched));
+    const found = records.flatMap((record) => expandRecord(record)).flatMap((record) => this.#follow(record, touched));
     for (const key of touched) {
       const expected = this.#epochs.get(key);
       const [id, partition] = key.split(' ') as [string, string];
@@ -68,7 +68,7 @@ export class HistoryWatch {
         const lastKnownElr = record.lastKnownElr ?? before.lastKnownElr;
         this.#epochs.set(key, { leaderEpoch, partitionEpoch: before.partitionEpoch + 1, elr, lastKnownElr });
         touched.add(key);
-        return saysNothing(record) ? [`M5: a change of ${key} says nothing`] : [];
+        return changesNothing(record) ? [`M5: a change of ${key} says nothing`] : [];
       }
       case 'ClearElr': {
         const prefix = record.topicName === '' ? '' : `${this.#idsByName.get(record.topicName)} `;
@@ -85,7 +85,7 @@ export class HistoryWatch {
   }
 }
 
-function saysNothing(record: PartitionChangeRecord): boolean {
+function changesNothing(record: PartitionChangeRecord): boolean {
   const { kind: _, topicId: _topic, partition: _partition, ...fields } = record;
   return Object.values(fields).every((value) => value === null);
 }

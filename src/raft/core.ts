@@ -8,12 +8,12 @@
  * 3. A change of role or epoch cancels all our unanswered requests.
  */
 import { assert, broken } from '../base/assert.ts';
-import { Bound } from '../base/bound.ts';
 import type { ErrorCode } from '../base/error.ts';
 import { type Epoch, type NodeId, type Offset, ZERO_OFFSET } from '../base/ids.ts';
+import { Limiter } from '../base/limiter.ts';
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
-import { ElectionPatience } from './elections/election-patience.ts';
+import { ElectionBackoff } from './elections/election-backoff.ts';
 import { IsolatedReplicas } from './elections/isolated-replicas.ts';
 import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
 import { OtherLogs } from './identity/other-logs.ts';
@@ -45,16 +45,16 @@ export class Core {
   /** Not part of the role, because a slow link stays slow when the leader changes. */
   readonly fetchSize: FetchSize;
   /** The limits of a leader. They are not part of its role, so that rejections are counted across all its epochs. */
-  readonly bounds: Readonly<Record<'parkedFetches' | 'observers' | 'readOffsets', Bound>>;
+  readonly limiters: Readonly<Record<'parkedFetches' | 'observers' | 'readOffsets', Limiter>>;
   readonly locations: Locations;
-  readonly patience = new ElectionPatience();
+  readonly backoff = new ElectionBackoff();
   nowMs: number;
   /** Refusals by leaders that serve another process with this node's identity. */
   readonly refusals: Streak;
   /** The incarnation id of the process that this node voted for, or null if it is not known. */
   votedIncarnationId: Uuid | null = null;
   /** When a leader last answered this node, or when this node last led; null: never. */
-  leaderAnsweredMs: number | null = null;
+  leaderRespondedMs: number | null = null;
   /** What other voters said about their logs while this node's log was empty. */
   readonly otherLogs: OtherLogs;
   /** The leader of another log under the same cluster id, or null if none is known. */
@@ -63,7 +63,7 @@ export class Core {
   readonly isolated = new IsolatedReplicas();
   /** Whether an orderly stop was requested, and whether it is complete. */
   stop: 'no' | 'asked' | 'done' = 'no';
-  #ballot: QuorumState;
+  #quorumState: QuorumState;
   #role: Role;
   #highWatermark: Offset | null;
 
@@ -76,26 +76,26 @@ export class Core {
     this.otherLogs = new OtherLogs(nowMs);
     this.pending = new PendingRequests(random.nextUint32());
     this.fetchSize = new FetchSize(options);
-    this.bounds = {
-      parkedFetches: new Bound('parked_fetches', options.maxParkedFetches),
-      observers: new Bound('observers', options.maxObservers),
-      readOffsets: new Bound('read_offset_questions', options.maxParkedFetches),
+    this.limiters = {
+      parkedFetches: new Limiter('parked_fetches', options.maxParkedFetches),
+      observers: new Limiter('observers', options.maxObservers),
+      readOffsets: new Limiter('read_offset_questions', options.maxParkedFetches),
     };
     this.locations = new Locations(options);
-    this.#ballot = restored.quorumState;
+    this.#quorumState = restored.quorumState;
     this.#highWatermark = restored.committedOffset;
     // Voters that start together should not stand for election together. A sole voter does not need to wait.
     const delayMs = this.hasOtherVoters ? this.randomMs(0, options.startDelayMs) : 0;
-    const electionDeadlineMs = this.mayStand ? nowMs + delayMs : Number.POSITIVE_INFINITY;
+    const electionDeadlineMs = this.mayCampaign ? nowMs + delayMs : Number.POSITIVE_INFINITY;
     this.#role = { kind: 'unattached', electionDeadlineMs, discoverAtMs: nowMs };
   }
 
-  get ballot(): QuorumState {
-    return this.#ballot;
+  get quorumState(): QuorumState {
+    return this.#quorumState;
   }
 
   get epoch(): Epoch {
-    return this.#ballot.leaderEpoch;
+    return this.#quorumState.leaderEpoch;
   }
 
   get role(): Role {
@@ -119,7 +119,7 @@ export class Core {
    * Whether this node may stand for election. A voter may. So may a removed voter, until it knows that its removal is
    * committed: it may be the only node with that record, and the others may be unable to elect a leader without it.
    */
-  get mayStand(): boolean {
+  get mayCampaign(): boolean {
     if (this.isVoter) return true;
     const { votersBefore, votersOffset } = this.log.history;
     return (votersOffset ?? -1) >= (this.#highWatermark ?? 0) && isVoterIn(votersBefore, this.options.self);
@@ -141,29 +141,34 @@ export class Core {
   /** The endpoints of a node according to messages and to the log. */
   #knownPlacesOf(id: NodeId): (readonly Endpoint[])[] {
     const role = this.#role;
-    const told = role.kind === 'follower' && role.leaderId === id ? role.leaderEndpoints : [];
-    return [told, voterWithId(this.voters, id)?.endpoints ?? []];
+    const announced = role.kind === 'follower' && role.leaderId === id ? role.leaderEndpoints : [];
+    return [announced, voterWithId(this.voters, id)?.endpoints ?? []];
   }
 
   /** Changes the role, and the ballot if it differs. */
-  changeRole(role: Role, ballot: QuorumState, reason: RoleChangeReason): void {
+  changeRole(role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
     const from = this.#role;
     assert(LEGAL_TRANSITIONS[from.kind].includes(role.kind), `roles 1: ${from.kind} to ${role.kind} (${reason.text})`);
-    assert(!VOTERS_ONLY.has(role.kind) || this.mayStand || from.kind === 'leader', `roles 1: observer as ${role.kind}`);
+    assert(
+      !VOTERS_ONLY.has(role.kind) || this.mayCampaign || from.kind === 'leader',
+      `roles 1: observer as ${role.kind}`,
+    );
     this.voidRequests();
-    const before = this.#ballot;
-    this.changeBallot(ballot);
+    const before = this.#quorumState;
+    this.changeQuorumState(quorumState);
     this.#role = role;
     const same =
-      from.kind === role.kind && before.leaderEpoch === ballot.leaderEpoch && before.leaderId === ballot.leaderId;
+      from.kind === role.kind &&
+      before.leaderEpoch === quorumState.leaderEpoch &&
+      before.leaderId === quorumState.leaderId;
     if (same) return;
     const leaderId = this.responseHead('NONE').leader?.id ?? null;
     this.outbox.emit({ kind: 'roleChanged', from: from.kind, to: role.kind, epoch: this.epoch, leaderId, reason });
   }
 
   /** Writes the ballot if it changed. All later messages wait until its epoch and vote are durable. */
-  changeBallot(next: QuorumState): void {
-    const now = this.#ballot;
+  changeQuorumState(next: QuorumState): void {
+    const now = this.#quorumState;
     assert(next.leaderEpoch >= now.leaderEpoch, `core 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`);
     if (next.leaderEpoch === now.leaderEpoch) {
       const leaderKept = now.leaderId === null || now.leaderId === next.leaderId;
@@ -173,8 +178,8 @@ export class Core {
       assert(voteKept, `core 1: votes for ${now.votedId} and ${next.votedId} in epoch ${now.leaderEpoch}`);
       if (now.leaderId === next.leaderId && votedId === next.votedId) return;
     }
-    if (next.leaderEpoch > now.leaderEpoch) this.patience.noteEpoch();
-    this.#ballot = next;
+    if (next.leaderEpoch > now.leaderEpoch) this.backoff.noteEpoch();
+    this.#quorumState = next;
     this.outbox.persist(next, next.leaderEpoch > now.leaderEpoch || next.votedId !== now.votedId);
   }
 
@@ -201,9 +206,9 @@ export class Core {
   }
 
   /** Notes an answer, either from the node that was asked or from another one at its address. */
-  noteAnswer({ to, endpoints }: PendingRequest, { error }: ResponseHead): void {
+  noteResponse({ to, endpoints }: PendingRequest, { error }: ResponseHead): void {
     if (IS_ANOTHER.has(error)) this.locations.failed(to, endpoints, this.#knownPlacesOf(to));
-    else this.locations.answered(to, endpoints);
+    else this.locations.responded(to, endpoints);
   }
 
   /** Notes that a request got no answer. The next one goes to another address, if the node may have one. */
@@ -249,12 +254,12 @@ export class Core {
 
   randomElectionTimeoutMs(): number {
     const { electionTimeoutMs, electionJitterMs } = this.options;
-    return this.patience.factor * this.randomMs(electionTimeoutMs, electionTimeoutMs + electionJitterMs);
+    return this.backoff.factor * this.randomMs(electionTimeoutMs, electionTimeoutMs + electionJitterMs);
   }
 
   randomLostRoundDelayMs(): number {
     const { lostRoundDelayMinMs, lostRoundDelayMaxMs } = this.options;
-    return this.patience.factor * this.randomMs(lostRoundDelayMinMs, lostRoundDelayMaxMs);
+    return this.backoff.factor * this.randomMs(lostRoundDelayMinMs, lostRoundDelayMaxMs);
   }
 }
 

@@ -8,8 +8,8 @@
 import { sometimes } from '../base/coverage.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
-import { acceptsHead } from './gates.ts';
 import { keyOf, type ReplicaKey } from './membership/voters.ts';
+import { acceptsHead } from './message-checks.ts';
 import type { EndQuorumEpochResponse } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Leader, Resigned } from './roles.ts';
@@ -18,15 +18,15 @@ import { enter, enterProspective, enterUnattached } from './transitions.ts';
 /** Makes the leader give up its epoch. The best of the other voters is asked to stand first. */
 export function resign(core: Core, leader: Leader, reason: RoleChangeReason, stopping: boolean): void {
   const others = core.otherVoters;
-  const patienceMs = stopping ? core.options.requestTimeoutMs : core.randomElectionTimeoutMs();
+  const timeoutMs = stopping ? core.options.requestTimeoutMs : core.randomElectionTimeoutMs();
   const resigned: Resigned = {
     kind: 'resigned',
     preferredCandidates: preferredCandidates(core, leader),
-    tellAtMs: new Map(others.map((voter) => [voter.id, core.nowMs])),
-    deadlineMs: core.nowMs + patienceMs,
+    notifyAtMs: new Map(others.map((voter) => [voter.id, core.nowMs])),
+    deadlineMs: core.nowMs + timeoutMs,
     stopping,
   };
-  enter(core, resigned, core.ballot, reason);
+  enter(core, resigned, core.quorumState, reason);
 }
 
 /** The other voters: first the chosen successor, then those with the longest logs. */
@@ -40,41 +40,41 @@ export function preferredCandidates(core: Core, leader: Leader): ReplicaKey[] {
 
 export function pollResigned(core: Core, role: Resigned): void {
   if (role.stopping) {
-    if (role.tellAtMs.size === 0 || role.deadlineMs <= core.nowMs) completeStop(core);
+    if (role.notifyAtMs.size === 0 || role.deadlineMs <= core.nowMs) completeStop(core);
   } else if (role.deadlineMs <= core.nowMs) {
     sometimes('raft: resigned, and nobody took over');
     const reason = because('nobody-took-over', 'nobody else took over');
-    if (core.mayStand) enterProspective(core, reason);
-    else enterUnattached(core, core.ballot, reason);
+    if (core.mayCampaign) enterProspective(core, reason);
+    else enterUnattached(core, core.quorumState, reason);
     return;
   }
-  tellOthers(core, role);
+  notifyVoters(core, role);
 }
 
-function tellOthers(core: Core, role: Resigned): void {
+function notifyVoters(core: Core, role: Resigned): void {
   for (const voter of core.otherVoters) {
-    const tellAtMs = role.tellAtMs.get(voter.id) ?? Number.POSITIVE_INFINITY;
-    if (tellAtMs > core.nowMs || core.pending.isWaitingFor(voter.id)) continue;
-    role.tellAtMs.set(voter.id, Number.POSITIVE_INFINITY);
+    const notifyAtMs = role.notifyAtMs.get(voter.id) ?? Number.POSITIVE_INFINITY;
+    if (notifyAtMs > core.nowMs || core.pending.isWaitingFor(voter.id)) continue;
+    role.notifyAtMs.set(voter.id, Number.POSITIVE_INFINITY);
     const { preferredCandidates } = role;
     core.send(voter.id, { ...core.requestHead(), kind: 'EndQuorumEpoch', preferredCandidates });
   }
 }
 
 export function deadlineOfResigned(role: Resigned): number {
-  return Math.min(role.deadlineMs, ...role.tellAtMs.values());
+  return Math.min(role.deadlineMs, ...role.notifyAtMs.values());
 }
 
 export function onEndQuorumEpochResponse(core: Core, from: NodeId, response: EndQuorumEpochResponse): void {
-  if (acceptsHead(core, response) && core.role.kind === 'resigned') core.role.tellAtMs.delete(from);
+  if (acceptsHead(core, response) && core.role.kind === 'resigned') core.role.notifyAtMs.delete(from);
 }
 
 /** A stopping node does not wait for voters that do not answer. */
 export function onEndQuorumEpochFailed(core: Core, to: NodeId): void {
   const role = core.role;
   if (role.kind !== 'resigned') return;
-  if (role.stopping) role.tellAtMs.delete(to);
-  else role.tellAtMs.set(to, core.nowMs + core.options.retryBackoffMs);
+  if (role.stopping) role.notifyAtMs.delete(to);
+  else role.notifyAtMs.set(to, core.nowMs + core.options.retryBackoffMs);
 }
 
 /** Begins an orderly stop. A leader hands over first. */

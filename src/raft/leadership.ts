@@ -163,7 +163,7 @@ export function advanceHighWatermark(core: Core, leader: Leader): void {
   const next = nextHighWatermark(leader.highWatermark, leader.epochStartOffset, flushedEnds);
   if (next === null || next === leader.highWatermark) return;
   leader.highWatermark = next;
-  core.patience.noteLeader();
+  core.backoff.noteLeader();
   leader.tail.release(next);
   core.raiseHighWatermark(next);
 }

@@ -12,7 +12,7 @@ import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET }
 import { EpochHistory, type EpochStart } from './epoch-history.ts';
 import type { BatchToAppend, QuorumState } from './events.ts';
 import { type PlacedControlRecord, VoterHistory } from './membership/voter-history.ts';
-import { type ControlRecord, MOST_FIRST_RECORDS } from './records.ts';
+import { type ControlRecord, MAX_FIRST_RECORDS } from './records.ts';
 
 /** What recovery found on disk. All of it is durable. */
 export interface RestoredLog {
@@ -98,9 +98,9 @@ export class LogView {
    * until they are committed (leadership 4). For nodes that do not know the high watermark yet.
    */
   get leastCommitted(): Offset {
-    const start = this.#epochs.startOfLonger(MOST_FIRST_RECORDS, this.#end);
+    const start = this.#epochs.startOfLonger(MAX_FIRST_RECORDS, this.#end);
     if (start === null) return ZERO_OFFSET;
-    return (start + (this.history.isWrittenOutAt(start + 1) ? MOST_FIRST_RECORDS : 1)) as Offset;
+    return (start + (this.history.isWrittenOutAt(start + 1) ? MAX_FIRST_RECORDS : 1)) as Offset;
   }
 
   /** The epoch of the record before the durable end. */
@@ -174,7 +174,7 @@ export class LogView {
   }
 
   /** What to tell a replica that wants the records from `offset` on, and whose last record has `lastFetchedEpoch`. */
-  judgeFetch(offset: Offset, lastFetchedEpoch: Epoch): FetchVerdict {
+  validateFetch(offset: Offset, lastFetchedEpoch: Epoch): FetchVerdict {
     if (offset === 0 && this.#snapshotId !== null) return { kind: 'snapshot', snapshotId: this.#snapshotId };
     if (offset === 0 && this.#start === 0) return { kind: 'valid' };
     const end = this.#epochs.endOffsetFor(lastFetchedEpoch, this.#end);

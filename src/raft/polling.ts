@@ -11,8 +11,8 @@ import {
 import { letsIsolatedReturn } from './elections/isolated-replicas.ts';
 import { deadlineOfResigned, pollResigned, pollStop } from './handover.ts';
 import { deadlineOfLeader, pollLeader } from './leadership.ts';
-import { answerReadOffsets } from './reads/read-offsets.ts';
-import { answerParked } from './replication/fetch-serving.ts';
+import { respondToReadOffsets } from './reads/read-offsets.ts';
+import { respondToParked } from './replication/fetch-serving.ts';
 import { deadlineOfFollower, pollFollower } from './replication/follower.ts';
 import { pollReceiving } from './replication/snapshot-transfer.ts';
 import type { Role } from './roles.ts';
@@ -49,8 +49,8 @@ function pollRole(core: Core): void {
       return;
     case 'leader':
       if (letsIsolatedReturn(core)) return;
-      answerParked(core, role, 'expired');
-      answerReadOffsets(core, role);
+      respondToParked(core, role, 'expired');
+      respondToReadOffsets(core, role);
       pollLeader(core, role);
       return;
     case 'resigned':

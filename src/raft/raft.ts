@@ -6,8 +6,8 @@
  * 2. An answer counts only for the request that it names, and only while that request is not cancelled.
  */
 import { assertNever } from '../base/assert.ts';
-import type { BoundUse } from '../base/bound.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { BoundUse } from '../base/limiter.ts';
 import type { Random } from '../base/random.ts';
 import { Core } from './core.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './elections/announcements.ts';
@@ -15,9 +15,8 @@ import { onDiscoveryFailed, onDiscoveryResponse } from './elections/discovery.ts
 import { onVoteFailed, onVoteResponse } from './elections/election.ts';
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
-import { acceptsHead, noteLocations, refusesUnknownReplica } from './gates.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
-import { heedLateAnswer, isCredibleAnswer, refusesClaim } from './identity/claims.ts';
+import { handleLateResponse, isPlausibleResponse, refusesClaim } from './identity/claims.ts';
 import { noteLogOf } from './identity/first-leader.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
@@ -29,12 +28,13 @@ import {
   type VoterChangeResult,
 } from './membership/voter-changes.ts';
 import type { PlacedControlRecord } from './membership/voter-history.ts';
+import { acceptsHead, noteLocations, refusesUnknownReplica } from './message-checks.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { PendingRequest } from './pending-requests.ts';
 import { nextDeadlineMs, poll } from './polling.ts';
 import { askReadOffset, handleReadOffset, onReadOffsetFailed, onReadOffsetResponse } from './reads/read-offsets.ts';
-import { answerParked, handleFetch } from './replication/fetch-serving.ts';
+import { handleFetch, respondToParked } from './replication/fetch-serving.ts';
 import { onConnectionLost, onFetchFailed, onFetchResponse } from './replication/follower.ts';
 import { onFetchTimeout, onResponseArriving, onResponseInTransit } from './replication/slow-links.ts';
 import {
@@ -47,12 +47,12 @@ import {
 import { restoreRole } from './restoring.ts';
 import {
   describeQuorum,
+  limitUses,
   loadOf,
   type QuorumDescription,
   type RaftLoad,
   type RaftStatus,
   statusOf,
-  useOfBounds,
 } from './status.ts';
 
 export type { AppendResult } from './leadership.ts';
@@ -122,9 +122,9 @@ export class Raft {
 
   /** Whole milliseconds since a leader last answered this node or it led itself; 0: it leads. null: never since it started. */
   msSinceLeader(nowMs: number): number | null {
-    const { role, leaderAnsweredMs } = this.#core;
+    const { role, leaderRespondedMs } = this.#core;
     if (role.kind === 'leader') return 0;
-    return leaderAnsweredMs === null ? null : Math.max(0, Math.floor(nowMs - leaderAnsweredMs));
+    return leaderRespondedMs === null ? null : Math.max(0, Math.floor(nowMs - leaderRespondedMs));
   }
 
   /** The effects to carry out, in order. Each one is returned once. */
@@ -157,7 +157,7 @@ export class Raft {
 
   /** The limits, how much of each is in use, and how much was rejected. */
   bounds(nowMs: number): readonly BoundUse[] {
-    return useOfBounds(this.#core, nowMs);
+    return limitUses(this.#core, nowMs);
   }
 
   /** The quorum for DescribeQuorum. */
@@ -230,12 +230,13 @@ export class Raft {
         const pending = core.pending.settle(event.correlationId, event.from);
         if (pending === undefined) {
           if (core.pending.isLate(event.correlationId, event.from, core.epoch))
-            heedLateAnswer(core, event.from, event.response);
+            handleLateResponse(core, event.from, event.response);
           return;
         }
-        core.noteAnswer(pending, event.response);
+        core.noteResponse(pending, event.response);
         const isSound = pending.request.kind === event.response.kind;
-        if (isSound && isCredibleAnswer(core, event.from, event.response)) this.#onResponse(event.from, event.response);
+        if (isSound && isPlausibleResponse(core, event.from, event.response))
+          this.#onResponse(event.from, event.response);
         else this.#onFailed(pending);
         return;
       }
@@ -259,12 +260,12 @@ export class Raft {
         core.outbox.notePersisted(event.version);
         return;
       case 'persisted': {
-        const isNews = core.log.notePersisted(event.generation, event.endOffset);
-        if (isNews && role.kind === 'leader') advanceHighWatermark(core, role);
+        const isNewer = core.log.notePersisted(event.generation, event.endOffset);
+        if (isNewer && role.kind === 'leader') advanceHighWatermark(core, role);
         return;
       }
       case 'turnEnd':
-        if (role.kind === 'leader') answerParked(core, role, 'all');
+        if (role.kind === 'leader') respondToParked(core, role, 'all');
         return;
       case 'resign':
         if (role.kind === 'leader') resign(core, role, event.reason, core.stop !== 'no');

@@ -5,7 +5,7 @@ import type { ReplicaKey, VoterSet } from './membership/voters.ts';
 export type ControlRecord = LeaderChangeRecord | KRaftVersionRecord | VotersRecord;
 
 /** The most records that a leader writes before one of its epoch is committed: LeaderChange, KRaftVersion, Voters. */
-export const MOST_FIRST_RECORDS = 3;
+export const MAX_FIRST_RECORDS = 3;
 
 /** The first record of every epoch. Older records are committed only together with this one, never by counting replicas. */
 export interface LeaderChangeRecord {

@@ -10,14 +10,14 @@ import { sometimes } from '../base/coverage.ts';
 import type { Core } from './core.ts';
 import { voterWithId } from './membership/voters.ts';
 import { because } from './role-change-reason.ts';
-import { blankBallot, enterFollower } from './transitions.ts';
+import { blankQuorumState, enterFollower } from './transitions.ts';
 
 /** A new core is unattached. This makes it a follower if the leader is known. */
 export function restoreRole(core: Core): void {
-  const { leaderEpoch, leaderId } = core.ballot;
+  const { leaderEpoch, leaderId } = core.quorumState;
   if (leaderEpoch < core.log.lastEpoch) {
     sometimes('raft: restored with a log newer than the ballot');
-    core.changeBallot(blankBallot(core.log.lastEpoch));
+    core.changeQuorumState(blankQuorumState(core.log.lastEpoch));
     return;
   }
   if (leaderId === core.options.self.id) sometimes('raft: restored where it led');

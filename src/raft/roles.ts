@@ -10,7 +10,7 @@ import type { VoteTally } from './elections/vote-tally.ts';
 import type { RoleName } from './events.ts';
 import type { Endpoint, ReplicaKey } from './membership/voters.ts';
 import type { ReadRounds } from './reads/read-rounds.ts';
-import type { ParkedFetch, ParkedRequests, ReadOffsetQuestion } from './replication/parked-requests.ts';
+import type { ParkedFetch, ParkedReadOffset, ParkedRequests } from './replication/parked-requests.ts';
 import type { ReplicaTable } from './replication/replica-progress.ts';
 import type { UncommittedTail } from './replication/uncommitted-tail.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
@@ -55,11 +55,11 @@ export interface Follower {
   /** Without an answer until then, the leader counts as dead. */
   fetchDeadlineMs: number;
   /** How long after that it stands for election. Random, because followers of one leader should not stand together. */
-  readonly standJitterMs: number;
+  readonly electionJitterMs: number;
   /** When to stand for another reason: a broken connection, the end of the epoch or a lost round. Infinite: never. */
-  standAtMs: number;
+  electionDeadlineMs: number;
   /** This other reason, or null. */
-  standReason: RoleChangeReason | null;
+  campaignReason: RoleChangeReason | null;
   /** There was a sign that the leader is gone, and it has not answered since. */
   leaderLost: boolean;
   /** The leader itself ended the epoch. No later answer from it changes that. */
@@ -92,7 +92,7 @@ export interface Leader {
   readonly parked: ParkedRequests<ParkedFetch>;
   readonly tail: UncommittedTail;
   readonly reads: ReadRounds;
-  readonly readOffsets: ParkedRequests<ReadOffsetQuestion>;
+  readonly readOffsets: ParkedRequests<ParkedReadOffset>;
   /** Voters that fetched since the check-quorum timer was last set. */
   readonly heardOf: Set<NodeId>;
   checkQuorumDeadlineMs: number;
@@ -114,7 +114,7 @@ export interface Resigned {
   readonly kind: 'resigned';
   readonly preferredCandidates: readonly ReplicaKey[];
   /** Voters that have not acknowledged, and when to tell each of them (again). */
-  readonly tellAtMs: Map<NodeId, number>;
+  readonly notifyAtMs: Map<NodeId, number>;
   /** When to give up: it then stands for election, or finishes stopping. */
   readonly deadlineMs: number;
   readonly stopping: boolean;

@@ -1,7 +1,7 @@
 /** Read-only views of consensus. */
 
-import type { BoundUse } from '../base/bound.ts';
 import type { Epoch, NodeId, Offset } from '../base/ids.ts';
+import type { BoundUse } from '../base/limiter.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { Core } from './core.ts';
 import type { RoleName } from './events.ts';
@@ -66,7 +66,7 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
     role: role.kind,
     epoch: core.epoch,
     leader: core.responseHead('NONE').leader,
-    votedId: core.ballot.votedId,
+    votedId: core.quorumState.votedId,
     logStartOffset: log.start,
     logEndOffset: log.end,
     logEndEpoch: log.lastEpoch,
@@ -108,12 +108,12 @@ export function loadOf({ role, pending, outbox }: Core): RaftLoad {
   };
 }
 
-export function useOfBounds({ role, bounds, voters }: Core, nowMs: number): readonly BoundUse[] {
+export function limitUses({ role, limiters, voters }: Core, nowMs: number): readonly BoundUse[] {
   const leader = role.kind === 'leader' ? role : null;
   return [
-    bounds.parkedFetches.use(leader?.parked.size ?? 0),
-    bounds.observers.use(leader?.replicas.countObservers(voters, nowMs) ?? 0),
-    bounds.readOffsets.use(leader?.readOffsets.size ?? 0),
+    limiters.parkedFetches.use(leader?.parked.size ?? 0),
+    limiters.observers.use(leader?.replicas.countObservers(voters, nowMs) ?? 0),
+    limiters.readOffsets.use(leader?.readOffsets.size ?? 0),
   ];
 }
 

@@ -15,42 +15,42 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** After a higher epoch without a (reachable) leader, or after giving up the leader of this one. */
 export function enterUnattached(
   core: Core,
-  ballot: QuorumState,
+  quorumState: QuorumState,
   reason: RoleChangeReason,
   electionDelayMs?: number,
 ): void {
   const role = core.role;
   let electionDeadlineMs = core.nowMs + (electionDelayMs ?? core.randomElectionTimeoutMs());
-  if (electionDelayMs === undefined && ballot.leaderEpoch > core.epoch) {
+  if (electionDelayMs === undefined && quorumState.leaderEpoch > core.epoch) {
     // Epochs that others begin must not postpone our own election for ever.
     if (role.kind === 'unattached') electionDeadlineMs = role.electionDeadlineMs;
     if (role.kind === 'candidate' && role.deadlineMs !== NEVER) electionDeadlineMs = role.deadlineMs;
   }
-  if (!core.mayStand) electionDeadlineMs = NEVER;
+  if (!core.mayCampaign) electionDeadlineMs = NEVER;
   else if (electionDeadlineMs === NEVER) electionDeadlineMs = core.nowMs + core.randomElectionTimeoutMs();
-  enter(core, { kind: 'unattached', electionDeadlineMs, discoverAtMs: core.nowMs }, ballot, reason);
+  enter(core, { kind: 'unattached', electionDeadlineMs, discoverAtMs: core.nowMs }, quorumState, reason);
 }
 
 /** A ballot for a higher epoch, without leader or vote. */
-export function blankBallot(epoch: Epoch): QuorumState {
+export function blankQuorumState(epoch: Epoch): QuorumState {
   return { leaderEpoch: epoch, leaderId: null, votedId: null, votedDirectoryId: null };
 }
 
 /** Keeps the vote if the epoch is the same. A higher epoch begins without one. */
-export function ballotWithLeader(core: Core, epoch: Epoch, leaderId: NodeId): QuorumState {
-  return { ...(epoch === core.epoch ? core.ballot : blankBallot(epoch)), leaderId };
+export function quorumStateWithLeader(core: Core, epoch: Epoch, leaderId: NodeId): QuorumState {
+  return { ...(epoch === core.epoch ? core.quorumState : blankQuorumState(epoch)), leaderId };
 }
 
 export function enterProspective(core: Core, reason: RoleChangeReason): void {
   const tally = new VoteTally(core.voters, core.nowMs);
   tally.settle(core.options.self.id, 'granted');
   const deadlineMs = core.nowMs + core.randomElectionTimeoutMs();
-  const asksAgainUntilMs = core.nowMs + newsOfLossMs(core, reason);
-  enter(core, { kind: 'prospective', tally, asksAgainUntilMs, deadlineMs }, core.ballot, reason);
+  const asksAgainUntilMs = core.nowMs + lossNoticeMs(core, reason);
+  enter(core, { kind: 'prospective', tally, asksAgainUntilMs, deadlineMs }, core.quorumState, reason);
 }
 
 /** How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's own word. */
-function newsOfLossMs({ role, options }: Core, { cause }: RoleChangeReason): number {
+function lossNoticeMs({ role, options }: Core, { cause }: RoleChangeReason): number {
   if (role.kind === 'follower' && role.epochEnded) return NEVER;
   return cause === 'connection-lost' ? options.lostLeaderDelayMs : 0;
 }
@@ -60,7 +60,7 @@ export function enterCandidate(core: Core, reason: RoleChangeReason): void {
   const { self } = core.options;
   const tally = new VoteTally(core.voters, core.nowMs);
   tally.noteAsked(self.id);
-  const ballot: QuorumState = {
+  const quorumState: QuorumState = {
     leaderEpoch: (core.epoch + 1) as Epoch,
     leaderId: null,
     votedId: self.id,
@@ -68,13 +68,13 @@ export function enterCandidate(core: Core, reason: RoleChangeReason): void {
   };
   const deadlineMs = NEVER;
   const ownVoteVersion = core.outbox.writtenVersion + 1;
-  enter(core, { kind: 'candidate', tally, deadlineMs, ownVoteVersion, noticedLoss: false }, ballot, reason);
+  enter(core, { kind: 'candidate', tally, deadlineMs, ownVoteVersion, noticedLoss: false }, quorumState, reason);
   assert(core.outbox.writtenVersion === ownVoteVersion, 'core 1: a candidacy is one write of the quorum state');
 }
 
 /** After a lost round, a follower still doubts the leader, and the time of the next round is set. */
 export interface Doubt {
-  readonly standAtMs: number;
+  readonly electionDeadlineMs: number;
   readonly reason: RoleChangeReason;
 }
 
@@ -90,9 +90,9 @@ export function enterFollower(
     leaderId: leader.id,
     leaderEndpoints: leader.endpoints,
     fetchDeadlineMs: core.nowMs + core.options.fetchTimeoutMs,
-    standJitterMs: core.randomMs(0, core.options.lostLeaderDelayMs),
-    standAtMs: doubt?.standAtMs ?? NEVER,
-    standReason: doubt?.reason ?? null,
+    electionJitterMs: core.randomMs(0, core.options.lostLeaderDelayMs),
+    electionDeadlineMs: doubt?.electionDeadlineMs ?? NEVER,
+    campaignReason: doubt?.reason ?? null,
     leaderLost: doubt !== undefined,
     epochEnded: false,
     hasFetched: false,
@@ -100,49 +100,50 @@ export function enterFollower(
     readRound: 0,
     receiving: null,
   };
-  enter(core, role, ballotWithLeader(core, epoch, leader.id), reason);
+  enter(core, role, quorumStateWithLeader(core, epoch, leader.id), reason);
 }
 
 /** Notes that a message named the leader of `epoch`, which is at least ours. `how` says which message, for people. */
-export function learnLeader(core: Core, epoch: Epoch, id: NodeId, told: readonly Endpoint[], how: string): void {
+export function learnLeader(core: Core, epoch: Epoch, id: NodeId, announced: readonly Endpoint[], how: string): void {
   if (core.foreignLeader?.id === id && core.foreignLeader.epoch === epoch) return;
   const isNew = epoch > core.epoch;
   const reason = because(isNew ? 'higher-epoch' : 'leader-found', how);
   if (id === core.options.self.id) {
     // This can only refer to our previous process, which no longer leads.
     sometimes('raft: told that it leads');
-    if (isNew) enterUnattached(core, blankBallot(epoch), reason);
+    if (isNew) enterUnattached(core, blankQuorumState(epoch), reason);
     return;
   }
   const role = core.role;
-  const known = core.ballot.leaderId;
+  const known = core.quorumState.leaderId;
   if (!isNew && known !== null && known !== id) {
     // This never happens within one cluster: the other node leads a cluster that was formed anew with the same id.
     sometimes('raft: told of a second leader in an epoch');
     core.foreignLeader = { id, epoch };
     return;
   }
-  const endpoints = told.length > 0 ? told : core.endpointsOf(id);
+  const endpoints = announced.length > 0 ? announced : core.endpointsOf(id);
   if (!isNew && role.kind === 'follower') {
-    if (told.length > role.leaderEndpoints.length) role.leaderEndpoints = told;
+    if (announced.length > role.leaderEndpoints.length) role.leaderEndpoints = announced;
     return;
   }
   if (endpoints.length > 0) enterFollower(core, epoch, { id, endpoints }, reason);
-  else if (isNew || core.ballot.leaderId === null) enterUnattached(core, ballotWithLeader(core, epoch, id), reason);
+  else if (isNew || core.quorumState.leaderId === null)
+    enterUnattached(core, quorumStateWithLeader(core, epoch, id), reason);
 }
 
 export function enterLeader(core: Core, leader: Leader, reason: RoleChangeReason): void {
-  enter(core, leader, { ...core.ballot, leaderId: core.options.self.id }, reason);
+  enter(core, leader, { ...core.quorumState, leaderId: core.options.self.id }, reason);
 }
 
 /** Changes the role. Requests that wait at a leader are told that it no longer leads. */
-export function enter(core: Core, role: Role, ballot: QuorumState, reason: RoleChangeReason): void {
+export function enter(core: Core, role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
   const former = core.role.kind === 'leader' ? core.role : null;
   const parked = former?.parked.takeIf(() => true) ?? [];
-  const questions = former?.readOffsets.takeIf(() => true) ?? [];
+  const requests = former?.readOffsets.takeIf(() => true) ?? [];
   // Until now this node knew that it was the leader.
-  if (former !== null) core.leaderAnsweredMs = core.nowMs;
-  core.changeRole(role, ballot, reason);
+  if (former !== null) core.leaderRespondedMs = core.nowMs;
+  core.changeRole(role, quorumState, reason);
   if (parked.length > 0) sometimes('raft: parked fetches told of the end');
-  for (const { replyTo, request } of [...parked, ...questions]) core.refuse(replyTo, request, 'NOT_LEADER_OR_FOLLOWER');
+  for (const { replyTo, request } of [...parked, ...requests]) core.refuse(replyTo, request, 'NOT_LEADER_OR_FOLLOWER');
 }

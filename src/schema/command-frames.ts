@@ -11,7 +11,7 @@ import type { Declaration } from './commands/declared.ts';
 import type { CommandResult } from './descriptions.ts';
 import { toFailure, toWireError } from './fields.ts';
 import { LENGTH, type Reader, skip, VARINT, type ValueCodec } from './message.ts';
-import { failureOf, readAnswer, readBytes, refuse } from './refuse.ts';
+import { failureOf, readBytes, readResponse, refuse } from './refuse.ts';
 import { errorWithLeader } from './shared.ts';
 
 /** The stream for a command. */
@@ -24,7 +24,7 @@ export interface NumberedCommand {
 }
 
 /** One item of an answer frame. */
-export interface NumberedAnswer {
+export interface NumberedResult {
   readonly number: number;
   readonly result: CommandResult;
 }
@@ -84,7 +84,7 @@ function commandReader(stream: CommandStreamName): ReadItem<NumberedCommand> {
 }
 
 /** A frame with one answer. Concatenated frames are one valid frame. */
-export function encodeAnswerFrame(number: number, result: CommandResult): Uint8Array {
+export function encodeResultFrame(number: number, result: CommandResult): Uint8Array {
   if (result.kind === 'failed')
     return frameOf(number, ERROR, errorWithLeader, { ...toWireError(result.failure), leader: result.leader });
   const { field, reply } = declarationOf(result.reply.kind);
@@ -92,8 +92,8 @@ export function encodeAnswerFrame(number: number, result: CommandResult): Uint8A
 }
 
 /** Reads an answer frame. */
-export function decodeAnswerFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedAnswer[] {
-  return readAnswer('answer frame', () =>
+export function decodeResultFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedResult[] {
+  return readResponse('answer frame', () =>
     itemsOf(protobuf.Reader.create(bytes), (number, field, read) => {
       if (field === ERROR) {
         const error = read(errorWithLeader);

@@ -1,7 +1,8 @@
 /** Descriptions of a controller, its quorum and its past, and the results of commands. */
-import type { BoundUse } from '../base/bound.ts';
+
 import type { Failure } from '../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { BoundUse } from '../base/limiter.ts';
 import type { RoleName } from '../raft/events.ts';
 import type { Command, Replies } from './commands/commands.ts';
 import {

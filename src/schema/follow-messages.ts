@@ -6,17 +6,17 @@ import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_OFFSET } from '../ba
 import type { MetadataRecord } from '../metadata/records.ts';
 import { decodeBatch, readBatchHeader } from './bytes/batch.ts';
 import { ByteWriter, LENGTH_DELIMITED } from './bytes/byte-writer.ts';
+import { expandBatch, expandRecord } from './bytes/expand-batch.ts';
 import { decodeRecord, encodeRecord } from './bytes/records.ts';
 import type { SnapshotPart } from './bytes/snapshot.ts';
-import { unfoldBatch, unfoldRecord } from './bytes/unfold.ts';
 import type { FollowRequest, LeaderAddress } from './descriptions.ts';
 import { bool, bytesView, epoch, mapped, offset, oneofKind, optional, repeated, string, uint64 } from './fields.ts';
 import { type Fields, joined, type Message, message, type ValueCodec } from './message.ts';
-import { readAnswer } from './refuse.ts';
+import { readResponse } from './refuse.ts';
 import { leaderAddress, position } from './shared.ts';
 
 /** The approximate size of frames with single records. */
-const UNFOLDED_FRAME_BYTES = 64 * 1024;
+const EXPANDED_FRAME_BYTES = 64 * 1024;
 /** Field numbers of broker.proto that are written by hand below, because the codec has already encoded their records. */
 const FOLLOW_SNAPSHOT_RECORDS = 3;
 const FOLLOW_RECORDS = 6;
@@ -104,28 +104,28 @@ export function encodeBatches(chunks: readonly Uint8Array[], progress: FollowPro
 
 /** Reads a frame of the follow stream. */
 export function decodeFollowFrame(bytes: Uint8Array): FollowEvent {
-  return readAnswer('FollowResponse', () => followEvent.decode(bytes));
+  return readResponse('FollowResponse', () => followEvent.decode(bytes));
 }
 
 /**
  * The frames for stored batches, expanded to single records from `from` on. Each is made on request. If the last record
  * does not reach the stable offset, a frame without records shows that everything was sent. Throws MALFORMED_MESSAGE.
  */
-export function* encodeUnfoldedBatches(
+export function* encodeExpandedBatches(
   batches: readonly Uint8Array[],
   progress: FollowProgress,
   from: Offset = ZERO_OFFSET,
 ): Generator<Uint8Array, void> {
   const tail = progressOnly.encode(progress);
-  const body = new ByteWriter(UNFOLDED_FRAME_BYTES);
+  const body = new ByteWriter(EXPANDED_FRAME_BYTES);
   let sentTo: Offset | null = null;
   for (const bytes of batches) {
     const decoded = decodeBatch(bytes);
     if (decoded.kind === 'control') continue;
-    for (const { offset: at, record: own } of unfoldBatch(decoded.batch)) {
+    for (const { offset: at, record: own } of expandBatch(decoded.batch)) {
       if (at < from) continue;
       writeRecordAtOffset(body, at, decoded.batch.epoch, own);
-      if (body.length >= UNFOLDED_FRAME_BYTES) yield frameOf(FOLLOW_RECORDS, body.finish(), tail);
+      if (body.length >= EXPANDED_FRAME_BYTES) yield frameOf(FOLLOW_RECORDS, body.finish(), tail);
     }
     sentTo = decoded.batch.endOffset;
   }
@@ -136,14 +136,14 @@ export function* encodeUnfoldedBatches(
 }
 
 /** The frames for parts of a snapshot, expanded to single records. Each is made on request. */
-export function* encodeUnfoldedSnapshot(parts: readonly SnapshotPart[]): Generator<Uint8Array, void> {
-  const body = new ByteWriter(UNFOLDED_FRAME_BYTES);
+export function* encodeExpandedSnapshot(parts: readonly SnapshotPart[]): Generator<Uint8Array, void> {
+  const body = new ByteWriter(EXPANDED_FRAME_BYTES);
   for (const part of parts) {
     if (part.kind !== 'records') continue;
     for (const bulk of part.records) {
-      for (const own of unfoldRecord(bulk)) {
+      for (const own of expandRecord(bulk)) {
         body.data(1, encodeRecord(own));
-        if (body.length >= UNFOLDED_FRAME_BYTES) yield frameOf(FOLLOW_SNAPSHOT_RECORDS, body.finish());
+        if (body.length >= EXPANDED_FRAME_BYTES) yield frameOf(FOLLOW_SNAPSHOT_RECORDS, body.finish());
       }
     }
   }

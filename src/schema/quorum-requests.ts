@@ -2,13 +2,13 @@
 import type { Uuid } from '../base/uuid.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { Voter } from '../raft/membership/voters.ts';
-import { consistency, type Question } from './commands/question.ts';
+import { consistency, type Query } from './commands/query.ts';
 import { bool, inline, int32, nodeId, oneofKind, optional, uuid } from './fields.ts';
 import { message } from './message.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints } from './shared.ts';
 
-export const describeQuorum = message<Question>({ consistency: [1, consistency] });
+export const describeQuorum = message<Query>({ consistency: [1, consistency] });
 
 type Added = Voter & { readonly directoryId: Uuid };
 type Removed = Omit<Extract<VoterChange, { readonly kind: 'remove' }>, 'kind'>;

@@ -19,7 +19,7 @@ export function readBytes<T>(what: string, decode: () => T): T {
 }
 
 /** Reads an answer. Invalid content is the sender's mistake, so INVALID_REQUEST becomes MALFORMED_MESSAGE. */
-export function readAnswer<T>(what: string, read: () => T): T {
+export function readResponse<T>(what: string, read: () => T): T {
   try {
     return read();
   } catch (error) {

@@ -5,9 +5,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
-import { judgeSpace } from '../../src/cli/doctor/doctor-directory.ts';
-import { judgeLatency } from '../../src/cli/doctor/doctor-disk.ts';
-import { judgeNode, judgeOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
+import { checkSpace } from '../../src/cli/doctor/doctor-directory.ts';
+import { checkLatency } from '../../src/cli/doctor/doctor-disk.ts';
+import { checkNodeVersion, checkOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
 import { holderOf, lockDirectory } from '../../src/engine/storage/directory-lock.ts';
 import { QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { freePorts } from '../e2e/cluster.ts';
@@ -31,7 +31,7 @@ describe("doctor's judgements", () => {
     [228 * MIB - 1, 'warning'],
     [228 * MIB, 'ok'],
   ])('space: %d bytes free: %s', (freeBytes, status) => {
-    expect(judgeSpace(freeBytes, log).status).toBe(status);
+    expect(checkSpace(freeBytes, log).status).toBe(status);
   });
 
   test.each([
@@ -45,12 +45,12 @@ describe("doctor's judgements", () => {
     ],
     ['some beyond the bound', [...Array.from({ length: 190 }, () => 2), ...[300, 300, 300, 400]], 'problem', 'p99 300'],
   ] as const)('disk: %s: %s', (_name, took, status, text) => {
-    expect(judgeLatency(took, 300)).toMatchObject({ status, message: expect.stringContaining(text) });
+    expect(checkLatency(took, 300)).toMatchObject({ status, message: expect.stringContaining(text) });
   });
 
   test('disk: slow, though far from the bound: a warning', () => {
     const took = Array.from({ length: 200 }, () => 80);
-    expect(judgeLatency(took, 2000)).toMatchObject({
+    expect(checkLatency(took, 2000)).toMatchObject({
       status: 'warning',
       message: expect.stringContaining('takes at least this long'),
     });
@@ -65,7 +65,7 @@ describe("doctor's judgements", () => {
     ['20.18.9', 'problem'],
     ['18.20.0', 'problem'],
   ])('node: %s: %s', (version, status) => {
-    expect(judgeNode(version).status).toBe(status);
+    expect(checkNodeVersion(version).status).toBe(status);
   });
 
   test.each([
@@ -73,7 +73,7 @@ describe("doctor's judgements", () => {
     [4096, 'ok'],
     [Number.POSITIVE_INFINITY, 'ok'],
   ])('open files: %d: %s', (limit, status) => {
-    expect(judgeOpenFiles(limit).status).toBe(status);
+    expect(checkOpenFiles(limit).status).toBe(status);
   });
 
   test('lock: who holds it is seen without taking it; a holder that is gone is none', () => {

@@ -12,7 +12,7 @@ import type { VoterChange } from '../../src/raft/membership/voter-changes.ts';
 import type {
   Command,
   PartitionDescription,
-  Question,
+  Query,
   Replies,
   TopicDescription,
 } from '../../src/schema/commands/commands.ts';
@@ -59,9 +59,9 @@ export class FakeAdmin implements Admin {
     return reply(command);
   }
 
-  readonly askedOfQuorum: Question[] = [];
+  readonly askedOfQuorum: Query[] = [];
 
-  async describeQuorum(question: Question = {}): Promise<QuorumDescription> {
+  async describeQuorum(question: Query = {}): Promise<QuorumDescription> {
     this.askedOfQuorum.push(question);
     return this.quorum;
   }

@@ -2,7 +2,7 @@
 import type { QuorateError } from '../../src/base/error.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
-import type { BrokerLogin } from '../../src/server/brokers/broker-questions.ts';
+import type { BrokerLogin } from '../../src/server/brokers/broker-queries.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/server/brokers/config-reader.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
 import { activeWorld, type World } from '../controller/world.ts';

@@ -4,7 +4,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import type { CliIo, RunningController } from '../../src/cli/cli-io.ts';
 import type { Admin, OpenAdminOptions } from '../../src/cli/connection/admin.ts';
 import { runCli } from '../../src/cli/run-cli.ts';
-import type { ServingQuestion } from '../../src/client/is-serving.ts';
+import type { ServingProbe } from '../../src/client/is-serving.ts';
 import type { NodeConfig } from '../../src/config/config.ts';
 import { createLogger } from '../../src/server/node/logger.ts';
 
@@ -17,7 +17,7 @@ export interface Outcome {
 export interface Surroundings {
   readonly openAdmin?: (options: OpenAdminOptions) => Promise<Admin>;
   readonly openBrokers?: CliIo['openBrokers'];
-  readonly isServing?: (question: ServingQuestion) => Promise<boolean>;
+  readonly isServing?: (question: ServingProbe) => Promise<boolean>;
   readonly startController?: (config: NodeConfig) => Promise<RunningController>;
   readonly interrupted?: AbortSignal;
   readonly seed?: number;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientTls, shownToControllers } from '../../src/cli/connection/tls-options.ts';
+import { clientCredentials, clientTls } from '../../src/cli/connection/tls-options.ts';
 
 test('tls options: a key in place of its file: refused without showing it', () => {
   const tlsKey = '-----BEGIN PRIVATE KEY-----\nhunter2';
@@ -8,5 +8,5 @@ test('tls options: a key in place of its file: refused without showing it', () =
 
 test('--command-config: says all of it, so certificates beside it are refused', async () => {
   const both = { tlsCa: 'ca.crt', commandConfig: 'client.properties' };
-  await expect(shownToControllers(both, null)).rejects.toThrow('--command-config cannot be used with --tls-ca');
+  await expect(clientCredentials(both, null)).rejects.toThrow('--command-config cannot be used with --tls-ca');
 });

@@ -13,7 +13,7 @@ function heartbeatDueMs(options: Partial<BrokerCoreOptions>, toldMs: number): nu
   lifecycle.registered({ kind: 'RegisterBroker', brokerEpoch: 5, heartbeatIntervalMs: toldMs }, 0, []);
   lifecycle.takeRequest(0);
   const answer = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: true, shouldShutDown: false } as const;
-  lifecycle.heartbeatAnswered(answer, 0, []);
+  lifecycle.onHeartbeatReply(answer, 0, []);
   return lifecycle.dueMs;
 }
 

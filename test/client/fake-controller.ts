@@ -15,7 +15,7 @@ import { ADMIN_SERVICE, BROKER_SERVICE } from '../../src/net/channel/service-def
 import { failedCall } from '../../src/net/channel/status.ts';
 import { readBatchHeader } from '../../src/schema/bytes/batch.ts';
 import { encodeRecords } from '../../src/schema/bytes/records.ts';
-import { type CommandStreamName, decodeCommandFrame, encodeAnswerFrame } from '../../src/schema/command-frames.ts';
+import { type CommandStreamName, decodeCommandFrame, encodeResultFrame } from '../../src/schema/command-frames.ts';
 import { COMMANDS, type Command } from '../../src/schema/commands/commands.ts';
 import {
   type CommandResult,
@@ -161,7 +161,7 @@ export class FakeController {
         if ('code' in command) throw new Error(command.message);
         this.commands.push(command);
         const result = this.answer(command);
-        if (result !== null) call.write(Buffer.from(encodeAnswerFrame(number, result)));
+        if (result !== null) call.write(Buffer.from(encodeResultFrame(number, result)));
       }
     });
     call.on('end', () => call.end());

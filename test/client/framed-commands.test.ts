@@ -6,8 +6,8 @@ import { AdminConnection } from '../../src/client/admin-connection.ts';
 import { ChannelTls } from '../../src/net/channel/channel-tls.ts';
 import { failedCall } from '../../src/net/channel/status.ts';
 import { type FramedCall, FramedStreams } from '../../src/net/peer/framed-streams.ts';
-import { GREETINGS } from '../../src/net/port/first-words.ts';
-import { decodeCommandFrame, encodeAnswerFrame } from '../../src/schema/command-frames.ts';
+import { GREETINGS } from '../../src/net/port/detect-protocol.ts';
+import { decodeCommandFrame, encodeResultFrame } from '../../src/schema/command-frames.ts';
 
 const streams = new FramedStreams();
 const server = createServer({ pauseOnConnect: true });
@@ -44,7 +44,7 @@ async function heard(serve: (call: FramedCall, numbers: readonly number[]) => vo
         // Numbers on the wire have 32 bits.
         for (const number of [1, 2, 2 ** 32 + 1]) connection.send(number, { kind: 'ListTopics' });
       },
-      answer: (number, result) => events.push(`${number}: ${result.kind}`),
+      onResult: (number, result) => events.push(`${number}: ${result.kind}`),
       lost: ({ code, message }) => resolve([...events, `${code}: ${message}`]),
     });
   });
@@ -53,7 +53,7 @@ async function heard(serve: (call: FramedCall, numbers: readonly number[]) => vo
 test('commands travel as frames, and are answered until the controller closes the connection', async () => {
   const events = await heard((call, numbers) => {
     expect(numbers).toEqual([1, 2, 1]);
-    const answer = encodeAnswerFrame(2, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } });
+    const answer = encodeResultFrame(2, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } });
     call.write(Buffer.from(answer), () => call.end());
   });
   expect(events).toEqual(['open', '2: reply', 'UNREACHABLE: the other side ended the connection']);
@@ -77,7 +77,7 @@ test('a program that says nothing: gRPC is tried after a second', async () => {
   await once(silent, 'listening');
   const { port } = silent.address() as { readonly port: number };
   const lost = await new Promise((resolve) => {
-    const events = { open: () => {}, answer: () => {}, lost: resolve };
+    const events = { open: () => {}, onResult: () => {}, lost: resolve };
     new AdminConnection(`127.0.0.1:${port}`, new ChannelTls(null), events);
   });
   expect(lost).toMatchObject({ code: 'UNREACHABLE' });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../src/base/ids.ts';
 import type { FollowedMessage } from '../../src/client/follow-records.ts';
-import { foldMetadata } from '../../src/client/metadata-snapshot.ts';
+import { replayMetadata } from '../../src/client/metadata-snapshot.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import { SnapshotDecoder } from '../../src/schema/bytes/snapshot.ts';
 import { batchOf, namedUuid } from './fixtures.ts';
@@ -19,7 +19,7 @@ test('a saved snapshot: half a snapshot, then a controller with the whole log: o
     const batches = [batchOf([topic('kept'), topic('other')], 0, 1)];
     yield { message: { kind: 'batches', batches, stableEndOffset: offset(2) }, snapshotId: null, from: 0 };
   }
-  const { bytes, endOffset } = await foldMetadata(messages(), offset(2), 'the-cluster');
+  const { bytes, endOffset } = await replayMetadata(messages(), offset(2), 'the-cluster');
   expect(endOffset).toBe(2);
   const decoder = new SnapshotDecoder(epoch(1));
   const records = [...bytes].flatMap((chunk) =>
@@ -40,5 +40,5 @@ test('a saved snapshot, of what one controller has: all that it says is stable, 
       };
     }
   }
-  expect((await foldMetadata(messages(), null, 'the-cluster')).endOffset).toBe(3);
+  expect((await replayMetadata(messages(), null, 'the-cluster')).endOffset).toBe(3);
 });

@@ -28,6 +28,7 @@
  */
 
 import type { Uuid } from '../../src/base/uuid.ts';
+import { expandRecord } from '../../src/metadata/expand-record.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import type {
@@ -37,7 +38,6 @@ import type {
   QuotaEntity,
   QuotaEntityType,
 } from '../../src/metadata/security/security-records.ts';
-import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import type {
   AclFilter,
   AlterConfigsReply,
@@ -327,7 +327,7 @@ export class Script {
   #record(record: MetadataRecord): string[] {
     if (record.kind === 'Topic') this.#topicNames.set(record.topicId, record.name);
     if (record.kind === 'Partitions' || record.kind === 'PartitionChanges') {
-      return unfoldRecord(record)
+      return expandRecord(record)
         .flatMap((one) => this.#record(one))
         .map((line) => `| ${line}`);
     }

@@ -4,12 +4,12 @@ import { timeText } from '../../src/base/time-text.ts';
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { BrokerSessions } from '../../src/controller/brokers/broker-sessions.ts';
 import { nextBrokerState } from '../../src/controller/brokers/broker-state.ts';
+import { neededInSync } from '../../src/controller/configs/replication-rules.ts';
 import { brokersProblem, topicConfigProblem } from '../../src/controller/configs/topic-configs.ts';
-import { neededInSync } from '../../src/controller/configs/topic-settings.ts';
 import { resolveControllerOptions } from '../../src/controller/options.ts';
 import { topicNameProblem } from '../../src/controller/topics/topic-name.ts';
+import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionChangeRecord } from '../../src/metadata/records.ts';
-import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import { partitionChange } from '../fixtures/records.ts';
 import { named } from './requests.ts';
 
@@ -81,7 +81,7 @@ test('the batch builder preserves mixed changes and lists each topic once per re
       const sorted = (all: readonly PartitionChangeRecord[]): unknown =>
         [...all].sort((a, b) => (key(a) < key(b) ? -1 : 1));
       const unfolded = records
-        .flatMap((record) => unfoldRecord(record))
+        .flatMap((record) => expandRecord(record))
         .filter((record) => record.kind === 'PartitionChange');
       expect(sorted(unfolded)).toEqual(sorted(changes));
     }),

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { judgeOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
+import { checkOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
 import type { NodeConfig } from '../../src/config/config.ts';
 import { DEFAULT_DIRECTORY } from '../../src/config/environment/environment-value.ts';
 import { readKafkaBroker } from '../../src/config/kafka/kafka-broker.ts';
@@ -198,7 +198,7 @@ describe('deploy/systemd/quorate.service', () => {
   });
 
   test('a broker has enough open files, and is stopped by Quorate alone', () => {
-    expect(judgeOpenFiles(Number(/^LimitNOFILE=(.*)$/m.exec(unit)?.[1]), true).status).toBe('ok');
+    expect(checkOpenFiles(Number(/^LimitNOFILE=(.*)$/m.exec(unit)?.[1]), true).status).toBe('ok');
     for (const line of [/^ExecStart=quorate server /m, /^KillMode=mixed$/m, /^OOMPolicy=continue$/m])
       expect(unit).toMatch(line);
   });

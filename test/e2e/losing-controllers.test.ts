@@ -2,7 +2,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { AdminClient } from '../../src/client/admin-client.ts';
-import type { BrokerList, ChangeAnswer, Elections, Overview, Quorum, Tick } from '../../src/server/console/api.ts';
+import type { BrokerList, ChangeResult, Elections, Overview, Quorum, Tick } from '../../src/server/console/api.ts';
 import { eventsOf, getJson, postJson } from '../server/console/page-requests.ts';
 import { Cluster, STEADY_LEADER } from './cluster.ts';
 import { createTopic, PAPER_YAML, registerPaperBrokers } from './paper-broker.ts';
@@ -96,7 +96,7 @@ test('three: the console of a follower tells of all, and passes changes on', asy
     return body.problem === null && body.replicas.every(({ state, role }) => state !== 'silent' && role !== null);
   }, 'all three to be in step');
   const topic = { kind: 'create-topic', name: 't', partitions: 1, replicationFactor: 2, dryRun: true };
-  const refused = await postJson<ChangeAnswer>(at('changes'), topic);
+  const refused = await postJson<ChangeResult>(at('changes'), topic);
   expect(refused.body).toMatchObject({ code: 'INVALID_REPLICATION_FACTOR' });
   const { body } = await getJson<Elections>(at('elections'));
   expect(body.lanes.map(({ isSilent }) => isSilent)).toEqual([false, false, false]);

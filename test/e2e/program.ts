@@ -122,7 +122,7 @@ export interface Outcome {
   readonly stderr: string;
 }
 
-/** Runs bin/quorate until it ends. After {@link PATIENCE_MS} it is killed, and the code is null. */
+/** Runs bin/quorate until it ends. After {@link TIMEOUT_MS} it is killed, and the code is null. */
 export async function run(args: readonly string[], options: ProgramOptions = {}): Promise<Outcome> {
   const program = Program.quorate(args, options);
   const timer = setTimeout(() => program.signal('SIGKILL'), PATIENCE_MS);

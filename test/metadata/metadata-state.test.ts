@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
 import { ONE_UUID, randomUuid, type Uuid, ZERO_UUID } from '../../src/base/uuid.ts';
 import { describeState } from '../../src/metadata/describe-state.ts';
+import { expandRecord } from '../../src/metadata/expand-record.ts';
 import { HistoryWatch } from '../../src/metadata/history-watch.ts';
 import { imageHash } from '../../src/metadata/image-hash.ts';
 import { countsAreRecounts, leaderIsInIsr, topicsAreOneToOne } from '../../src/metadata/invariants.ts';
@@ -10,7 +11,6 @@ import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import type { MetadataRecord, RegisterBrokerRecord } from '../../src/metadata/records.ts';
 import { snapshotContent } from '../../src/metadata/snapshot-content.ts';
 import type { StateView } from '../../src/metadata/state-view.ts';
-import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 import { decodeRecords, encodeRecords } from '../../src/schema/bytes/records.ts';
 import { partitionsRecord } from '../fixtures/records.ts';
 import { type Entry, RecordSource } from './random-records.ts';
@@ -99,7 +99,7 @@ test('bulk records give the same state and hash as their expanded records', () =
     fc.property(seeds, lengths, (seed, length) => {
       const entries = new RecordSource(seed).take(length);
       const singles = entries.flatMap(({ record, offset }) => {
-        return unfoldRecord(record).map((single, n) => ({ record: single, offset: offset + n }));
+        return expandRecord(record).map((single, n) => ({ record: single, offset: offset + n }));
       });
       const [bulk, single] = [replay(entries), replay(singles)];
       expect(describeState(single)).toEqual(describeState(bulk));

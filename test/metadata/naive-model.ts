@@ -2,12 +2,12 @@
 
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
 import type { StateDescription } from '../../src/metadata/describe-state.ts';
+import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
 import type { StoredAcl } from '../../src/metadata/security/acls.ts';
 import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
-import { unfoldRecord } from '../../src/metadata/unfold-record.ts';
 
 export interface NaiveTopic {
   name: string;
@@ -43,7 +43,7 @@ export class NaiveModel {
   atBegin: NaiveState | null = null;
 
   apply(record: MetadataRecord): void {
-    for (const single of unfoldRecord(record)) this.#applySingle(single);
+    for (const single of expandRecord(record)) this.#applySingle(single);
   }
 
   topic(id: string): NaiveTopic {

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
 import {
   type CommandStreamName,
-  decodeAnswerFrame,
   decodeCommandFrame,
-  encodeAnswerFrame,
+  decodeResultFrame,
   encodeCommandFrame,
+  encodeResultFrame,
 } from '../../src/schema/command-frames.ts';
 import { declarationOf } from '../../src/schema/commands/commands.ts';
 import { decodeError, encodeError } from '../../src/schema/shared.ts';
@@ -31,7 +31,7 @@ describe('command messages', () => {
     fc.assert(
       fc.property(aResult, number, (result, n) => {
         const stream = result.kind === 'reply' ? declarationOf(result.reply.kind).stream : 'commands';
-        expect(decodeAnswerFrame(stream, encodeAnswerFrame(n, result))).toEqual([{ number: n, result }]);
+        expect(decodeResultFrame(stream, encodeResultFrame(n, result))).toEqual([{ number: n, result }]);
       }),
       { numRuns: 400 },
     );
@@ -106,13 +106,13 @@ describe('command messages', () => {
     } as const;
     expect(encodeCommandFrame(17, heartbeat).length).toBeLessThan(20);
     const reply = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: false, shouldShutDown: false } as const;
-    expect(encodeAnswerFrame(17, { kind: 'reply', reply }).length).toBeLessThan(10);
+    expect(encodeResultFrame(17, { kind: 'reply', reply }).length).toBeLessThan(10);
   });
 
   test('random bytes decode to frames or a typed error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.constantFrom('session', 'commands'), (bytes, stream) => {
-        for (const read of [decodeCommandFrame, decodeAnswerFrame]) {
+        for (const read of [decodeCommandFrame, decodeResultFrame]) {
           try {
             read(stream as CommandStreamName, bytes);
           } catch (error) {

@@ -11,11 +11,11 @@ import { SnapshotDecoder, SnapshotEncoder } from '../../src/schema/bytes/snapsho
 import {
   decodeFollowFrame,
   encodeBatches,
+  encodeExpandedBatches,
+  encodeExpandedSnapshot,
   encodeSnapshotBegin,
   encodeSnapshotChunk,
   encodeSnapshotEnd,
-  encodeUnfoldedBatches,
-  encodeUnfoldedSnapshot,
   type FollowEvent,
   followRequest,
 } from '../../src/schema/follow-messages.ts';
@@ -110,7 +110,7 @@ describe('follow messages', () => {
   });
 
   test('expands a bulk record to single records at their own offsets, in frames of limited size', () => {
-    const frames = [...encodeUnfoldedBatches([batchOf(100, [{ kind: 'NoOp' }, bulk(5000)], 5001)], PROGRESS)];
+    const frames = [...encodeExpandedBatches([batchOf(100, [{ kind: 'NoOp' }, bulk(5000)], 5001)], PROGRESS)];
     expect(frames.length).toBeGreaterThan(3);
     for (const frame of frames) expect(frame.length).toBeLessThan(70_000);
     const records = frames.map(decodeFollowFrame).flatMap((event) => (event.kind === 'records' ? event.records : []));
@@ -119,7 +119,7 @@ describe('follow messages', () => {
   });
 
   test('a generic protobuf reader finds typed records in expanded batches', () => {
-    const [frame = new Uint8Array()] = encodeUnfoldedBatches([batchOf(7, [bulk(2)], 2)], PROGRESS);
+    const [frame = new Uint8Array()] = encodeExpandedBatches([batchOf(7, [bulk(2)], 2)], PROGRESS);
     const message = received('FollowResponse', frame);
     expect(
       message.records?.records?.map(
@@ -130,13 +130,13 @@ describe('follow messages', () => {
   });
 
   test('sends one frame with the stable offset if there are no batches', () => {
-    const events: FollowEvent[] = [...encodeUnfoldedBatches([], PROGRESS)].map(decodeFollowFrame);
+    const events: FollowEvent[] = [...encodeExpandedBatches([], PROGRESS)].map(decodeFollowFrame);
     expect(events).toEqual([{ kind: 'records', records: [], ...PROGRESS }]);
   });
 
   test('sends an empty frame if the stable log ends with control records', () => {
     const progress = { stableEndOffset: offset(6), leader: null };
-    const events = [...encodeUnfoldedBatches([batchOf(3, [bulk(2)], 2), controlBatchOf(5)], progress)].map(
+    const events = [...encodeExpandedBatches([batchOf(3, [bulk(2)], 2), controlBatchOf(5)], progress)].map(
       decodeFollowFrame,
     );
     expect(events.map((event) => (event.kind === 'records' ? event.records.length : null))).toEqual([2, 0]);
@@ -144,11 +144,11 @@ describe('follow messages', () => {
 
   test('sends no frame for control records in mid-log, since an empty frame means the end', () => {
     const progress = { stableEndOffset: offset(7), leader: null };
-    expect([...encodeUnfoldedBatches([controlBatchOf(5)], progress)]).toEqual([]);
+    expect([...encodeExpandedBatches([controlBatchOf(5)], progress)]).toEqual([]);
   });
 
   test('omits the records before the start offset when starting inside a batch', () => {
-    const frames = [...encodeUnfoldedBatches([batchOf(100, [bulk(5)], 5)], PROGRESS, offset(103))];
+    const frames = [...encodeExpandedBatches([batchOf(100, [bulk(5)], 5)], PROGRESS, offset(103))];
     const records = frames.map(decodeFollowFrame).flatMap((event) => (event.kind === 'records' ? event.records : []));
     expect(records.map((placed) => placed.offset)).toEqual([103, 104]);
   });
@@ -163,7 +163,7 @@ describe('follow messages', () => {
       voters: null,
     });
     const bytes = Buffer.concat([encoder.start(), encoder.add([bulk(3)]), encoder.finish()]);
-    const events = [...encodeUnfoldedSnapshot(new SnapshotDecoder(4).push(bytes))].map(decodeFollowFrame);
+    const events = [...encodeExpandedSnapshot(new SnapshotDecoder(4).push(bytes))].map(decodeFollowFrame);
     const kinds = events.flatMap((event) => (event.kind === 'snapshotRecords' ? event.records.map((r) => r.kind) : []));
     expect(kinds).toEqual(['Partition', 'Partition', 'Partition']);
   });

@@ -8,7 +8,7 @@ import { ZERO_UUID } from '../../src/base/uuid.ts';
 import type { QuorumChangeDone } from '../../src/engine/driver/ports.ts';
 import type { Command, CreatedTopic, Reply } from '../../src/schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress } from '../../src/schema/descriptions.ts';
-import type { Asker } from '../../src/server/access/requester.ts';
+import type { CallerIdentity } from '../../src/server/access/requester.ts';
 import { type AdminOp, commandOf, isShared, largeTopics, type PassingOp } from './admin-commands.ts';
 import { TRIED } from './chore-schema.ts';
 import { choreCommand, isChore } from './chores.ts';
@@ -199,7 +199,7 @@ export class AdminClient extends Client {
   }
 
   /** Sends a command once. Oracles check its effect. */
-  sendOnce(name: ClientOp['kind'], command: Command, who?: Asker): void {
+  sendOnce(name: ClientOp['kind'], command: Command, who?: CallerIdentity): void {
     const count = ({ kind }: CommandResult): void => this.world.counters.add(`op.${name}.${kind}`);
     this.#connection(this.#target()).call(command, count, who);
   }

@@ -117,8 +117,8 @@ export class HealingTrial {
   /** Time limit for a stop: a few messages and flushes, or on slow networks the leader's whole timeout. */
   #stopBoundMs(): number {
     const { timers, network } = this.#host.world.scenario.config;
-    const patienceMs = 2 * timers.fetchTimeoutMs * CLOCK_MARGIN;
-    return this.#isCalmNetwork() ? 8 * network.longestDelayMs + timers.fetchTimeoutMs / 4 + 100 : patienceMs + 500;
+    const timeoutMs = 2 * timers.fetchTimeoutMs * CLOCK_MARGIN;
+    return this.#isCalmNetwork() ? 8 * network.longestDelayMs + timers.fetchTimeoutMs / 4 + 100 : timeoutMs + 500;
   }
 
   /** Called when everything is healed again. */

@@ -7,9 +7,9 @@
 import { writeForKafka } from '../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../src/cli/migration/kafka-metadata.ts';
 import { baseSnapshotId } from '../../src/engine/storage/base-snapshot.ts';
-import { foldDirectory } from '../../src/engine/storage/folded-directory.ts';
 import { formatDirectory } from '../../src/engine/storage/format.ts';
 import { META_PROPERTIES } from '../../src/engine/storage/layout.ts';
+import { replayDirectory } from '../../src/engine/storage/replayed-directory.ts';
 import type { Voter } from '../../src/raft/membership/voters.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
 import { SimDiskPort } from './world/disk.ts';
@@ -30,7 +30,7 @@ export function migrate(world: World): boolean {
     const operator = new SimProcess(timeline, FIRST_NEW_DISK, 0);
     return new SimDiskPort(timeline, operator, disk);
   };
-  const found = nodes.map((node) => ({ node, directory: foldDirectory(portTo(node.disk)) }));
+  const found = nodes.map((node) => ({ node, directory: replayDirectory(portTo(node.disk)) }));
   const { end, state, lastAppendMs, voters } = found
     .map(({ directory }) => directory)
     .reduce((a, b) => ((b.end.epoch - a.end.epoch || b.end.offset - a.end.offset) > 0 ? b : a));
@@ -61,6 +61,6 @@ export function migrate(world: World): boolean {
   }
   const voter = nodes.find(({ id }) => moved.some((each) => each.id === id));
   if (voter === undefined) throw new Error('the newest log names no voter');
-  bench.restored(end, base.id, foldDirectory(portTo(voter.disk)).state);
+  bench.restored(end, base.id, replayDirectory(portTo(voter.disk)).state);
   return true;
 }

@@ -8,8 +8,8 @@ const RETRY_MS = 1_000;
 /** Ticks come every second. Without one for this time, connect again. */
 const SILENCE_MS = 8_000;
 
-/** Calls `tell` with each tick. Returns a function that closes the stream. */
-export function openEventStream(tell: (tick: Tick) => void): () => void {
+/** Calls `onTick` with each tick. Returns a function that closes the stream. */
+export function openEventStream(onTick: (tick: Tick) => void): () => void {
   let source: EventSource | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -22,7 +22,7 @@ export function openEventStream(tell: (tick: Tick) => void): () => void {
     source = new EventSource('/api/events');
     source.addEventListener('tick', ({ data }: MessageEvent<string>) => {
       later(SILENCE_MS);
-      tell(JSON.parse(data) as Tick);
+      onTick(JSON.parse(data) as Tick);
     });
     source.addEventListener('error', () => {
       source?.close();

@@ -27,7 +27,7 @@ let close: (() => void) | null = null;
 
 function join(port: MessagePort): void {
   looking.add(port);
-  if (close === null) close = openEventStream(tellAll);
+  if (close === null) close = openEventStream(notifyAll);
   else if (last !== null) port.postMessage(last);
 }
 
@@ -39,7 +39,7 @@ function leave(port: MessagePort): void {
   last = null;
 }
 
-function tellAll(tick: Tick): void {
+function notifyAll(tick: Tick): void {
   last = tick;
   for (const port of looking) port.postMessage(tick);
 }

@@ -42,15 +42,15 @@ export function noteMissing(): void {
 
 /** The present time by the clock of the controller that answers. Times in its answers are compared only with this. */
 export const clusterNow: ReadonlySignal<number> = computed(() => {
-  const told = lastTick.value;
-  if (told === null) return Date.now();
-  return told.wallMs + Math.max(0, localNow.value - heardAt.value);
+  const tick = lastTick.value;
+  if (tick === null) return Date.now();
+  return tick.wallMs + Math.max(0, localNow.value - heardAt.value);
 });
 
-function hear(told: Tick): void {
+function onTick(tick: Tick): void {
   localNow.value = performance.now();
   heardAt.value = localNow.value;
-  lastTick.value = told;
+  lastTick.value = tick;
 }
 
 /** Starts listening for ticks. It pauses while the tab is hidden. */
@@ -74,7 +74,7 @@ export function startListening(): void {
 function attention(): (state: Attention) => void {
   if (typeof SharedWorker === 'undefined') return ownStream();
   const worker = new SharedWorker(new URL('./stream-worker.ts', import.meta.url), { type: 'module', name: 'events' });
-  worker.port.onmessage = ({ data }: MessageEvent<Tick>) => hear(data);
+  worker.port.onmessage = ({ data }: MessageEvent<Tick>) => onTick(data);
   return (state) => worker.port.postMessage(state);
 }
 
@@ -83,6 +83,6 @@ function ownStream(): (state: Attention) => void {
   let close: (() => void) | null = null;
   return (state) => {
     close?.();
-    close = state === 'looks' ? openEventStream(hear) : null;
+    close = state === 'looks' ? openEventStream(onTick) : null;
   };
 }

@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ApiFailure } from '../../../src/server/console/api.ts';
-import { NO_ANSWER } from '../live/answers.ts';
+import { NO_RESPONSE } from '../live/responses.ts';
 import { clusterNow, goneMs } from '../live/ticks.ts';
 import { duration } from '../words/amounts.ts';
 import { clockTime, exactTime } from '../words/times.ts';
@@ -92,7 +92,7 @@ export function Title({ children, command, up }: TitleProps): JSX.Element {
 
 /** Shows a failure as long as it lasts. If no controller answers, the top of the page already says so. */
 export function Failure({ failure }: { readonly failure: ApiFailure | null }): JSX.Element | null {
-  if (failure === null || (failure.code === NO_ANSWER && goneMs.value !== null)) return null;
+  if (failure === null || (failure.code === NO_RESPONSE && goneMs.value !== null)) return null;
   return (
     <p class="failure" role="alert">
       {sentence(failure.message)} <code>{failure.code}</code>

@@ -73,7 +73,7 @@ export function offsetOf(query: URLSearchParams): number {
 }
 
 /** The path of an API request with the filters in the address that the server supports. */
-export function questionOf(path: string, names: readonly string[]): string {
+export function pathWithQuery(path: string, names: readonly string[]): string {
   const { query } = address.value;
   const asked = new URLSearchParams();
   for (const name of names) {

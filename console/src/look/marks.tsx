@@ -71,15 +71,15 @@ export function Fence(): JSX.Element {
   );
 }
 
-export type Mood = 'well' | 'ill' | 'unsure';
+export type Severity = 'well' | 'ill' | 'unsure';
 
 /** A tick, an exclamation mark in a triangle, a question mark. */
-export function MoodSign({ mood }: { readonly mood: Mood }): JSX.Element {
+export function SeverityIcon({ severity }: { readonly severity: Severity }): JSX.Element {
   return (
-    <svg class={`sign mood ${mood}`} viewBox="0 0 16 16" aria-hidden="true">
-      {mood === 'well' && <path d="M2.5 8.5 6.3 12.3 13.5 4" />}
-      {mood === 'ill' && <path d="M8 1.8 14.8 14H1.2zM8 6v4M8 11.6v1" />}
-      {mood === 'unsure' && <path d="M5 5.4C5 1.4 11 1.6 11 5.2 11 7.6 8 7.6 8 10M8 12.4v1.2" />}
+    <svg class={`sign mood ${severity}`} viewBox="0 0 16 16" aria-hidden="true">
+      {severity === 'well' && <path d="M2.5 8.5 6.3 12.3 13.5 4" />}
+      {severity === 'ill' && <path d="M8 1.8 14.8 14H1.2zM8 6v4M8 11.6v1" />}
+      {severity === 'unsure' && <path d="M5 5.4C5 1.4 11 1.6 11 5.2 11 7.6 8 7.6 8 10M8 12.4v1.2" />}
     </svg>
   );
 }

@@ -2,9 +2,9 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Page } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
-import { useAnswer } from '../live/answers.ts';
+import { useResponse } from '../live/responses.ts';
 import { Failure, Title, type TitleProps } from './bits.tsx';
-import { Pager, questionOf, SearchField } from './filters.tsx';
+import { Pager, pathWithQuery, SearchField } from './filters.tsx';
 import { type Column, Table, type TableProps } from './table.tsx';
 
 export interface ViewProps<T> extends Pick<TitleProps, 'up'> {
@@ -18,7 +18,7 @@ export interface ViewProps<T> extends Pick<TitleProps, 'up'> {
 
 export function View<T extends { readonly command: string }>(props: ViewProps<T>): JSX.Element {
   const { title, up, path, above, children } = props;
-  const { data, failure } = useAnswer<T>(path);
+  const { data, failure } = useResponse<T>(path);
   return (
     <>
       <Title command={data?.command} up={up}>
@@ -51,7 +51,7 @@ export interface ListProps<T, P> extends Pick<TableProps<T>, 'keyOf' | 'lookOf'>
 /** A table with a search field, of which the server sends one page at a time. */
 export function List<T, P extends Page<T> = Page<T>>(props: ListProps<T, P>): JSX.Element {
   const { title, path, names, above, search, filters, problemOf, none, columns, ...table } = props;
-  const { data, failure } = useAnswer<P>(questionOf(path, names));
+  const { data, failure } = useResponse<P>(pathWithQuery(path, names));
   const problem = data === null ? null : (problemOf?.(data) ?? null);
   const isFiltered = names.some((name) => address.value.query.has(name));
   return (

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { FeatureList, Setting } from '../../../src/server/console/api.ts';
-import { Change, Field, type Fields, Options, type Wish } from './changes.tsx';
+import { Change, type ChangeDraft, Field, type Fields, Options } from './changes.tsx';
 
 const PERMISSIONS = ['ALLOW', 'DENY'];
 const RESOURCES = ['TOPIC', 'GROUP', 'CLUSTER', 'TRANSACTIONAL_ID', 'DELEGATION_TOKEN', 'USER'];
@@ -17,7 +17,7 @@ export function MovePartition(props: {
   readonly replicas: readonly number[];
 }): JSX.Element {
   const { topic, partition, replicas } = props;
-  const read = ({ brokers = '' }: Fields): Wish => {
+  const read = ({ brokers = '' }: Fields): ChangeDraft => {
     const ids = brokers.split(/[\s,]+/).filter((id) => id !== '');
     return { kind: 'move-partition', topic, partition, replicas: ids.map(Number) };
   };
@@ -30,13 +30,13 @@ export function MovePartition(props: {
 }
 
 export function CancelMove({ topic, partition }: { readonly topic: string; readonly partition: number }): JSX.Element {
-  const read = (): Wish => ({ kind: 'move-partition', topic, partition, replicas: null });
+  const read = (): ChangeDraft => ({ kind: 'move-partition', topic, partition, replicas: null });
   return <Change name={`Cancel the move of ${topic}-${partition}`} label="Cancel" verb="Cancel the move" read={read} />;
 }
 
 export function SetFeature({ feature }: { readonly feature: FeatureList['items'][number] }): JSX.Element {
   const { name, level, levels } = feature;
-  const read = (fields: Fields): Wish => ({ kind: 'set-feature', feature: name, level: Number(fields.level) });
+  const read = (fields: Fields): ChangeDraft => ({ kind: 'set-feature', feature: name, level: Number(fields.level) });
   const options = levels.map((each) => [String(each.level), each.name] as const);
   return (
     <Change name={`Change the level of ${name}`} label="Change" verb="Change it" read={read}>
@@ -51,7 +51,7 @@ export function SetSetting(props: {
   readonly settings: readonly Setting[];
 }): JSX.Element {
   const { resourceType, resourceName, settings } = props;
-  const read = ({ name = '', value = '', default: isDefault }: Fields): Wish => {
+  const read = ({ name = '', value = '', default: isDefault }: Fields): ChangeDraft => {
     return { kind: 'set-setting', resourceType, resourceName, name, value: isDefault === undefined ? value : null };
   };
   return (
@@ -64,7 +64,7 @@ export function SetSetting(props: {
 }
 
 export function SetPassword(): JSX.Element {
-  const read = ({ user = '', password = '' }: Fields): Wish => ({ kind: 'set-password', user, password });
+  const read = ({ user = '', password = '' }: Fields): ChangeDraft => ({ kind: 'set-password', user, password });
   return (
     <Change name="Add a user" verb="Add the user" read={read}>
       <Field label="Name" name="user" required />
@@ -74,12 +74,12 @@ export function SetPassword(): JSX.Element {
 }
 
 export function RemoveUser({ user }: { readonly user: string }): JSX.Element {
-  const read = (): Wish => ({ kind: 'remove-user', user });
+  const read = (): ChangeDraft => ({ kind: 'remove-user', user });
   return <Change name={`Remove user ${user}`} label="Remove" verb="Remove the user" read={read} />;
 }
 
 export function AddAcl(): JSX.Element {
-  const read = ({ prefixed, ...fields }: Fields): Wish => {
+  const read = ({ prefixed, ...fields }: Fields): ChangeDraft => {
     const acl = { ...fields, patternType: prefixed === undefined ? 'LITERAL' : 'PREFIXED' } as Acl;
     const isCluster = acl.resourceType === 'CLUSTER';
     return { kind: 'add-acl', acl: isCluster ? { ...acl, resourceName: 'kafka-cluster' } : acl };
@@ -101,5 +101,5 @@ export function AddAcl(): JSX.Element {
 export function RemoveAcl({ acl }: { readonly acl: Acl }): JSX.Element {
   const { principal, operation, resourceName } = acl;
   const name = `Remove the ACL of ${principal} for ${operation} on ${resourceName}`;
-  return <Change name={name} label="Remove" verb="Remove it" read={(): Wish => ({ kind: 'remove-acl', acl })} />;
+  return <Change name={name} label="Remove" verb="Remove it" read={(): ChangeDraft => ({ kind: 'remove-acl', acl })} />;
 }

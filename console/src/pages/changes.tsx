@@ -1,11 +1,11 @@
 /** Dialogs for changes. Each change starts with a dry run, which shows its effect and its command before anything happens. */
 import type { ComponentChildren, InputHTMLAttributes, JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { ApiFailure, ChangeAnswer, ChangeRequest } from '../../../src/server/console/api.ts';
-import { post } from '../live/answers.ts';
+import type { ApiFailure, ChangeRequest, ChangeResult } from '../../../src/server/console/api.ts';
+import { post } from '../live/responses.ts';
 import { CommandLine, Failure } from '../look/bits.tsx';
 
-export type Wish = ChangeRequest extends infer Request
+export type ChangeDraft = ChangeRequest extends infer Request
   ? Request extends unknown
     ? Omit<Request, 'dryRun'>
     : never
@@ -16,8 +16,8 @@ export type Fields = Readonly<Record<string, string>>;
 /** The current step of the dialog. */
 type Step =
   | { readonly kind: 'asked' }
-  | { readonly kind: 'tried'; readonly wish: Wish; readonly answer: ChangeAnswer }
-  | { readonly kind: 'done'; readonly answer: ChangeAnswer };
+  | { readonly kind: 'tried'; readonly draft: ChangeDraft; readonly result: ChangeResult }
+  | { readonly kind: 'done'; readonly result: ChangeResult };
 
 export interface ChangeProps {
   /** Title of the dialog, and text of the button. */
@@ -27,7 +27,7 @@ export interface ChangeProps {
   /** Text of the button that makes the change. */
   readonly verb: string;
   /** Reads the change from the input fields, by name. Boxes that are not ticked are missing. */
-  readonly read: (fields: Fields) => Wish;
+  readonly read: (fields: Fields) => ChangeDraft;
   /** Input fields. Without any, the dry run starts at once. */
   readonly children?: ComponentChildren;
 }
@@ -39,14 +39,14 @@ export function Change({ name, label = name, verb, read, children }: ChangeProps
   const [isBusy, setBusy] = useState(false);
   const [opened, countOpened] = useState(0);
 
-  const send = async (wish: Wish, dryRun: boolean): Promise<void> => {
+  const send = async (draft: ChangeDraft, dryRun: boolean): Promise<void> => {
     setBusy(true);
-    const answered = await post('/api/changes', { ...wish, dryRun });
+    const response = await post('/api/changes', { ...draft, dryRun });
     setBusy(false);
-    setFailure('failure' in answered ? answered.failure : null);
-    if ('failure' in answered) return;
-    const answer = answered.data as ChangeAnswer;
-    setStep(dryRun ? { kind: 'tried', wish, answer } : { kind: 'done', answer });
+    setFailure('failure' in response ? response.failure : null);
+    if ('failure' in response) return;
+    const result = response.data as ChangeResult;
+    setStep(dryRun ? { kind: 'tried', draft, result } : { kind: 'done', result });
   };
   const open = (): void => {
     setStep({ kind: 'asked' });
@@ -57,7 +57,7 @@ export function Change({ name, label = name, verb, read, children }: ChangeProps
   };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (step.kind === 'tried') void send(step.wish, false);
+    if (step.kind === 'tried') void send(step.draft, false);
     else void send(read(Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement)) as Fields), true);
   };
   const close = (): void => dialog.current?.close();
@@ -78,8 +78,8 @@ export function Change({ name, label = name, verb, read, children }: ChangeProps
           )}
           {step.kind !== 'asked' && (
             <div class="outcome" role="status">
-              <p>{step.answer.message}</p>
-              <CommandLine command={step.answer.command} />
+              <p>{step.result.message}</p>
+              <CommandLine command={step.result.command} />
             </div>
           )}
           <Failure failure={failure} />
@@ -140,7 +140,7 @@ export function Options(props: {
 }
 
 export function CreateTopic(): JSX.Element {
-  const read = ({ name = '', partitions, replicas }: Fields): Wish => {
+  const read = ({ name = '', partitions, replicas }: Fields): ChangeDraft => {
     return { kind: 'create-topic', name, partitions: Number(partitions), replicationFactor: Number(replicas) };
   };
   return (
@@ -154,12 +154,15 @@ export function CreateTopic(): JSX.Element {
 
 /** For one topic, or for all if `topic` is null. */
 export function ElectLeaders({ topic }: { readonly topic: string | null }): JSX.Element {
-  const read = (): Wish => ({ kind: 'elect-leaders', topic, partition: null });
+  const read = (): ChangeDraft => ({ kind: 'elect-leaders', topic, partition: null });
   return <Change name="Elect preferred leaders" verb="Elect them" read={read} />;
 }
 
 export function TransferLeadership({ voters }: { readonly voters: readonly number[] }): JSX.Element {
-  const read = ({ to = '' }: Fields): Wish => ({ kind: 'transfer-leadership', to: to === '' ? null : Number(to) });
+  const read = ({ to = '' }: Fields): ChangeDraft => ({
+    kind: 'transfer-leadership',
+    to: to === '' ? null : Number(to),
+  });
   const options = voters.map((id) => [String(id), `controller ${id}`] as const);
   return (
     <Change name="Transfer leadership" verb="Transfer it" read={read}>

@@ -8,7 +8,7 @@ import { Controller } from '../look/marks.tsx';
 import { type Column, Table } from '../look/table.tsx';
 import { View } from '../look/view.tsx';
 import {
-  type EpochStory,
+  type EpochSummary,
   epochsOf,
   leadersOf,
   type SeenChange,
@@ -41,7 +41,8 @@ function History({ lanes }: { readonly lanes: readonly ElectionLane[] }): JSX.El
   const end = Number(query.get('to')) || null;
   const toMs = end ?? nowMs;
   const fromMs = toMs - spanMs;
-  const isSeen = ({ changes }: EpochStory): boolean => changes.some(({ wallMs }) => wallMs >= fromMs && wallMs <= toMs);
+  const isSeen = ({ changes }: EpochSummary): boolean =>
+    changes.some(({ wallMs }) => wallMs >= fromMs && wallMs <= toMs);
   const show = (from: number, to: number): void => {
     const span = within(to - from);
     setQuery({ span: String(Math.round(span)), to: to >= nowMs ? null : String(Math.round(to)) }, 'new entry');
@@ -110,19 +111,19 @@ function Legend(): JSX.Element {
 }
 
 /** One line for each epoch. It can be opened to show the role changes of each controller. */
-function Epochs(props: { readonly epochs: readonly EpochStory[]; readonly nowMs: number }): JSX.Element {
+function Epochs(props: { readonly epochs: readonly EpochSummary[]; readonly nowMs: number }): JSX.Element {
   const { epochs, nowMs } = props;
   if (epochs.length === 0) return <p class="none">Nothing changed in this time.</p>;
   return (
     <ol class="epoch-list">
-      {epochs.slice(0, MAX_LISTED).map((story, index) => (
-        <li key={story.epoch}>
+      {epochs.slice(0, MAX_LISTED).map((summary, index) => (
+        <li key={summary.epoch}>
           <details open={index === 0}>
             <summary>
-              <EpochLine story={story} nowMs={nowMs} />
+              <EpochLine summary={summary} nowMs={nowMs} />
             </summary>
             <Table
-              items={story.changes}
+              items={summary.changes}
               columns={columnsOf(nowMs)}
               keyOf={({ nodeId, wallMs, to, cause }) => `${nodeId} ${wallMs} ${to} ${cause}`}
             />
@@ -133,8 +134,8 @@ function Epochs(props: { readonly epochs: readonly EpochStory[]; readonly nowMs:
   );
 }
 
-function EpochLine({ story, nowMs }: { readonly story: EpochStory; readonly nowMs: number }): JSX.Element {
-  const { epoch, leader, loss } = story;
+function EpochLine({ summary, nowMs }: { readonly summary: EpochSummary; readonly nowMs: number }): JSX.Element {
+  const { epoch, leader, loss } = summary;
   const name = <b>Epoch {count(epoch)}</b>;
   if (leader === null) return <span>{name} Nobody led it.</span>;
   return (

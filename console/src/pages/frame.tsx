@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Overview as OverviewData } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
-import { get, useAnswer } from '../live/answers.ts';
+import { get, useResponse } from '../live/responses.ts';
 import { goneMs, tick } from '../live/ticks.ts';
 import { Title } from '../look/bits.tsx';
 import { headlineOf } from '../words/verdict.ts';
@@ -39,7 +39,7 @@ const VIEWS: ReadonlyMap<string, View> = new Map([
 ]);
 
 export function Frame(): JSX.Element {
-  const { data: overview } = useAnswer<OverviewData>('/api/overview');
+  const { data: overview } = useResponse<OverviewData>('/api/overview');
   const [first = '', ...rest] = address.value.path;
   const found = VIEWS.get(first);
   const view = rest.length > (found?.parts ?? 0) ? undefined : found;
@@ -51,8 +51,8 @@ export function Frame(): JSX.Element {
     before.current = place;
   }, [place]);
   // A hidden tab is not updated, and keeps its last title.
-  const { mood } = headlineOf(overview, tick.value, goneMs.value);
-  const title = `${mood === 'ill' ? '⚠ ' : ''}${[...(view === undefined ? ['Page not found'] : [...rest, view.name]), 'Quorate'].join(' · ')}`;
+  const { severity } = headlineOf(overview, tick.value, goneMs.value);
+  const title = `${severity === 'ill' ? '⚠ ' : ''}${[...(view === undefined ? ['Page not found'] : [...rest, view.name]), 'Quorate'].join(' · ')}`;
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -105,7 +105,7 @@ function useLab(): boolean {
   const isGone = goneMs.value !== null;
   useEffect(() => {
     if (isGone) return;
-    void get('/api/lab').then((answered) => setLab('data' in answered && answered.data !== null));
+    void get('/api/lab').then((response) => setLab('data' in response && response.data !== null));
   }, [isGone]);
   return hasLab;
 }

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ApiFailure, Elections, Lab, LabProcess, LabRequest, Quorum } from '../../../src/server/console/api.ts';
-import { post, useAnswer } from '../live/answers.ts';
+import { post, useResponse } from '../live/responses.ts';
 import { clusterNow, goneMs } from '../live/ticks.ts';
 import { Changing, Failure, Title } from '../look/bits.tsx';
 import { Broker, Controller } from '../look/marks.tsx';
@@ -13,9 +13,9 @@ import { LogLine } from '../picture/log-line.tsx';
 const SHOWN_MS = 60_000;
 
 export function LabPage(): JSX.Element {
-  const { data: lab, failure } = useAnswer<Lab | null>('/api/lab');
-  const { data: quorum } = useAnswer<Quorum>('/api/quorum');
-  const { data: elections } = useAnswer<Elections>('/api/elections');
+  const { data: lab, failure } = useResponse<Lab | null>('/api/lab');
+  const { data: quorum } = useResponse<Quorum>('/api/quorum');
+  const { data: elections } = useResponse<Elections>('/api/elections');
   const nowMs = clusterNow.value;
   return (
     <>
@@ -54,8 +54,8 @@ export function LabPage(): JSX.Element {
 function Processes({ lab, leaderId }: { readonly lab: Lab; readonly leaderId: number | null }): JSX.Element {
   const [failure, setFailure] = useState<ApiFailure | null>(null);
   const act = async (request: LabRequest): Promise<void> => {
-    const answered = await post('/api/lab', request);
-    setFailure('failure' in answered ? answered.failure : null);
+    const response = await post('/api/lab', request);
+    setFailure('failure' in response ? response.failure : null);
   };
   return (
     <>

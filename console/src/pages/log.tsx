@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { LogPage as LogPageData, LogRecord } from '../../../src/server/console/api.ts';
 import { address, setQuery } from '../address.ts';
 import { Summary, Time } from '../look/bits.tsx';
-import { questionOf, SearchField } from '../look/filters.tsx';
+import { pathWithQuery, SearchField } from '../look/filters.tsx';
 import { View } from '../look/view.tsx';
 import { count, counted } from '../words/amounts.ts';
 import { groupsOf, type RecordGroup } from '../words/record-groups.ts';
@@ -22,7 +22,7 @@ export function LogPage(): JSX.Element {
   return (
     <View<LogPageData>
       title="Log"
-      path={questionOf('/api/log', ['before', 'type', 'text', 'noOps'])}
+      path={pathWithQuery('/api/log', ['before', 'type', 'text', 'noOps'])}
       above={<Filters />}
     >
       {(data) => <Records page={data} />}

@@ -1,25 +1,25 @@
 /** The overview: problems first and largest, then the leader and recent performance. */
 import type { JSX } from 'preact';
 import type { LogPage, Overview, Quorum } from '../../../src/server/console/api.ts';
-import { useAnswer } from '../live/answers.ts';
+import { useResponse } from '../live/responses.ts';
 import { tick } from '../live/ticks.ts';
 import { Changing, Since, Summary, Time, Title } from '../look/bits.tsx';
 import { Controller } from '../look/marks.tsx';
 import { LogLine } from '../picture/log-line.tsx';
 import { Trend } from '../picture/trend.tsx';
+import { type Alert, alertsOf } from '../words/alerts.ts';
 import { count, counted, shortTime } from '../words/amounts.ts';
-import { type Trouble, troublesOf } from '../words/troubles.ts';
 
 const JUST_WRITTEN = 6;
 
 export function OverviewPage({ overview }: { readonly overview: Overview | null }): JSX.Element {
-  const { data: quorum } = useAnswer<Quorum>('/api/quorum');
+  const { data: quorum } = useResponse<Quorum>('/api/quorum');
   const { samples } = overview ?? {};
   const isCalm = quorum?.replicas.every(({ state }) => state === 'leader' || state === 'in-step') ?? true;
   return (
     <>
       <Title command={overview?.command}>Overview</Title>
-      {overview !== null && <Troubles troubles={troublesOf(overview)} />}
+      {overview !== null && <Alerts alerts={alertsOf(overview)} />}
       {overview !== null && isCalm && (
         <p class="lead">
           <Leader overview={overview} />
@@ -70,11 +70,11 @@ function Leader({ overview: { leader, voters, asOf } }: { readonly overview: Ove
   );
 }
 
-function Troubles({ troubles }: { readonly troubles: readonly Trouble[] }): JSX.Element | null {
-  if (troubles.length === 0) return null;
+function Alerts({ alerts }: { readonly alerts: readonly Alert[] }): JSX.Element | null {
+  if (alerts.length === 0) return null;
   return (
     <ul class="troubles">
-      {troubles.map(({ count: value, what, meaning, href, tone }) => (
+      {alerts.map(({ count: value, what, meaning, href, tone }) => (
         <li key={href} class={tone}>
           <a href={href}>
             <b>
@@ -113,7 +113,7 @@ function Figures({ overview: { partitions, brokers, topics } }: { readonly overv
 }
 
 function JustWritten(): JSX.Element | null {
-  const { data: page } = useAnswer<LogPage>(`/api/log?limit=${JUST_WRITTEN}`);
+  const { data: page } = useResponse<LogPage>(`/api/log?limit=${JUST_WRITTEN}`);
   if (page === null) return null;
   return (
     <section>

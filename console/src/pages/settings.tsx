@@ -1,7 +1,7 @@
 /** All settings of a topic or a broker. Changed ones come first. */
 import type { JSX } from 'preact';
 import type { Setting, SettingList } from '../../../src/server/console/api.ts';
-import { useAnswer } from '../live/answers.ts';
+import { useResponse } from '../live/responses.ts';
 import { CommandLine, Failure } from '../look/bits.tsx';
 import { type Column, Table } from '../look/table.tsx';
 import { sentence } from '../words/verdict.ts';
@@ -43,7 +43,7 @@ function Value({ setting }: { readonly setting: Setting }): JSX.Element {
 
 export function AllSettings({ resourceType, resourceName }: SettingsProps): JSX.Element {
   const folder = resourceType === 'TOPIC' ? 'topics' : 'brokers';
-  const { data, failure } = useAnswer<SettingList>(`/api/settings/${folder}/${encodeURIComponent(resourceName)}`);
+  const { data, failure } = useResponse<SettingList>(`/api/settings/${folder}/${encodeURIComponent(resourceName)}`);
   if (data === null) return <Failure failure={failure} />;
   const changedFirst = data.items.toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged));
   return (

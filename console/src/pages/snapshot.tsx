@@ -1,12 +1,12 @@
 /** The newest snapshot of the controller that answers, and the command that saves one to a file. */
 import type { JSX } from 'preact';
 import type { SnapshotState } from '../../../src/server/console/api.ts';
-import { useAnswer } from '../live/answers.ts';
+import { useResponse } from '../live/responses.ts';
 import { CommandLine, Failure, Since, Title } from '../look/bits.tsx';
 import { count, counted, size } from '../words/amounts.ts';
 
 export function Snapshot({ views }: { readonly views: JSX.Element }): JSX.Element {
-  const { data, failure } = useAnswer<SnapshotState>('/api/snapshot');
+  const { data, failure } = useResponse<SnapshotState>('/api/snapshot');
   return (
     <>
       <Title>Quorum</Title>

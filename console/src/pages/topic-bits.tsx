@@ -2,11 +2,11 @@
 import type { JSX } from 'preact';
 import type { TopicRow } from '../../../src/server/console/api.ts';
 import { Changing } from '../look/bits.tsx';
+import { PROBLEMS } from '../words/alerts.ts';
 import { count } from '../words/amounts.ts';
-import { PROBLEMS } from '../words/troubles.ts';
 
 /** Filters for topics and partitions with problems. */
-export const TROUBLES = [
+export const PROBLEM_FILTERS = [
   [null, 'all'],
   ['offline', 'offline'],
   ['under-min-isr', 'under min ISR'],
@@ -15,7 +15,7 @@ export const TROUBLES = [
 ] as const;
 
 /** How many partitions have each problem. */
-export function Troubles({ topic }: { readonly topic: TopicRow }): JSX.Element {
+export function Alerts({ topic }: { readonly topic: TopicRow }): JSX.Element {
   return (
     <>
       {PROBLEMS.map(([name, text, tone]) => {

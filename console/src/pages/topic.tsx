@@ -3,14 +3,14 @@ import type { JSX } from 'preact';
 import type { TopicDetail } from '../../../src/server/console/api.ts';
 import type { TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
-import { useAnswer } from '../live/answers.ts';
-import { Choices, Pager, questionOf } from '../look/filters.tsx';
+import { useResponse } from '../live/responses.ts';
+import { Choices, Pager, pathWithQuery } from '../look/filters.tsx';
 import { View } from '../look/view.tsx';
 import { PartitionGrid, type PartitionGridProps } from '../picture/partition-grid.tsx';
 import { counted } from '../words/amounts.ts';
 import { ElectLeaders } from './changes.tsx';
 import { AllSettings } from './settings.tsx';
-import { TROUBLES, Troubles } from './topic-bits.tsx';
+import { Alerts, PROBLEM_FILTERS } from './topic-bits.tsx';
 
 const VIEWS = [
   [null, 'Partitions'],
@@ -19,15 +19,15 @@ const VIEWS = [
 
 export function OneTopic({ name, hasKafka }: { readonly name: string; readonly hasKafka: boolean }): JSX.Element {
   const isAboutSettings = address.value.query.get('view') === 'settings';
-  const path = questionOf(`/api/topics/${encodeURIComponent(name)}`, ['only', 'offset']);
-  const { data: sizes } = useAnswer<TopicSizes>(hasKafka ? `/api/kafka/sizes/${encodeURIComponent(name)}` : null);
+  const path = pathWithQuery(`/api/topics/${encodeURIComponent(name)}`, ['only', 'offset']);
+  const { data: sizes } = useResponse<TopicSizes>(hasKafka ? `/api/kafka/sizes/${encodeURIComponent(name)}` : null);
   return (
     <View<TopicDetail> title={<bdi>{name}</bdi>} up={['/topics', 'All topics']} path={path}>
       {(data) => (
         <>
           <p class="lead">
             {counted(data.topic.partitions, 'partition')}, {counted(data.topic.replicationFactor, 'replica')} each{' '}
-            <Troubles topic={data.topic} />
+            <Alerts topic={data.topic} />
           </p>
           <div class="filters">
             <Choices label="View" name="view" choices={VIEWS} />
@@ -47,7 +47,7 @@ function Partitions({ topic, sizes }: PartitionGridProps): JSX.Element {
   return (
     <>
       <div class="filters">
-        <Choices label="Only" name="only" choices={TROUBLES} />
+        <Choices label="Only" name="only" choices={PROBLEM_FILTERS} />
         <Pager total={topic.total} shown={topic.items.length} />
         <span class="gap" />
         <ElectLeaders topic={topic.topic.name} />

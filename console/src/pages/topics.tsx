@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import type { Overview, TopicRow } from '../../../src/server/console/api.ts';
 import type { TopicSize, TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
-import { useAnswer } from '../live/answers.ts';
-import { Choices, questionOf } from '../look/filters.tsx';
+import { useResponse } from '../live/responses.ts';
+import { Choices, pathWithQuery } from '../look/filters.tsx';
 import { type Column, numbers } from '../look/table.tsx';
 import { List } from '../look/view.tsx';
 import { size } from '../words/amounts.ts';
@@ -13,7 +13,7 @@ import { CreateTopic, ElectLeaders } from './changes.tsx';
 import { Moves } from './moves.tsx';
 import { PartitionMapView } from './partition-map.tsx';
 import { OneTopic } from './topic.tsx';
-import { TROUBLES, Troubles } from './topic-bits.tsx';
+import { Alerts, PROBLEM_FILTERS } from './topic-bits.tsx';
 import { OnePartition } from './why.tsx';
 
 const VIEWS = [
@@ -41,7 +41,7 @@ export function TopicsPage({ overview }: { readonly overview: Overview | null })
 }
 
 function TopicsList({ views, hasKafka }: { readonly views: JSX.Element; readonly hasKafka: boolean }): JSX.Element {
-  const { data: sizes } = useAnswer<TopicSizes>(hasKafka ? questionOf('/api/kafka/sizes', FILTERS) : null);
+  const { data: sizes } = useResponse<TopicSizes>(hasKafka ? pathWithQuery('/api/kafka/sizes', FILTERS) : null);
   return (
     <List<TopicRow>
       title="Topics"
@@ -58,7 +58,7 @@ function TopicsList({ views, hasKafka }: { readonly views: JSX.Element; readonly
       search="Find by name"
       filters={
         <>
-          <Choices label="Only" name="only" choices={[...TROUBLES, ['with-overrides', 'with settings']]} />
+          <Choices label="Only" name="only" choices={[...PROBLEM_FILTERS, ['with-overrides', 'with settings']]} />
           <Choices label="Order" name="order" choices={ORDERS} />
         </>
       }
@@ -92,7 +92,7 @@ function columnsOf(sizes: readonly TopicSize[] | null): readonly Column<TopicRow
           numbers<TopicRow>('Messages', (topic) => messagesIn(sizeOf(topic))),
           numbers<TopicRow>('Size', (topic) => bytesIn(sizeOf(topic)), { format: size }),
         ]),
-    { head: 'Trouble', cell: (topic) => <Troubles topic={topic} /> },
+    { head: 'Trouble', cell: (topic) => <Alerts topic={topic} /> },
     {
       head: 'Settings of its own',
       look: 'settings',

@@ -2,12 +2,12 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Overview } from '../../../src/server/console/api.ts';
-import { get } from '../live/answers.ts';
+import { get } from '../live/responses.ts';
 import { goneMs, isLoggedOut, tick } from '../live/ticks.ts';
 import { Changing } from '../look/bits.tsx';
-import { Controller, MoodSign } from '../look/marks.tsx';
+import { Controller, SeverityIcon } from '../look/marks.tsx';
+import { type Alert, nameOf } from '../words/alerts.ts';
 import { count, counted } from '../words/amounts.ts';
-import { nameOf, type Trouble } from '../words/troubles.ts';
 import { headlineOf, LOGGED_OUT, sentence } from '../words/verdict.ts';
 
 const MAX_SHOWN = 4;
@@ -19,19 +19,19 @@ const ANNOUNCED = { well: 'The cluster is healthy.', ill: 'The cluster has probl
 export function VerdictLine(props: { readonly overview: Overview | null; readonly isBrief: boolean }): JSX.Element {
   const { overview, isBrief } = props;
   const isOut = isLoggedOut.value;
-  const { mood, text, reasons, troubles } = isOut ? LOGGED_OUT : headlineOf(overview, tick.value, goneMs.value);
+  const { severity, text, reasons, alerts } = isOut ? LOGGED_OUT : headlineOf(overview, tick.value, goneMs.value);
   const isGone = goneMs.value !== null;
   useEffect(() => {
     // The stream of events does not say why it ended, but the status of this answer does.
     if (isGone) void get('/api/overview');
   }, [isGone]);
-  const remarks = mood === 'unsure' ? [] : (overview?.verdict?.remarks ?? []).map(sentence);
+  const remarks = severity === 'unsure' ? [] : (overview?.verdict?.remarks ?? []).map(sentence);
   return (
-    <section class={`verdict ${mood} ${isBrief && !isOut ? 'brief' : ''}`} aria-label="Verdict">
-      <MoodSign mood={mood} />
+    <section class={`verdict ${severity} ${isBrief && !isOut ? 'brief' : ''}`} aria-label="Verdict">
+      <SeverityIcon severity={severity} />
       <div class="says">
         <strong>
-          {isBrief && mood === 'ill' ? (
+          {isBrief && severity === 'ill' ? (
             <a class="to-overview" href="/">
               {text}
             </a>
@@ -40,9 +40,9 @@ export function VerdictLine(props: { readonly overview: Overview | null; readonl
           )}
         </strong>
         <span class="hidden" role="status">
-          {ANNOUNCED[mood]}
+          {ANNOUNCED[severity]}
         </span>
-        {isBrief && <TroubleLinks troubles={troubles} />}
+        {isBrief && <AlertLinks alerts={alerts} />}
         <Sentences texts={reasons} kind="reasons" />
         {isOut && (
           <button type="button" onClick={() => location.reload()}>
@@ -56,13 +56,13 @@ export function VerdictLine(props: { readonly overview: Overview | null; readonl
   );
 }
 
-function TroubleLinks({ troubles }: { readonly troubles: readonly Trouble[] }): JSX.Element | null {
-  if (troubles.length === 0) return null;
+function AlertLinks({ alerts }: { readonly alerts: readonly Alert[] }): JSX.Element | null {
+  if (alerts.length === 0) return null;
   return (
     <ul class="reasons in-a-row">
-      {troubles.map((trouble) => (
-        <li key={trouble.href}>
-          <a href={trouble.href}>{nameOf(trouble)}</a>
+      {alerts.map((alert) => (
+        <li key={alert.href}>
+          <a href={alert.href}>{nameOf(alert)}</a>
         </li>
       ))}
     </ul>

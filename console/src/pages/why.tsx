@@ -4,8 +4,8 @@ import { logEndText } from '../../../src/metadata/partitions/log-end.ts';
 import type { Explained, ExplainedBroker, ExplainedPartition } from '../../../src/server/console/api.ts';
 import type { MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
-import { useAnswer } from '../live/answers.ts';
-import { Choices, questionOf } from '../look/filters.tsx';
+import { useResponse } from '../live/responses.ts';
+import { Choices, pathWithQuery } from '../look/filters.tsx';
 import { Broker } from '../look/marks.tsx';
 import { type Column, Table } from '../look/table.tsx';
 import { View, type ViewProps } from '../look/view.tsx';
@@ -45,7 +45,7 @@ const PARTITION_VIEWS = [
 ] as const;
 
 export function WhyBroker({ id }: { readonly id: string }): JSX.Element | null {
-  const { data } = useAnswer<ExplainedBroker>(`/api/explain/brokers/${encodeURIComponent(id)}`);
+  const { data } = useResponse<ExplainedBroker>(`/api/explain/brokers/${encodeURIComponent(id)}`);
   return data === null ? null : <Why explained={data} />;
 }
 
@@ -84,7 +84,7 @@ export function OnePartition(props: {
   };
   if (address.value.query.get('view') === 'messages')
     return (
-      <View<MessagePage> {...common} path={questionOf(`/api/kafka/messages/${place}`, ['before'])}>
+      <View<MessagePage> {...common} path={pathWithQuery(`/api/kafka/messages/${place}`, ['before'])}>
         {(page) => <Messages page={page} />}
       </View>
     );

@@ -16,8 +16,8 @@ export function withWhatOthersKnow(lanes: readonly ElectionLane[]): readonly Ele
     for (const { nodeId, leaderId, epoch, wallMs } of all) {
       if (nodeId === lane.nodeId || leaderId !== lane.nodeId || led.has(epoch)) continue;
       led.add(epoch);
-      const told = { cause: 'leader-found', reason: `controller ${nodeId} followed it` };
-      added.push({ wallMs, epoch, from: null, to: 'leader', leaderId, ...told });
+      const found = { cause: 'leader-found', reason: `controller ${nodeId} followed it` };
+      added.push({ wallMs, epoch, from: null, to: 'leader', leaderId, ...found });
     }
     return { ...lane, changes: [...lane.changes, ...added].sort((a, b) => a.wallMs - b.wallMs) };
   });
@@ -74,7 +74,7 @@ export function leadersOf(lanes: readonly ElectionLane[]): readonly SeenChange[]
 }
 
 /** One epoch: its leader, and all role changes in it. */
-export interface EpochStory {
+export interface EpochSummary {
   readonly epoch: number;
   /** The change by which it became leader; null: no election succeeded. */
   readonly leader: SeenChange | null;
@@ -88,7 +88,7 @@ export interface EpochStory {
 const PRELUDE_MS = 30_000;
 
 /** Newest epoch first. */
-export function epochsOf(lanes: readonly ElectionLane[]): readonly EpochStory[] {
+export function epochsOf(lanes: readonly ElectionLane[]): readonly EpochSummary[] {
   const all = allChanges(lanes);
   const epochs = [...new Set(all.map(({ epoch }) => epoch))].sort((a, b) => b - a);
   return epochs.map((epoch) => {

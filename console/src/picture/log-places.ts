@@ -8,8 +8,8 @@ const MIN_SPAN = 1_000;
 
 /** How many records the line shows: a power of ten that no lag exceeds. */
 export function spanOf(lags: readonly number[]): number {
-  const most = Math.max(MIN_SPAN, ...lags);
-  return 10 ** Math.ceil(Math.log10(most));
+  const max = Math.max(MIN_SPAN, ...lags);
+  return 10 ** Math.ceil(Math.log10(max));
 }
 
 /** From 0 (left end) to 1 (not behind). */

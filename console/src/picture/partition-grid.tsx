@@ -4,17 +4,17 @@ import type { PartitionRow, TopicDetail } from '../../../src/server/console/api.
 import type { TopicSize } from '../../../src/server/console/kafka/kafka-api.ts';
 import { Broker, Crown } from '../look/marks.tsx';
 import { type Column, numbers, Table } from '../look/table.tsx';
+import { PROBLEMS } from '../words/alerts.ts';
 import { size } from '../words/amounts.ts';
 import { bytesIn, messagesIn } from '../words/contents.ts';
-import { PROBLEMS } from '../words/troubles.ts';
 import { type Cell, type CellState, cellOf } from './partition-cells.ts';
 
 const LEGEND: readonly Exclude<CellState, null>[] = ['leader', 'in sync', 'behind', 'gone', 'being added'];
 
-const TROUBLE: Column<PartitionRow> = {
+const PROBLEM_COLUMN: Column<PartitionRow> = {
   head: 'Trouble',
-  cell: ({ trouble }) => {
-    const [, text, tone] = PROBLEMS.find(([name]) => name === trouble) ?? [];
+  cell: ({ trouble: problem }) => {
+    const [, text, tone] = PROBLEMS.find(([name]) => name === problem) ?? [];
     return text !== undefined && <span class={`trouble ${tone}`}>{text}</span>;
   },
 };
@@ -78,7 +78,7 @@ function columnsOf(topic: TopicDetail, sizes: TopicSize | null): readonly Column
         cell: (row) => <Sign cell={cellOf(row, broker)} broker={broker.id} />,
       }),
     ),
-    ...(items.some(({ trouble }) => trouble !== null) ? [TROUBLE] : []),
+    ...(items.some(({ trouble: problem }) => problem !== null) ? [PROBLEM_COLUMN] : []),
     ...(sizes === null
       ? []
       : [

@@ -31,9 +31,9 @@ export interface TimeStep {
   readonly text: string;
 }
 
-/** Returns at most `most` steps. */
-export function timeSteps(fromMs: number, toMs: number, most: number): readonly TimeStep[] {
-  const step = STEPS.find((candidate) => (toMs - fromMs) / candidate <= most) ?? 7 * DAY;
+/** Returns at most `max` steps. */
+export function timeSteps(fromMs: number, toMs: number, max: number): readonly TimeStep[] {
+  const step = STEPS.find((candidate) => (toMs - fromMs) / candidate <= max) ?? 7 * DAY;
   const zoneMs = new Date(fromMs).getTimezoneOffset() * MINUTE;
   const steps: TimeStep[] = [];
   for (let ms = Math.ceil((fromMs - zoneMs) / step) * step + zoneMs; ms <= toMs; ms += step) {

@@ -1,22 +1,22 @@
 /** The headline on every page. Pure. */
 import type { Overview, Tick } from '../../../src/server/console/api.ts';
+import { type Alert, alertsOf, COUNTED_PROBLEMS } from './alerts.ts';
 import { counted, duration } from './amounts.ts';
-import { COUNTED_PROBLEMS, type Trouble, troublesOf } from './troubles.ts';
 
 export interface Headline {
-  readonly mood: 'well' | 'ill' | 'unsure';
+  readonly severity: 'well' | 'ill' | 'unsure';
   readonly text: string;
-  /** Problems that are not in `troubles`. */
+  /** Problems that are not in `alerts`. */
   readonly reasons: readonly string[];
-  readonly troubles: readonly Trouble[];
+  readonly alerts: readonly Alert[];
 }
 
 /** Replaces every other headline: the page shows old data, and the cluster may be healthy. */
 export const LOGGED_OUT: Headline = {
-  mood: 'unsure',
+  severity: 'unsure',
   text: 'Your login is no longer accepted.',
   reasons: ['The controller asks you to log in. The password may have been changed, or the user removed.'],
-  troubles: [],
+  alerts: [],
 };
 
 /** The beginning of a message that the headline already says. */
@@ -24,34 +24,34 @@ const NO_LEADER = /^no leader \(.*?\): (?=\d+ of the )/;
 
 /** The last tick and the counts are newer than the verdict, so they win: a lost leader or a fenced broker shows at once. */
 export function headlineOf(overview: Overview | null, tick: Tick | null, goneMs: number | null): Headline {
-  const troubles = overview === null ? [] : troublesOf(overview);
-  if (goneMs !== null) return { ...gone(tick, goneMs), troubles };
-  if (overview === null) return { mood: 'unsure', text: 'Asking the controller…', reasons: [], troubles };
-  if (tick !== null && tick.leaderId === null) return { ...withoutLeader(overview, tick), troubles };
+  const alerts = overview === null ? [] : alertsOf(overview);
+  if (goneMs !== null) return { ...gone(tick, goneMs), alerts };
+  if (overview === null) return { severity: 'unsure', text: 'Asking the controller…', reasons: [], alerts };
+  if (tick !== null && tick.leaderId === null) return { ...withoutLeader(overview, tick), alerts };
   const { verdict } = overview;
   const others = (verdict?.problems ?? []).filter(({ code }) => !COUNTED_PROBLEMS.has(code));
   const reasons = others.map(({ message }) => sentence(message));
-  const problems = troubles.length + reasons.length;
-  if (problems > 0) return { mood: 'ill', text: `Not healthy: ${counted(problems, 'problem')}.`, reasons, troubles };
-  if (verdict === null) return { mood: 'unsure', text: 'Checking the cluster…', reasons, troubles };
-  return { mood: 'well', text: `Healthy. ${spare(verdict.canLose)}`, reasons, troubles };
+  const problems = alerts.length + reasons.length;
+  if (problems > 0) return { severity: 'ill', text: `Not healthy: ${counted(problems, 'problem')}.`, reasons, alerts };
+  if (verdict === null) return { severity: 'unsure', text: 'Checking the cluster…', reasons, alerts };
+  return { severity: 'well', text: `Healthy. ${spare(verdict.canLose)}`, reasons, alerts };
 }
 
-function gone(tick: Tick | null, goneMs: number): Omit<Headline, 'troubles'> {
+function gone(tick: Tick | null, goneMs: number): Omit<Headline, 'alerts'> {
   const who = tick === null ? 'The controller that serves this page' : `Controller ${tick.nodeId}`;
   const text = `${who} has not answered for ${duration(goneMs)}.`;
   const advice =
     'This page shows its last data, and tries again every second. The other controllers serve the same page.';
-  return { mood: 'ill', text, reasons: [advice] };
+  return { severity: 'ill', text, reasons: [advice] };
 }
 
-function withoutLeader({ verdict }: Overview, { epoch }: Tick): Omit<Headline, 'troubles'> {
-  const judged = verdict?.problems.find(({ code }) => code === 'no-leader');
+function withoutLeader({ verdict }: Overview, { epoch }: Tick): Omit<Headline, 'alerts'> {
+  const noLeader = verdict?.problems.find(({ code }) => code === 'no-leader');
   const election = `There is no leader in epoch ${epoch} yet. Until there is one, nothing can be changed, and brokers keep running with the metadata that they have.`;
   return {
-    mood: 'ill',
+    severity: 'ill',
     text: 'No controller leads.',
-    reasons: [judged === undefined ? election : sentence(judged.message.replace(NO_LEADER, ''))],
+    reasons: [noLeader === undefined ? election : sentence(noLeader.message.replace(NO_LEADER, ''))],
   };
 }
 

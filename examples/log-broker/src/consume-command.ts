@@ -37,27 +37,27 @@ async function follow(
   interrupted: AbortSignal,
 ): Promise<void> {
   let { offset } = flags;
-  let lastTrouble = '';
+  let lastError = '';
   while (!interrupted.aborted && budget.left > 0) {
     try {
       const { messages, highWatermark } = await client.consume(flags.topic, partition, offset);
-      lastTrouble = '';
+      lastError = '';
       for (const message of messages) {
         if (budget.left-- <= 0) return;
-        tell(flags, partition, message);
+        print(flags, partition, message);
         offset = message.offset + 1;
       }
       if (flags.exitAtEnd === true && offset >= highWatermark) return;
     } catch (thrown) {
       if (!(thrown instanceof LogError) || thrown.code === 'OFFSET_OUT_OF_RANGE') throw thrown;
-      if (thrown.code !== lastTrouble) console.error(`${flags.topic}-${partition}: ${thrown.code}: ${thrown.message}`);
-      lastTrouble = thrown.code;
+      if (thrown.code !== lastError) console.error(`${flags.topic}-${partition}: ${thrown.code}: ${thrown.message}`);
+      lastError = thrown.code;
       await sleep(RETRY_MS);
     }
   }
 }
 
-function tell({ topic, json }: ConsumeFlags, partition: number, message: ConsumedMessage): void {
+function print({ topic, json }: ConsumeFlags, partition: number, message: ConsumedMessage): void {
   const { offset, leaderEpoch, timestampMs } = message;
   const key = message.key === null ? null : Buffer.from(message.key).toString();
   const value = Buffer.from(message.value).toString();

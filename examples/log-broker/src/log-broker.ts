@@ -35,7 +35,7 @@ export interface LogBrokerOptions {
   /** Start although the disk is new and this broker is the last in-sync replica of something. */
   readonly acceptDataLoss: boolean;
   /** One line for each event. */
-  readonly say: (text: string) => void;
+  readonly report: (text: string) => void;
   /** The broker cannot go on; it has stopped serving. */
   readonly onFatal: (error: Error) => void;
 }
@@ -57,10 +57,10 @@ export class LogBroker {
   readonly #maxPullWaitMs: number;
   #ticker: NodeJS.Timeout | undefined;
   #stopped = false;
-  #lastTrouble = '';
+  #lastError = '';
 
   constructor(options: LogBrokerOptions) {
-    const { brokerId, bootstrap, tls, host, port, flush, rack, say } = options;
+    const { brokerId, bootstrap, tls, host, port, flush, rack, report } = options;
     const replica = resolveReplicaOptions(options.replica);
     this.#options = options;
     this.#maxPullWaitMs = Math.min(MAX_PULL_WAIT_MS, Math.max(1, Math.floor(replica.replicaLagMs / 4)));
@@ -68,7 +68,7 @@ export class LogBroker {
     const clusterId = this.#dataDir.clusterId();
     const onFatal = (error: Error): void => this.#fail(error);
     this.#replicas = new ReplicaSet(
-      { brokerId, dataDir: this.#dataDir, flush, replica, say, onFatal },
+      { brokerId, dataDir: this.#dataDir, flush, replica, report, onFatal },
       () => this.#client,
     );
     let caughtUp = (): void => undefined;
@@ -85,7 +85,7 @@ export class LogBroker {
       ...(clusterId === null ? {} : { clusterId }),
       onBecomeLeader: (partition) =>
         this.#act(() => {
-          say(
+          report(
             `leads ${partition.topic}-${partition.partition} leaderEpoch=${partition.leaderEpoch} isr=${partition.isr}`,
           );
           this.#replicas.becomeLeader(partition);
@@ -93,7 +93,7 @@ export class LogBroker {
       onBecomeFollower: (partition) =>
         this.#act(() => {
           const { topic, partition: number, leaderEpoch, leader } = partition;
-          say(`follows ${topic}-${number} leaderEpoch=${leaderEpoch} leader=${leader}`);
+          report(`follows ${topic}-${number} leaderEpoch=${leaderEpoch} leader=${leader}`);
           this.#replicas.becomeFollower(partition);
         }),
       onLeaderUpdated: (partition) => this.#act(() => this.#replicas.updated(partition)),
@@ -103,12 +103,12 @@ export class LogBroker {
         this.#act(() => this.#followLeaders());
       },
       onFenced: (fenced) => {
-        this.#lastTrouble = '';
-        say(fenced ? 'fenced' : 'unfenced');
+        this.#lastError = '';
+        report(fenced ? 'fenced' : 'unfenced');
       },
       onTrouble: ({ code, message }) => {
-        if (code !== this.#lastTrouble) say(`${code}: ${message}`);
-        this.#lastTrouble = code;
+        if (code !== this.#lastError) report(`${code}: ${message}`);
+        this.#lastError = code;
       },
       onFatal: (error: QuorateError) => this.#fail(error),
     });
@@ -116,14 +116,14 @@ export class LogBroker {
 
   /** Resolves once the broker serves: registered, its logs recovered, unfenced. */
   async start(): Promise<void> {
-    const { dir, flush, minInsyncReplicas, say } = this.#options;
-    say(
+    const { dir, flush, minInsyncReplicas, report } = this.#options;
+    report(
       `data in ${dir}; flush policy: ${FLUSH_TEXT[flush]}; min.insync.replicas ${minInsyncReplicas} unless the topic says`,
     );
     try {
       await this.#listen();
       await this.#client.start();
-      say(`registered, epoch ${this.#client.brokerEpoch}`);
+      report(`registered, epoch ${this.#client.brokerEpoch}`);
       await this.#caughtUp;
       this.#claimDisk();
       this.#replicas.setStraysAside();
@@ -209,7 +209,7 @@ export class LogBroker {
     for (const leader of leaders) {
       const known = this.#pullers.get(leader);
       if (known === undefined) this.#startPuller(leader);
-      else known.lookAgain();
+      else known.recheck();
     }
   }
 
@@ -221,7 +221,7 @@ export class LogBroker {
       link: () => this.#linkTo(leader),
       followed: () => this.#followedOf(leader),
       maxWaitMs: this.#maxPullWaitMs,
-      say: this.#options.say,
+      report: this.#options.report,
     });
     this.#pullers.set(leader, puller);
     puller.run().catch((error: Error) => this.#fail(error));

@@ -156,14 +156,14 @@ export class LogClient {
     this.#routing.forget(topic);
     const routed = await this.#routing.topic(topic);
     const brokers = new Set(routed.partitions.flatMap(({ replicas }) => replicas));
-    const told = new Map<number, readonly LocalReplica[]>();
+    const replicasByPartition = new Map<number, readonly LocalReplica[]>();
     await Promise.all(
       [...brokers].map(async (id) => {
-        told.set(id, await this.#describeAt(id, routed));
+        replicasByPartition.set(id, await this.#describeAt(id, routed));
       }),
     );
     return routed.partitions.flatMap((partition) =>
-      partition.replicas.map((id) => report(partition, id, (broker) => told.get(broker) ?? [])),
+      partition.replicas.map((id) => report(partition, id, (broker) => replicasByPartition.get(broker) ?? [])),
     );
   }
 
@@ -206,9 +206,9 @@ export class LogClient {
 function report(
   { partition, leader, isr }: RoutedPartition,
   brokerId: number,
-  told: (broker: number) => readonly LocalReplica[],
+  replicasByPartition: (broker: number) => readonly LocalReplica[],
 ): ReplicaReport {
-  const of = (broker: number) => told(broker).find((one) => (one.partition ?? 0) === partition);
+  const of = (broker: number) => replicasByPartition(broker).find((one) => (one.partition ?? 0) === partition);
   const own = of(brokerId);
   const logEndOffset = own === undefined ? null : fromLong(own.logEndOffset);
   const leaderReplica = of(leader);

@@ -62,12 +62,12 @@ async function send(
   const { topic, acks, timeoutMs } = flags;
   try {
     const { baseOffset } = await client.produce(topic, partition, [message], { acks, timeoutMs });
-    tell(flags, partition, baseOffset);
+    print(flags, partition, baseOffset);
     return true;
   } catch (thrown) {
     if (!(thrown instanceof LogError)) throw thrown;
-    const fate = thrown.maybeAppended ? 'it may be in the log' : 'it is not in the log';
-    console.error(`message ${number} (${topic}-${partition}): ${thrown.code}: ${thrown.message}; ${fate}`);
+    const outcome = thrown.maybeAppended ? 'it may be in the log' : 'it is not in the log';
+    console.error(`message ${number} (${topic}-${partition}): ${thrown.code}: ${thrown.message}; ${outcome}`);
     return false;
   }
 }
@@ -105,7 +105,7 @@ function turnOf({ key }: NewMessage, number: number, count: number): number {
   return hash % count;
 }
 
-function tell({ topic, json }: ProduceFlags, partition: number, offset: number | null): void {
+function print({ topic, json }: ProduceFlags, partition: number, offset: number | null): void {
   if (json === true) console.log(JSON.stringify({ topic, partition, offset }));
   else console.log(`${topic}-${partition} ${offset === null ? 'sent' : `offset ${offset}`}`);
 }

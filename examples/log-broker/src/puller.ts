@@ -7,7 +7,7 @@ import type { Follower } from './core/follower.ts';
 import { LogError } from './core/log-error.ts';
 import type { HostedReplica } from './replica-set.ts';
 import { LOG_BROKER_SERVICE, type PulledPartition, type PullPosition } from './service-definition.ts';
-import { waitForNews } from './wait-for-news.ts';
+import { waitForChange } from './wait-for-change.ts';
 import { Watchers } from './watchers.ts';
 import { fromLong, toLong } from './wire-fields.ts';
 
@@ -28,13 +28,13 @@ export interface PullerOptions {
   readonly followed: () => readonly Followed[];
   /** How long the leader may wait for something to say, in milliseconds. */
   readonly maxWaitMs: number;
-  readonly say: (text: string) => void;
+  readonly report: (text: string) => void;
 }
 
 /** After a refusal or a failed call: what it takes is on its way, in the metadata or in the leader's process. */
 const PAUSE_MS = 50;
 /** How much longer than the leader may wait a pull may take. */
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 /** As long as it takes. */
 const NO_LIMIT_MS = 2 ** 31 - 1;
 
@@ -48,7 +48,7 @@ export class Puller {
   #wakes = 0;
   #call: AbortController | null = null;
   #stopped = false;
-  #lastTrouble = '';
+  #lastError = '';
 
   constructor(options: PullerOptions) {
     this.#options = options;
@@ -58,11 +58,11 @@ export class Puller {
   wake(): void {
     this.#wakes++;
     this.#call?.abort();
-    this.#woken.tell();
+    this.#woken.notify();
   }
 
   /** The metadata has changed: wakes if what is followed is not what was asked for. */
-  lookAgain(): void {
+  recheck(): void {
     const followed = this.#options.followed();
     const isSame =
       followed.length === this.#asked.length &&
@@ -99,17 +99,17 @@ export class Puller {
     this.#call = call;
     const wakes = this.#wakes;
     try {
-      const options = { timeoutMs: waitMs + PATIENCE_MS, signal: call.signal };
+      const options = { timeoutMs: waitMs + TIMEOUT_MS, signal: call.signal };
       const { partitions } = await link.call(LOG_BROKER_SERVICE.Pull, request, options);
-      this.#trouble('');
+      this.#reportError('');
       const taken = (partitions ?? []).flatMap((pulled) => this.#take(pulled, due));
       // All of it is on disk before the next pull vouches for it.
       const watchers = taken.map(({ hosted }) => hosted.watchers);
-      await waitForNews(watchers, NO_LIMIT_MS, () => this.#stopped || taken.every(isFlushedOrOver));
+      await waitForChange(watchers, NO_LIMIT_MS, () => this.#stopped || taken.every(isFlushedOrOver));
     } catch (thrown) {
       if (!(thrown instanceof LogError)) throw thrown;
       if (call.signal.aborted) return;
-      this.#trouble(`cannot pull from broker ${leader}: ${thrown.message}`);
+      this.#reportError(`cannot pull from broker ${leader}: ${thrown.message}`);
       await this.#rest(wakes, PAUSE_MS);
     } finally {
       this.#call = null;
@@ -129,7 +129,7 @@ export class Puller {
   }
 
   #rest(wakes: number, ms: number): Promise<void> {
-    return waitForNews([this.#woken], ms, () => this.#wakes !== wakes);
+    return waitForChange([this.#woken], ms, () => this.#wakes !== wakes);
   }
 
   /** Acts on what the leader says of one partition; gives it back when there is something to flush. */
@@ -152,7 +152,7 @@ export class Puller {
       const { epoch, endOffset } = pulled.diverging;
       const cut = follower.cut({ epoch: epoch ?? 0, endOffset: fromLong(endOffset) });
       const loss = cut.lostCommitted ? ', committed messages among it: the leader was elected uncleanly' : '';
-      this.#options.say(
+      this.#options.report(
         `cuts ${name} to offset ${cut.endOffset}: the leader of epoch ${follower.leaderEpoch} has other entries${loss}`,
       );
       return [];
@@ -168,13 +168,13 @@ export class Puller {
 
   #pause(hosted: HostedReplica, why: string): void {
     this.#pausedUntilMs.set(hosted, performance.now() + PAUSE_MS);
-    this.#trouble(why);
+    this.#reportError(why);
   }
 
   /** Says what is wrong once, however often it is tried again. */
-  #trouble(text: string): void {
-    if (text !== '' && text !== this.#lastTrouble) this.#options.say(text);
-    this.#lastTrouble = text;
+  #reportError(text: string): void {
+    if (text !== '' && text !== this.#lastError) this.#options.report(text);
+    this.#lastError = text;
   }
 }
 

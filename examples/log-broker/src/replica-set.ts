@@ -17,7 +17,7 @@ export interface ReplicaSetOptions {
   readonly flush: FlushPolicy;
   readonly replica: ReplicaOptions;
   /** For logs. */
-  readonly say: (text: string) => void;
+  readonly report: (text: string) => void;
   /** The data cannot be served any more: the process has to end. */
   readonly onFatal: (error: Error) => void;
 }
@@ -82,7 +82,7 @@ export class ReplicaSet {
       hosted.replica.stop();
       hosted.log.close();
       this.#hosted.delete(key);
-      hosted.watchers.tell();
+      hosted.watchers.notify();
     }
     if (seen) this.#options.dataDir.remove({ topicId, partition });
     else this.#setAside({ topicId, partition });
@@ -99,7 +99,9 @@ export class ReplicaSet {
     const file = this.#options.dataDir.setAside(stored);
     if (file === null) return;
     const what = `partition ${stored.partition} of ${stored.topicId} is not in the metadata any more`;
-    this.#options.say(`${what}: its messages are kept in ${file}. Delete them if the topic was deleted or has moved`);
+    this.#options.report(
+      `${what}: its messages are kept in ${file}. Delete them if the topic was deleted or has moved`,
+    );
   }
 
   tick(): void {
@@ -109,7 +111,7 @@ export class ReplicaSet {
   close(): void {
     for (const { replica, log, watchers } of this.#hosted.values()) {
       replica.stop();
-      watchers.tell();
+      watchers.notify();
       log.close();
     }
     this.#hosted.clear();
@@ -123,7 +125,7 @@ export class ReplicaSet {
     const watchers = new Watchers();
     const log = this.#open(partition, () => {
       replica.flushed(performance.now());
-      watchers.tell();
+      watchers.notify();
     });
     const replica: Replica = new Replica(
       log,
@@ -136,12 +138,12 @@ export class ReplicaSet {
   }
 
   #open({ topic, topicId, partition }: LocalPartition, onFlushed: () => void): DiskLog {
-    const { dataDir, flush, onFatal, say } = this.#options;
+    const { dataDir, flush, onFatal, report } = this.#options;
     dataDir.takeBack({ topicId, partition });
     const path = dataDir.logFile({ topicId, partition });
     const log = DiskLog.open({ path, flush, onFlushed, onFailed: onFatal });
     const cut = log.cutBytes === 0 ? '' : `; cut ${log.cutBytes} bytes of a torn write`;
-    if (log.endOffset > 0 || cut !== '') say(`recovered ${topic}-${partition}: end offset ${log.endOffset}${cut}`);
+    if (log.endOffset > 0 || cut !== '') report(`recovered ${topic}-${partition}: end offset ${log.endOffset}${cut}`);
     return log;
   }
 
@@ -150,7 +152,7 @@ export class ReplicaSet {
     return {
       brokerId,
       name: `${topic}-${partition}`,
-      changed: () => watchers.tell(),
+      changed: () => watchers.notify(),
       isAlive: (id, brokerEpoch) => {
         const broker = this.#client().metadata?.broker(id) ?? null;
         return broker !== null && broker.brokerEpoch === brokerEpoch && !broker.fenced && !broker.inControlledShutdown;
@@ -171,12 +173,12 @@ export class ReplicaSet {
         leaderRecoveryState: 'RECOVERED',
       });
       asked.leader.isrAltered(altered.isr, altered.partitionEpoch, performance.now());
-      this.#options.say(`isr of ${replica.name} is ${altered.isr} (leaderEpoch=${altered.leaderEpoch})`);
+      this.#options.report(`isr of ${replica.name} is ${altered.isr} (leaderEpoch=${altered.leaderEpoch})`);
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       if (!UNCLEAR.has(thrown.code)) asked.leader.isrRefused(performance.now());
       const ids = members.map(({ brokerId }) => brokerId);
-      this.#options.say(`isr ${ids} of ${replica.name} was not taken: ${thrown.code}: ${thrown.message}`);
+      this.#options.report(`isr ${ids} of ${replica.name} was not taken: ${thrown.code}: ${thrown.message}`);
     }
   }
 }

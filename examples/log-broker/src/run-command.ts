@@ -17,21 +17,21 @@ export interface RunFlags extends ControllerFlags {
 
 export async function run(flags: RunFlags): Promise<number> {
   const { id, listener, dir, rack, flush, minInsyncReplicas, replicaLagMs } = flags;
-  const say = (text: string): void => console.log(`broker ${id}: ${text}`);
+  const report = (text: string): void => console.log(`broker ${id}: ${text}`);
   const interrupted = interruption();
   if (flags.exitWithParent === true) process.stdin.on('end', () => process.exit(1)).resume();
   return new Promise((resolve, reject) => {
     const broker = new LogBroker({
       ...controllers(flags),
       ...{ brokerId: id, host: listener.host, port: listener.port, dir, rack: rack ?? null },
-      ...{ flush, minInsyncReplicas, say },
+      ...{ flush, minInsyncReplicas, report },
       replica: { replicaLagMs },
       acceptDataLoss: flags.acceptDataLoss === true,
       onFatal: reject,
     });
     const stop = async (): Promise<void> => {
       const { clean } = await broker.shutdown();
-      say(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
+      report(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
       resolve(0);
     };
     interrupted.addEventListener('abort', () => void stop().catch(reject), { once: true });

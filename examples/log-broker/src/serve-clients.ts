@@ -12,7 +12,7 @@ import type {
   ProduceRequest,
   ProduceResponse,
 } from './service-definition.ts';
-import { waitForNews } from './wait-for-news.ts';
+import { waitForChange } from './wait-for-change.ts';
 import { fromLong, toLong, toWireError } from './wire-fields.ts';
 
 /** Longer waits are cut down to these. */
@@ -67,7 +67,7 @@ export async function serveConsume(request: ConsumeRequest, replicas: ReplicaSet
   const offset = fromLong(request.offset);
   const read = (): Uint8Array | LogFailure => hosted.replica.read(offset, request.maxBytes ?? 0);
   const waitMs = Math.min(request.maxWaitMs ?? 0, MAX_CONSUME_WAIT_MS);
-  await waitForNews([hosted.watchers], waitMs, () => {
+  await waitForChange([hosted.watchers], waitMs, () => {
     const found = read();
     return 'code' in found || found.length > 0;
   });

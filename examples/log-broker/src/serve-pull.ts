@@ -1,11 +1,11 @@
 /** Answers a follower: at once when one of its partitions has something to say, else when one has, else when it has waited. */
 
-import type { PullAnswer } from './core/leader.ts';
+import type { PullResult } from './core/leader.ts';
 import { type LogFailure, logFailure } from './core/log-error.ts';
 import type { Pull } from './core/replica.ts';
 import type { HostedReplica, ReplicaSet } from './replica-set.ts';
 import type { PulledPartition, PullPosition, PullRequest, PullResponse } from './service-definition.ts';
-import { waitForNews } from './wait-for-news.ts';
+import { waitForChange } from './wait-for-change.ts';
 import { fromLong, toLong, toWireError } from './wire-fields.ts';
 
 /** Longer waits are cut down to this. */
@@ -22,8 +22,8 @@ export async function servePull(request: PullRequest, replicas: ReplicaSet): Pro
   const asked = (request.positions ?? []).map((position) => take(request, position, replicas));
   const watched = asked.flatMap(({ hosted }) => (hosted === null ? [] : [hosted.watchers]));
   const waitMs = Math.min(request.maxWaitMs ?? 0, MAX_WAIT_MS);
-  await waitForNews(watched, waitMs, () => asked.some((one) => isNews(answerTo(one))));
-  return { partitions: asked.flatMap((one) => toWire(one, answerTo(one))) };
+  await waitForChange(watched, waitMs, () => asked.some((one) => hasUpdate(responseTo(one))));
+  return { partitions: asked.flatMap((one) => toWire(one, responseTo(one))) };
 }
 
 function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet): Asked {
@@ -44,25 +44,25 @@ function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet
   return { position, pull, hosted, refused: hosted.replica.notePull(pull, performance.now()) };
 }
 
-function answerTo({ hosted, pull, refused }: Asked): PullAnswer {
+function responseTo({ hosted, pull, refused }: Asked): PullResult {
   if (refused !== null) return { kind: 'refused', failure: refused };
   if (hosted === null) throw new Error('a pull without a replica is refused');
-  return hosted.replica.answerPull(pull);
+  return hosted.replica.handlePull(pull);
 }
 
-function isNews(answer: PullAnswer): boolean {
-  return answer.kind !== 'entries' || answer.entries.length > 0;
+function hasUpdate(result: PullResult): boolean {
+  return result.kind !== 'entries' || result.entries.length > 0;
 }
 
 /** Nothing, when the follower knows all that there is to know. */
-function toWire({ position, pull }: Asked, answer: PullAnswer): PulledPartition[] {
+function toWire({ position, pull }: Asked, result: PullResult): PulledPartition[] {
   const where = { topicId: position.topicId ?? '', partition: position.partition ?? 0, leaderEpoch: pull.leaderEpoch };
-  if (answer.kind === 'refused') return [{ ...where, error: toWireError(answer.failure) }];
-  if (answer.kind === 'diverging') {
-    const { epoch, endOffset } = answer.end;
+  if (result.kind === 'refused') return [{ ...where, error: toWireError(result.failure) }];
+  if (result.kind === 'diverging') {
+    const { epoch, endOffset } = result.end;
     return [{ ...where, diverging: { epoch, endOffset: toLong(endOffset) } }];
   }
-  const { entries, highWatermark } = answer;
+  const { entries, highWatermark } = result;
   if (entries.length === 0 && highWatermark === fromLong(position.highWatermark)) return [];
   return [{ ...where, entries, highWatermark: toLong(highWatermark) }];
 }

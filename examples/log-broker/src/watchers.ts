@@ -10,9 +10,9 @@ export class Watchers {
     this.#waiting.delete(watcher);
   }
 
-  tell(): void {
-    const told = [...this.#waiting];
+  notify(): void {
+    const waiting = [...this.#waiting];
     this.#waiting.clear();
-    for (const watcher of told) watcher();
+    for (const watcher of waiting) watcher();
   }
 }

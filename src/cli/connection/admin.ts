@@ -4,14 +4,14 @@ import type { AdminClient } from '../../client/admin-client.ts';
 import type { ClientTls } from '../../client/client-tls.ts';
 
 /** TLS and login of a command's connections. */
-export interface ShownToControllers {
+export interface ClientCredentials {
   /** null: plain text. */
   readonly tls: ClientTls | null;
   /** null: no password login. */
   readonly sasl: SaslUser | null;
 }
 
-export interface OpenAdminOptions extends ShownToControllers {
+export interface OpenAdminOptions extends ClientCredentials {
   /** Addresses host:port of some controllers. */
   readonly bootstrap: readonly string[];
   /** Time limit for a command, in milliseconds. */

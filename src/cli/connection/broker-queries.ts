@@ -1,16 +1,16 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
 import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
-import { thisMachine } from '../../config/surroundings.ts';
+import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import type { BrokerLogin } from '../../server/brokers/broker-questions.ts';
+import type { BrokerLogin } from '../../server/brokers/broker-queries.ts';
 import type { Credentials } from '../../server/brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../server/brokers/config-reader.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { option } from '../options.ts';
 import type { Admin } from './admin.ts';
-import { type CONSISTENCY, questionOf } from './consistency.ts';
+import { type CONSISTENCY, queryOptionsOf } from './consistency.ts';
 
 export const BROKER_COMMAND_CONFIG = option(
   '--broker-command-config <file>',
@@ -24,7 +24,7 @@ export async function kafkaBrokers(
   options: BrokerQueryOptions,
 ): Promise<readonly BrokerDescription[] | string> {
   try {
-    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...questionOf(options) });
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...queryOptionsOf(options) });
     return brokers.map(succeeded).filter((broker) => brokerKindOf(broker) === 'kafka');
   } catch (thrown) {
     // A user may have the right to describe a topic, but not the cluster.

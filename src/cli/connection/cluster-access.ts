@@ -3,17 +3,17 @@
 import { QuorateError } from '../../base/error.ts';
 import { addressText, parseAddressList } from '../../config/address.ts';
 import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../../config/config.ts';
+import { thisMachine } from '../../config/host-environment.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { thisMachine } from '../../config/surroundings.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
 import type { Admin, OpenAdminOptions } from './admin.ts';
-import { shownToControllers } from './tls-options.ts';
+import { clientCredentials } from './tls-options.ts';
 
 /** Longer than an election takes. */
-const PATIENCE_MS = 1500;
+const TIMEOUT_MS = 1500;
 
 /** Runs `work` with a connection to the cluster that the options name. `bootstrap`: the addresses that it connects to. */
 export async function withAdmin<T>(
@@ -23,10 +23,10 @@ export async function withAdmin<T>(
 ): Promise<T> {
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
   const { bootstrap, config } = await whereToAsk(options);
-  const shown = await shownToControllers(options, config);
+  const shown = await clientCredentials(options, config);
   return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
     const done = new AbortController();
-    void tellWhyItWaits(io, admin, done.signal);
+    void explainWait(io, admin, done.signal);
     try {
       return await work(admin, bootstrap);
     } finally {
@@ -55,8 +55,8 @@ export function execute<C extends Command>(io: CliIo, options: GlobalOptions, co
 }
 
 /** Without a leader, a command waits until its timeout. Then print why it waits, and what would help. */
-async function tellWhyItWaits(io: CliIo, admin: Admin, done: AbortSignal): Promise<void> {
-  await io.pause(PATIENCE_MS, done);
+async function explainWait(io: CliIo, admin: Admin, done: AbortSignal): Promise<void> {
+  await io.pause(TIMEOUT_MS, done);
   if (done.aborted) return;
   try {
     const { nodeId, leader } = await admin.describeCluster();

@@ -1,6 +1,6 @@
 /** The option `--consistency`, for all commands that read metadata. */
 
-import type { Question, QuestionReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
+import type { Query, QueryReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { option } from '../options.ts';
@@ -16,13 +16,13 @@ export const CONSISTENCY = option(
 export type ReadOptions = OptionsOf<[typeof CONSISTENCY]>;
 
 /** The part of a request that sets the consistency. */
-export function questionOf({ consistency }: ReadOptions): Question {
+export function queryOptionsOf({ consistency }: ReadOptions): Query {
   return consistency === undefined ? {} : { consistency };
 }
 
 /** Connects for one question. */
-export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, question: C): Promise<Replies[C['kind']]> {
-  return withAdmin(io, options, (admin) => askOn(io, admin, options, question));
+export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, query: C): Promise<Replies[C['kind']]> {
+  return withAdmin(io, options, (admin) => askOn(io, admin, options, query));
 }
 
 /** Asks the cluster, and says who has answered if that was not the leader. */
@@ -30,15 +30,15 @@ export async function askOn<C extends ReadCommand>(
   io: CliIo,
   admin: Admin,
   options: ReadOptions,
-  question: C,
+  query: C,
 ): Promise<Replies[C['kind']]> {
-  const reply = await admin.execute({ ...question, ...questionOf(options) });
-  tellReadFrom(io, options, reply);
+  const reply = await admin.execute({ ...query, ...queryOptionsOf(options) });
+  printReadFrom(io, options, reply);
   return reply;
 }
 
 /** For a local read, prints on standard error which controller answered and how old its state is. */
-export function tellReadFrom(io: CliIo, { consistency }: ReadOptions, { readFrom }: QuestionReply): void {
+export function printReadFrom(io: CliIo, { consistency }: ReadOptions, { readFrom }: QueryReply): void {
   if (consistency !== 'local') return;
   if (readFrom === undefined) {
     io.err("note: the active controller answered, because it does not support '--consistency local'\n");

@@ -1,13 +1,13 @@
 /** TLS files and login of a command: from the command line, or else from the configuration. */
 import type { ClientTls } from '../../client/client-tls.ts';
 import type { Sections } from '../../config/config.ts';
-import { thisMachine } from '../../config/surroundings.ts';
+import { thisMachine } from '../../config/host-environment.ts';
 import { usageError } from '../errors.ts';
 import type { GlobalOptions } from '../options.ts';
-import type { ShownToControllers } from './admin.ts';
+import type { ClientCredentials } from './admin.ts';
 
 /** `config` is the configuration with the addresses of the cluster; null: they come from the command line. */
-export async function shownToControllers(options: GlobalOptions, config: Sections | null): Promise<ShownToControllers> {
+export async function clientCredentials(options: GlobalOptions, config: Sections | null): Promise<ClientCredentials> {
   const { tlsCa, tlsCert, tlsKey, commandConfig } = options;
   if (commandConfig === undefined)
     return { tls: clientTls(options, config), sasl: config?.security.client.sasl ?? null };

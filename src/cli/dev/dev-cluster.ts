@@ -12,11 +12,11 @@ import { withConnection } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
 import { FOLLOWING_PARENT, kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
-import { DevProcess, STOP_PATIENCE_MS } from './dev-process.ts';
+import { DevProcess, STOP_TIMEOUT_MS } from './dev-process.ts';
 
 export const CLI_FILE: string = fileURLToPath(packageFile('bin/quorate'));
 const BROKER_FILE = fileURLToPath(packageFile('examples/log-broker/log-broker'));
-const START_PATIENCE_MS = 60_000;
+const START_TIMEOUT_MS = 60_000;
 const POLL_MS = 50;
 
 export interface DevClusterOptions {
@@ -70,8 +70,8 @@ export class DevCluster {
       await Promise.all(
         group.map(async (process) => {
           if (await process.stop()) return;
-          const patience = `${STOP_PATIENCE_MS / 1000} seconds`;
-          this.#options.io.err(`${process.name} did not stop within ${patience} and was killed\n`);
+          const timeout = `${STOP_TIMEOUT_MS / 1000} seconds`;
+          this.#options.io.err(`${process.name} did not stop within ${timeout} and was killed\n`);
         }),
       );
     }
@@ -126,7 +126,7 @@ export class DevCluster {
   async #until(whatIsMissing: string, isSo: (admin: Admin) => Promise<boolean>): Promise<void> {
     const { io, layout } = this.#options;
     const to = { bootstrap: layout.bootstrap, timeoutMs: 2000, tls: null, sasl: null };
-    const end = performance.now() + START_PATIENCE_MS;
+    const end = performance.now() + START_TIMEOUT_MS;
     let lastFailure = '';
     while (!io.interrupted.aborted) {
       try {
@@ -138,7 +138,7 @@ export class DevCluster {
       if (dead.length > 0)
         throw new QuorateError('UNKNOWN_SERVER_ERROR', `${dead.join(', ')} ended while the cluster was starting`);
       if (performance.now() > end) {
-        const what = `after ${START_PATIENCE_MS / 1000} seconds ${whatIsMissing}${lastFailure}`;
+        const what = `after ${START_TIMEOUT_MS / 1000} seconds ${whatIsMissing}${lastFailure}`;
         throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${layout.dir}/logs`);
       }
       await sleep(POLL_MS);

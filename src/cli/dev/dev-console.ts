@@ -4,10 +4,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
-import { Port, type Takers } from '../../net/port/port.ts';
+import { type ConnectionHandlers, Port } from '../../net/port/port.ts';
 import { consolePage } from '../../server/http/console-page.ts';
 import { HttpListener } from '../../server/http/http-listener.ts';
-import type { HttpAnswer, HttpRequest, Route, SendEvent } from '../../server/http/http-route.ts';
+import type { HttpRequest, HttpResponse, Route, SendEvent } from '../../server/http/http-route.ts';
 import { CONSOLE_HEADER } from '../../server/http/same-site.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { DevCluster } from './dev-cluster.ts';
@@ -15,11 +15,11 @@ import { labRoutes } from './dev-lab.ts';
 
 const HOST = '127.0.0.1';
 /** After this time, the next controller is tried. */
-const ANSWER_PATIENCE_MS = 3_000;
+const RESPONSE_TIMEOUT_MS = 3_000;
 /** For requests that the controller can only answer after asking brokers. */
-const BROKERS_PATIENCE_MS = 10_000;
+const BROKERS_TIMEOUT_MS = 10_000;
 /** Ticks come every second. After this time without one, the next controller is tried. */
-const TICK_PATIENCE_MS = 2_500;
+const TICK_TIMEOUT_MS = 2_500;
 const RETRY_MS = 200;
 
 /** `httpPorts`: the HTTP port of each controller, by id. */
@@ -34,12 +34,12 @@ export async function openConsole(
     names: new Set(),
     log: (_level, _event, { path, reason }) => io.err(`console: ${String(path)}: ${String(reason)}\n`),
   });
-  const takers: Takers = {
+  const handlers: ConnectionHandlers = {
     grpc: ({ socket }) => void socket.destroy(),
     kafka: ({ socket }) => void socket.destroy(),
     http: ({ socket }) => listener.take(socket, null),
   };
-  const bound = await Port.open({ host: HOST, port, tls: null, mutual: false, takers, log: () => {} });
+  const bound = await Port.open({ host: HOST, port, tls: null, mutual: false, handlers, log: () => {} });
   return {
     url: `http://${HOST}:${bound.number}/`,
     close() {
@@ -69,7 +69,7 @@ class Gateway {
     ];
   }
 
-  async #pass(method: string, { parameters, query, body }: HttpRequest): Promise<HttpAnswer> {
+  async #pass(method: string, { parameters, query, body }: HttpRequest): Promise<HttpResponse> {
     const search = query.size === 0 ? '' : `?${query.toString()}`;
     const path = `/api/${parameters['*']}${search}`;
     const change = {
@@ -78,16 +78,16 @@ class Gateway {
       body: JSON.stringify(body),
     };
     for (const id of this.#inOrder()) {
-      const patienceMs = /^\/api\/(kafka|settings)\//.test(path) ? BROKERS_PATIENCE_MS : ANSWER_PATIENCE_MS;
-      const answer = await this.#ask(id, path, method === 'GET' ? {} : change, patienceMs);
-      if (answer === null) {
+      const timeoutMs = /^\/api\/(kafka|settings)\//.test(path) ? BROKERS_TIMEOUT_MS : RESPONSE_TIMEOUT_MS;
+      const response = await this.#ask(id, path, method === 'GET' ? {} : change, timeoutMs);
+      if (response === null) {
         // The controller may have made the change, so do not send it to another one.
         if (method === 'GET') continue;
         throw new QuorateError('OUTCOME_UNKNOWN', `controller ${id} did not answer: check whether it was done`);
       }
       this.#preferred = id;
-      const type = answer.headers.get('content-type') ?? 'application/json';
-      return { status: answer.status, type, body: new Uint8Array(await answer.arrayBuffer()) };
+      const type = response.headers.get('content-type') ?? 'application/json';
+      return { status: response.status, type, body: new Uint8Array(await response.arrayBuffer()) };
     }
     throw new QuorateError('UNREACHABLE', 'no controller answers: start one in the lab');
   }
@@ -109,7 +109,7 @@ class Gateway {
   /** Returns when the controller is silent or has ended, or the client has disconnected. */
   async #relayFrom(id: number, send: SendEvent, ended: AbortSignal): Promise<void> {
     const silence = new AbortController();
-    const timer = setTimeout(() => silence.abort(), TICK_PATIENCE_MS);
+    const timer = setTimeout(() => silence.abort(), TICK_TIMEOUT_MS);
     try {
       const signal = AbortSignal.any([ended, silence.signal]);
       const { body, ok } = await fetch(`http://${HOST}:${this.#ports.get(id)}/api/events`, { signal });
@@ -129,8 +129,8 @@ class Gateway {
     }
   }
 
-  async #ask(id: number, path: string, request: RequestInit, patienceMs: number): Promise<Response | null> {
-    const signal = AbortSignal.timeout(patienceMs);
+  async #ask(id: number, path: string, request: RequestInit, timeoutMs: number): Promise<Response | null> {
+    const signal = AbortSignal.timeout(timeoutMs);
     try {
       return await fetch(`http://${HOST}:${this.#ports.get(id)}${path}`, { ...request, signal });
     } catch (thrown) {

@@ -2,7 +2,7 @@
 import type { QuorateError } from '../../base/error.ts';
 import type { Lab, LabRequest } from '../../server/console/api.ts';
 import type { Route } from '../../server/http/http-route.ts';
-import { json } from '../../server/http/json-answer.ts';
+import { json } from '../../server/http/json-response.ts';
 import { usageError } from '../errors.ts';
 import type { DevCluster } from './dev-cluster.ts';
 import type { DevProcess } from './dev-process.ts';

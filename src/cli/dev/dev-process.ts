@@ -6,7 +6,7 @@ import { SupervisedProcess, type SupervisedProcessOptions } from '../child-proce
 import { usageError } from '../errors.ts';
 import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
 
-export const STOP_PATIENCE_MS = 15_000;
+export const STOP_TIMEOUT_MS = 15_000;
 /** How often the port of a process that has ended is checked. */
 const PROBE_INTERVAL_MS = 500;
 
@@ -67,7 +67,7 @@ export class DevProcess {
   /** Disconnects the controller from all others, or reconnects it. */
   cutOff(isCutOff: boolean): void {
     if (this.#options.kind !== 'controller') throw usageError('only controllers can be cut off');
-    this.#running().tell(isCutOff ? CUT_OFF : RECONNECT);
+    this.#running().send(isCutOff ? CUT_OFF : RECONNECT);
     this.#isCutOff = isCutOff;
   }
 
@@ -86,7 +86,7 @@ export class DevProcess {
     this.#isWanted = false;
     // A paused process does not react to signals.
     if (this.#isPaused) this.pause(false);
-    return this.#child.stop(STOP_PATIENCE_MS);
+    return this.#child.stop(STOP_TIMEOUT_MS);
   }
 
   #probePort(): void {

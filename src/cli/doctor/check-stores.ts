@@ -20,7 +20,7 @@ export function checkControllerStores(config: NodeConfig, wallMs: number): reado
     return orProblem('tls', () => {
       const { certificate } = readTlsFiles({ ...files, purposes: certificatePurposes(config, port) }, wallMs);
       if (certificate === null) return [problem('tls', 'the listener has no certificate: see docs/security.md')];
-      return [judgeExpiry(certificate, wallMs)];
+      return [checkExpiry(certificate, wallMs)];
     });
   });
 }
@@ -30,12 +30,12 @@ export function checkBrokerStores({ stores }: NodeBroker, wallMs: number): reado
   return stores.flatMap(({ files }) => {
     const read = caught(() => readTlsFiles(files, wallMs));
     if (!(read instanceof QuorateError))
-      return read.certificate === null ? [] : [judgeExpiry(read.certificate, wallMs)];
+      return read.certificate === null ? [] : [checkExpiry(read.certificate, wallMs)];
     return [(FATAL_FOR_JAVA.test(read.message) ? problem : warning)('tls', read.message)];
   });
 }
 
-function judgeExpiry({ subject, validTo }: CertificateSummary, wallMs: number): Finding {
+function checkExpiry({ subject, validTo }: CertificateSummary, wallMs: number): Finding {
   const days = Math.floor((Date.parse(validTo) - wallMs) / DAY_MS);
   const what = `the certificate of ${subject} is valid until ${validTo}`;
   return days >= NOTICE_DAYS ? ok('tls', what) : warning('tls', `${what}, for ${days} more days: renew it`);

@@ -19,16 +19,16 @@ import {
   OVERRIDE,
   withFile,
 } from '../configured-node.ts';
-import { shownToControllers } from '../connection/tls-options.ts';
+import { clientCredentials } from '../connection/tls-options.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { NODE } from '../options.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
 import { clusterIdIn } from './check-directories.ts';
 import { checkNode } from './check-node.ts';
-import { lookAtDirectory } from './doctor-directory.ts';
+import { examineDirectory } from './doctor-directory.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
-import { lookAtControllers, lookAtPeers } from './doctor-network.ts';
-import { lookAtProcess } from './doctor-process.ts';
+import { examineControllers, examinePeers } from './doctor-network.ts';
+import { examineProcess } from './doctor-process.ts';
 
 /** How long another controller may take to answer. */
 const DEFAULT_TIMEOUT_SECONDS = 5;
@@ -49,7 +49,7 @@ async function doctor(context: CliContext, options: ConfigOptions, named?: strin
 
 async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Finding[]> {
   const loaded = configurationOrProblems(options);
-  if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...lookAtProcess(false)];
+  if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...examineProcess(false)];
   const node = nodeOf(loaded, options.nodeId ?? null);
   const { controller, broker } = node;
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
@@ -57,14 +57,14 @@ async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Find
     ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
     ...node.warnings.map((line) => warning('config', line)),
     ...(await checkNode(io, node, 'doctor')),
-    ...(broker === null ? [] : lookAtBroker(broker)),
+    ...(broker === null ? [] : examineBroker(broker)),
     ...(controller === null
-      ? await lookAtControllers(broker.controllers, timeoutMs)
+      ? await examineControllers(broker.controllers, timeoutMs)
       : [
-          ...lookAtDirectory(controller, () => io.monotonicMs()),
+          ...examineDirectory(controller, () => io.monotonicMs()),
           ...(await askPeers(io, options, controller, timeoutMs)),
         ]),
-    ...lookAtProcess(broker !== null),
+    ...examineProcess(broker !== null),
   ];
 }
 
@@ -74,7 +74,7 @@ function rolesOf({ controller, broker }: ConfiguredNode): string {
 }
 
 /** Returns nothing unless `quorate server` runs the broker now. */
-function lookAtBroker(broker: NodeBroker): readonly Finding[] {
+function examineBroker(broker: NodeBroker): readonly Finding[] {
   return orProblem('broker', () => {
     const status = readBrokerStatus(broker);
     if (status === null) return [];
@@ -91,11 +91,11 @@ async function askPeers(
   const bootstrap = config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints));
   // Client certificates may be missing on this machine. Then do the other checks anyway.
   const admin = await orWhy(async () =>
-    io.openAdmin({ bootstrap, timeoutMs, ...(await shownToControllers(options, config)) }),
+    io.openAdmin({ bootstrap, timeoutMs, ...(await clientCredentials(options, config)) }),
   );
   try {
     const clusterId = clusterIdIn(config) ?? config.clusterId;
-    return await lookAtPeers({ config, admin, clusterId, wallMs: () => io.wallMs() });
+    return await examinePeers({ config, admin, clusterId, wallMs: () => io.wallMs() });
   } finally {
     if (typeof admin !== 'string') await admin.close();
   }

@@ -3,18 +3,18 @@ import { existsSync, statfsSync, statSync } from 'node:fs';
 import type { NodeConfig } from '../../config/config.ts';
 import { holderOf } from '../../engine/storage/directory-lock.ts';
 import { directoryProblem } from './check-directories.ts';
-import { lookAtDisk } from './doctor-disk.ts';
+import { examineDisk } from './doctor-disk.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 /** Returns nothing if the directory cannot be used. `checkNode` reports that. */
-export function lookAtDirectory(config: NodeConfig, nowMs: () => number): readonly Finding[] {
+export function examineDirectory(config: NodeConfig, nowMs: () => number): readonly Finding[] {
   const { dir } = config;
   if (!existsSync(dir) || directoryProblem(dir) !== null) return [];
   return [
     ...ownerFindings(dir, statSync(dir).uid),
     lockFinding(dir, holderOf(dir)),
     spaceFinding(config),
-    lookAtDisk(dir, config.timers.flushBoundMs, nowMs),
+    examineDisk(dir, config.timers.flushBoundMs, nowMs),
   ];
 }
 
@@ -33,11 +33,11 @@ function lockFinding(dir: string, holder: number | null): Finding {
 
 function spaceFinding({ dir, log }: NodeConfig): Finding {
   const { bavail, bsize } = statfsSync(dir);
-  return judgeSpace(bavail * bsize, log);
+  return checkSpace(bavail * bsize, log);
 }
 
 /** A new snapshot and a new segment need space in addition to the log. */
-export function judgeSpace(
+export function checkSpace(
   freeBytes: number,
   log: Pick<NodeConfig['log'], 'segmentBytes' | 'preallocateBytes' | 'retentionBytes'>,
 ): Finding {

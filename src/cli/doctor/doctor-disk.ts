@@ -12,9 +12,9 @@ const ENOUGH_MS = 3_000;
 const SLOW_MS = 75;
 
 /** Writes and flushes a temporary file in the directory, then removes it. */
-export function lookAtDisk(dir: string, flushBoundMs: number, nowMs: () => number): Finding {
+export function examineDisk(dir: string, flushBoundMs: number, nowMs: () => number): Finding {
   try {
-    return judgeLatency(measure(dir, nowMs), flushBoundMs);
+    return checkLatency(measure(dir, nowMs), flushBoundMs);
   } catch (thrown) {
     return problem('disk', `a file in ${dir} could not be written and flushed: ${messageOf(thrown)}`);
   }
@@ -42,20 +42,20 @@ function measure(dir: string, nowMs: () => number): number[] {
 }
 
 /** Compares the latency with the limit at which a leader hands over leadership. */
-export function judgeLatency(tookMs: readonly number[], flushBoundMs: number): Finding {
+export function checkLatency(tookMs: readonly number[], flushBoundMs: number): Finding {
   const sorted = [...tookMs].sort((a, b) => a - b);
   const [median, p99] = [at(sorted, 0.5), at(sorted, 0.99)];
   const what = `write and flush of 4 KiB: median ${median.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, of ${sorted.length}`;
-  const bound = `timers.flushBoundMs is ${flushBoundMs}`;
+  const limit = `timers.flushBoundMs is ${flushBoundMs}`;
   if (p99 >= flushBoundMs) {
     return problem(
       'disk',
-      `${what}; ${bound}, so a leader here would hand over leadership: use a faster disk, or raise it`,
+      `${what}; ${limit}, so a leader here would hand over leadership: use a faster disk, or raise it`,
     );
   }
-  if (p99 >= flushBoundMs / 4) return warning('disk', `${what}; ${bound}, which is close`);
+  if (p99 >= flushBoundMs / 4) return warning('disk', `${what}; ${limit}, which is close`);
   if (p99 >= SLOW_MS) return warning('disk', `${what}: every change of metadata takes at least this long`);
-  return ok('disk', `${what}; ${bound}`);
+  return ok('disk', `${what}; ${limit}`);
 }
 
 function at(sorted: readonly number[], quantile: number): number {

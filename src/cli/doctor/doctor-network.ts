@@ -20,14 +20,14 @@ export interface NetworkView {
   readonly wallMs: () => number;
 }
 
-export async function lookAtPeers(view: NetworkView): Promise<readonly Finding[]> {
+export async function examinePeers(view: NetworkView): Promise<readonly Finding[]> {
   const others = view.config.controllers.filter(({ id }) => id !== view.config.nodeId);
-  const found = await Promise.all(others.map((controller) => lookAtPeer(view, controller)));
+  const found = await Promise.all(others.map((controller) => examinePeer(view, controller)));
   return found.flat();
 }
 
 /** For a broker without a controller: whether the controllers in its file accept connections. */
-export function lookAtControllers(addresses: readonly Address[], timeoutMs: number): Promise<readonly Finding[]> {
+export function examineControllers(addresses: readonly Address[], timeoutMs: number): Promise<readonly Finding[]> {
   return Promise.all(
     addresses.map(async (address) => {
       const who = `the controller at ${addressText(address)}`;
@@ -38,7 +38,7 @@ export function lookAtControllers(addresses: readonly Address[], timeoutMs: numb
   );
 }
 
-async function lookAtPeer(
+async function examinePeer(
   view: NetworkView,
   { id, endpoints }: NodeConfig['controllers'][number],
 ): Promise<readonly Finding[]> {
@@ -65,11 +65,11 @@ async function lookAtPeer(
     return [problem('peer', `${who}: controller ${status.nodeId} answers at this address: correct the configuration`)];
   return [
     ok('peer', `${who} answers: ${status.role}, epoch ${status.epoch}`),
-    ...(await lookAtClock(admin, view.wallMs, who, address)),
+    ...(await examineClock(admin, view.wallMs, who, address)),
   ];
 }
 
-async function lookAtClock(
+async function examineClock(
   admin: Admin,
   wallMs: () => number,
   who: string,

@@ -13,12 +13,12 @@ const GOOD_OPEN_FILES = 4096;
 /** Kafka's recommendation. A broker keeps every segment of every partition open. */
 const GOOD_OPEN_FILES_OF_BROKER = 100_000;
 
-export function lookAtProcess(hasBroker: boolean): readonly Finding[] {
+export function examineProcess(hasBroker: boolean): readonly Finding[] {
   const limit = openFilesLimit();
-  return [judgeNode(process.versions.node), ...(limit === null ? [] : [judgeOpenFiles(limit, hasBroker)])];
+  return [checkNodeVersion(process.versions.node), ...(limit === null ? [] : [checkOpenFiles(limit, hasBroker)])];
 }
 
-export function judgeNode(version: string): Finding {
+export function checkNodeVersion(version: string): Finding {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   const isEnough = major > MIN_NODE[0] || (major === MIN_NODE[0] && minor >= MIN_NODE[1]);
   if (!isEnough) {
@@ -31,7 +31,7 @@ export function judgeNode(version: string): Finding {
   return warning('node', `Node ${version} works, but gets no security fixes any more: install ${RECOMMENDED_NODE}`);
 }
 
-export function judgeOpenFiles(limit: number, hasBroker = false): Finding {
+export function checkOpenFiles(limit: number, hasBroker = false): Finding {
   const good = hasBroker ? GOOD_OPEN_FILES_OF_BROKER : GOOD_OPEN_FILES;
   const what = `${limit === Number.POSITIVE_INFINITY ? 'any number of' : limit} open files are allowed`;
   if (limit >= good) return ok('open-files', what);

@@ -5,7 +5,6 @@
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
-import { splitLog } from '../../engine/storage/folded-directory.ts';
 import {
   LOG_DIRECTORY,
   PART_SUFFIX,
@@ -17,6 +16,7 @@ import {
 } from '../../engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
+import { splitLog } from '../../engine/storage/replayed-directory.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
@@ -118,7 +118,7 @@ export function writeLogForKafka(
     position += batch.bytes.length;
   }
   if (position > 0) disk.runSync([{ kind: 'flush', path }]);
-  writeKafkaBallot(disk, firstKafkaEpochOf(from), current);
+  writeKafkaQuorumState(disk, firstKafkaEpochOf(from), current);
   return leftOut;
 }
 
@@ -131,8 +131,8 @@ export function firstKafkaEpochOf(quorate: Disk): Epoch {
 }
 
 /** Writes Kafka's quorum-state file, for a controller that has no leader and has not voted in this epoch. */
-export function writeKafkaBallot(disk: Disk, leaderEpoch: Epoch, voters: readonly Voter[]): void {
-  const ballot = {
+export function writeKafkaQuorumState(disk: Disk, leaderEpoch: Epoch, voters: readonly Voter[]): void {
+  const quorumState = {
     clusterId: '',
     leaderId: -1,
     leaderEpoch,
@@ -141,7 +141,7 @@ export function writeKafkaBallot(disk: Disk, leaderEpoch: Epoch, voters: readonl
     currentVoters: voters.map(({ id }) => ({ voterId: id })),
     data_version: 0,
   };
-  disk.runSync(replaceFileOps(QUORUM_STATE, JSON.stringify(ballot)));
+  disk.runSync(replaceFileOps(QUORUM_STATE, JSON.stringify(quorumState)));
 }
 
 function* storedBytes(encoder: SnapshotEncoder, state: MetadataState): Generator<Uint8Array> {

@@ -10,7 +10,7 @@ import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { SingleRecord } from '../../metadata/records.ts';
-import { StateFold } from '../../metadata/state-fold.ts';
+import { StateReplayer } from '../../metadata/state-replayer.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
@@ -20,7 +20,7 @@ import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { BROKER_COPY_FOLDER, batchesOf, logBatches, votersOf } from './kafka-log.ts';
 
 /** The first metadata.version whose records have everything that Quorate stores. */
-const LEAST_METADATA_VERSION = 17;
+const MIN_METADATA_VERSION = 17;
 /** Values of Kafka's ZkMigrationState: MIGRATION and PRE_MIGRATION. */
 const MIGRATING_STATES: readonly number[] = [1, 2];
 
@@ -40,7 +40,7 @@ export interface KafkaMetadata {
   readonly inTransaction: boolean;
 }
 
-type FoldedLog = Omit<KafkaMetadata, 'clusterId' | 'nodeId'>;
+type ReplayedLog = Omit<KafkaMetadata, 'clusterId' | 'nodeId'>;
 
 /**
  * Reads the directory of a Kafka controller, or a broker's copy of the metadata. Throws STORAGE_STATE for another
@@ -57,29 +57,29 @@ export function readKafkaMetadata(directory: DiskReader, mayBeNew = false): Kafk
   const disk = copy.list(LOG_DIRECTORY).length > 0 ? copy : directory;
   if (!mayBeNew && !disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
     throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
-  const fold = foldSnapshot(disk, logBatches(disk).next().done === true);
-  for (const batch of logBatches(disk)) fold.batch(batch);
+  const replayer = replaySnapshot(disk, logBatches(disk).next().done === true);
+  for (const batch of logBatches(disk)) replayer.batch(batch);
   const { clusterId, nodeId } = properties;
-  return { clusterId, nodeId, ...fold.end() };
+  return { clusterId, nodeId, ...replayer.end() };
 }
 
 /** Reads only what is known to be committed: the newest snapshot. Without one, the state is empty. Throws CORRUPT. */
-export function readCommittedKafkaMetadata(disk: DiskReader): FoldedLog {
-  return foldSnapshot(disk, false).end();
+export function readCommittedKafkaMetadata(disk: DiskReader): ReplayedLog {
+  return replaySnapshot(disk, false).end();
 }
 
 /**
  * A snapshot at offset 0 holds what `kafka-storage format` was told on this node. The log does not continue its
  * metadata: the first leader writes its own. So only its voters count, unless `withFormatted` is set.
  */
-function foldSnapshot(disk: DiskReader, withFormatted: boolean): KafkaFold {
+function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer {
   const snapshots = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
   const id = snapshots.sort((a, b) => a.offset - b.offset).at(-1);
-  const fold = new KafkaFold();
-  if (id === undefined) return fold;
+  const replayer = new KafkaReplayer();
+  if (id === undefined) return replayer;
   const batches = batchesOf(disk, snapshotPath(id), false);
-  fold.snapshot(id, id.offset > 0 || withFormatted ? batches : [...batches].filter(({ control }) => control));
-  return fold;
+  replayer.snapshot(id, id.offset > 0 || withFormatted ? batches : [...batches].filter(({ control }) => control));
+  return replayer;
 }
 
 /** Throws STORAGE_STATE if the metadata.version is too old, or the move from ZooKeeper is not finished. */
@@ -89,22 +89,22 @@ export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
     throw stateError(`${what}: start Kafka's controllers, finish the move, and stop them`);
   }
   const { metadataVersion } = state.features;
-  if (metadataVersion >= LEAST_METADATA_VERSION) return;
-  const what = `its metadata.version is ${metadataVersion}, and at least ${LEAST_METADATA_VERSION} is needed`;
+  if (metadataVersion >= MIN_METADATA_VERSION) return;
+  const what = `its metadata.version is ${metadataVersion}, and at least ${MIN_METADATA_VERSION} is needed`;
   throw stateError(`${what}: start Kafka's controllers, raise it with kafka-features, and stop them`);
 }
 
 /** Reads a single Kafka snapshot. Throws CORRUPT. */
-export function readKafkaSnapshot(disk: DiskReader, path: string): FoldedLog {
-  const fold = new KafkaFold();
+export function readKafkaSnapshot(disk: DiskReader, path: string): ReplayedLog {
+  const replayer = new KafkaReplayer();
   const id = snapshotIdOf(path.slice(path.lastIndexOf('/') + 1));
-  fold.snapshot(id ?? { offset: offset(0), epoch: epoch(0) }, batchesOf(disk, path, false));
-  return fold.end();
+  replayer.snapshot(id ?? { offset: offset(0), epoch: epoch(0) }, batchesOf(disk, path, false));
+  return replayer.end();
 }
 
 /** Applies Kafka's batches to a state. */
-class KafkaFold {
-  readonly #fold = new StateFold();
+class KafkaReplayer {
+  readonly #replayer = new StateReplayer();
   #endOffset = 0;
   #epoch: Epoch = epoch(0);
   #lastAppendMs = 0;
@@ -115,9 +115,9 @@ class KafkaFold {
     for (const batch of batches) {
       this.#lastAppendMs = batch.appendTimeMs;
       if (batch.control) this.#control(batch.records);
-      else this.#fold.snapshotRecords(this.#converted(batch.records), id.offset);
+      else this.#replayer.snapshotRecords(this.#converted(batch.records), id.offset);
     }
-    this.#fold.snapshotEnd(id.offset);
+    this.#replayer.snapshotEnd(id.offset);
     this.#endOffset = id.offset;
     this.#epoch = id.epoch;
   }
@@ -140,12 +140,12 @@ class KafkaFold {
     const head = { epoch: batch.epoch, appendTimeMs: batch.appendTimeMs, metadataVersion: 0 };
     for (const [index, record] of this.#converted(batch.records).entries()) {
       const at = batch.baseOffset + index;
-      this.#fold.batch({ ...head, baseOffset: offset(at), endOffset: offset(at + 1), records: [record] });
+      this.#replayer.batch({ ...head, baseOffset: offset(at), endOffset: offset(at + 1), records: [record] });
     }
   }
 
-  end(): FoldedLog {
-    const { state, inTransaction } = this.#fold;
+  end(): ReplayedLog {
+    const { state, inTransaction } = this.#replayer;
     return {
       state,
       end: { offset: offset(this.#endOffset), epoch: this.#epoch },

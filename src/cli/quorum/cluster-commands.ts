@@ -3,7 +3,7 @@
  * healthy, 10: not healthy, 3: no controller can be reached.
  */
 import { findHealth, proposed } from '../../client/health/find-health.ts';
-import { type HealthFindings, type HealthReport, judgeHealth } from '../../client/health/health-verdict.ts';
+import { evaluateHealth, type HealthFindings, type HealthReport } from '../../client/health/health-verdict.ts';
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -32,7 +32,7 @@ async function health(context: CliContext, given: GlobalOptions): Promise<void> 
     const survey = await surveyControllers(admin, bootstrap);
     return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()));
   });
-  const report = judgeHealth(findings);
+  const report = evaluateHealth(findings);
   print(healthData(findings, report), () => healthLines(findings, report));
   if (!report.healthy) context.exitWith(EXIT_CODES.unhealthy);
 }

@@ -4,8 +4,8 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import { surroundingsOf } from '../../config/surroundings.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
@@ -79,7 +79,7 @@ async function run(context: CliContext, given: OptionsOf<typeof CONTROLLER>, nam
   const written = readNode(io, options);
   const controller = { ...written, http: options.http ?? written.http };
   const { file, dir, nodeId, clusterId } = controller;
-  const around = surroundingsOf(options);
+  const around = hostEnvironmentOf(options);
   const broker = isFormatted(dir) ? null : loadKafkaBroker(options.config, around);
   if (broker !== null) refuseKafkaMetadata(broker, dir, file);
   await prepareNode(io, options, { file, around, warnings: [], nodeId, clusterId, controller, broker: null });
@@ -127,7 +127,7 @@ export async function runController(context: CliContext, config: NodeConfig, opt
   if (options.exitWithParent === true) {
     io.onParent({
       gone: () => stop('the process that started this one has ended'),
-      says: (line) => {
+      onLine: (line) => {
         if (line === CUT_OFF || line === RECONNECT) controller.cutOff(line === CUT_OFF);
       },
     });

@@ -7,7 +7,7 @@ import { stateAlarmText } from '../../schema/state-alarm.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, questionOf } from '../connection/consistency.ts';
+import { CONSISTENCY, queryOptionsOf } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { option } from '../options.ts';
 import { kafkaTable } from '../text-table.ts';
@@ -37,7 +37,7 @@ export const QUORUM_COMMANDS = group(
 async function describe({ io, print }: CliContext, options: OptionsOf<typeof DESCRIBE>): Promise<void> {
   if (options.status === true && options.replication === true)
     throw usageError('give --status or --replication, not both');
-  const quorum = await withAdmin(io, options, (admin) => admin.describeQuorum(questionOf(options)));
+  const quorum = await withAdmin(io, options, (admin) => admin.describeQuorum(queryOptionsOf(options)));
   if (options.replication !== true) {
     const status = statusData(quorum);
     print(status, () => statusLines(status));

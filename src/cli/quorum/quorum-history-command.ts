@@ -20,19 +20,19 @@ export const HISTORY = [
 ] as const;
 
 export async function history({ io, print }: CliContext, options: OptionsOf<typeof HISTORY>): Promise<void> {
-  const answers = await withAdmin(io, options, async (admin, bootstrap) => {
+  const results = await withAdmin(io, options, async (admin, bootstrap) => {
     const { controllers } = await surveyControllers(admin, bootstrap);
     return Promise.all(
       wanted(controllers, options.controllerId).map(async ({ address, status }) => ({
         address,
-        answer: typeof status === 'string' ? status : await orWhy(() => admin.describeElectionHistory({ address })),
+        outcome: typeof status === 'string' ? status : await orWhy(() => admin.describeElectionHistory({ address })),
       })),
     );
   });
-  for (const { answer } of answers) if (typeof answer === 'string') io.err(`warning: no history: ${answer}\n`);
-  const histories = answers.flatMap(({ answer }) => (typeof answer === 'string' ? [] : [answer]));
+  for (const { outcome } of results) if (typeof outcome === 'string') io.err(`warning: no history: ${outcome}\n`);
+  const histories = results.flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : [outcome]));
   if (histories.length === 0) {
-    const asked = answers.map(({ address }) => address).join(', ');
+    const asked = results.map(({ address }) => address).join(', ');
     throw new QuorateError('UNREACHABLE', `no controller returned its history; asked: ${asked}`);
   }
   const changes = mergedByTime(histories);
@@ -43,8 +43,8 @@ function wanted(controllers: readonly SurveyedController[], id: number | undefin
   if (id === undefined) return controllers;
   const found = controllers.filter((controller) => controller.id === id);
   if (found.length > 0) return found;
-  const answering = controllers.filter(({ status }) => typeof status !== 'string');
-  const ids = answering.map((controller) => controller.id).join(', ');
+  const reachable = controllers.filter(({ status }) => typeof status !== 'string');
+  const ids = reachable.map((controller) => controller.id).join(', ');
   throw new QuorateError('UNREACHABLE', `controller ${id} does not answer; these do: ${ids}`);
 }
 

@@ -4,9 +4,9 @@ import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
-import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
+import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -17,7 +17,7 @@ import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { ALLOW_OLDER, checkLocalBroker } from '../snapshot/local-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
-import { refuseIfLed } from './living-quorum.ts';
+import { refuseIfLed } from './live-quorum.ts';
 
 export const RECOVER = [
   YES,
@@ -37,7 +37,7 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
   checkIdentity(identity, node);
   const lock = lockDirectory(node.dir);
   try {
-    const plan = planRecovery(inDirectory(node.dir, foldDirectory), node.endpoints);
+    const plan = planRecovery(inDirectory(node.dir, replayDirectory), node.endpoints);
     // If there is a leader, the quorum still works.
     await refuseIfLed(io, options, node, {
       clusterId: plan.found.metaProperties.clusterId,

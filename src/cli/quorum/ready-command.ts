@@ -1,12 +1,12 @@
 /** `quorate ready`: tells container platforms and restart scripts whether the node on this machine serves. */
 
 import { QuorateError } from '../../base/error.ts';
-import type { ServingQuestion } from '../../client/is-serving.ts';
+import type { ServingProbe } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
+import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { loadConfigOrDefault } from '../../config/load-config.ts';
-import { surroundingsOf } from '../../config/surroundings.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
@@ -44,7 +44,7 @@ async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, 
 
 /** `quorate controller` also runs on a file whose broker is wrong, so such a file counts as that of a controller. */
 function findBroker(options: ConfigOptions): KafkaBroker | null {
-  const around = surroundingsOf(options);
+  const around = hostEnvironmentOf(options);
   const broker = caught(() => loadKafkaBroker(options.config, around));
   if (!(broker instanceof QuorateError)) return broker;
   if (caught(() => loadConfigOrDefault(options.config, around)) instanceof QuorateError) throw broker;
@@ -72,7 +72,7 @@ async function askBroker(broker: KafkaBroker): Promise<Verdict> {
 }
 
 /** With TLS, use the host name in the certificate. Otherwise avoid a DNS lookup. */
-function whereItListens({ security, endpoints, ports: [bound] }: NodeConfig): Pick<ServingQuestion, 'address' | 'tls'> {
+function whereItListens({ security, endpoints, ports: [bound] }: NodeConfig): Pick<ServingProbe, 'address' | 'tls'> {
   const { protocol, caFile, checkHostName } = security.listeners.QUORATE;
   const reached = endpoints.find(({ name }) => name === QUORATE);
   if (protocol !== 'plaintext' && reached !== undefined)

@@ -73,7 +73,7 @@ export function removalsOf(options: EntryOptions): readonly AclFilter[] {
   if (entries.length > 0) return entries.map(([resource, entry]) => ({ ...resource, ...entry, patternType }));
   const resources = resourcesOf(options);
   if (resources.length === 0) throw usageError('name a resource: --topic, --group, --cluster, …');
-  return resources.map((resource) => ({ ...ANYBODY, ...resource, patternType }));
+  return resources.map((resource) => ({ ...MATCH_ALL, ...resource, patternType }));
 }
 
 /** Filters for the ACLs to list. */
@@ -82,10 +82,10 @@ export function filtersOf(options: ResourceOptions, principals: readonly string[
   const patternType = filterPattern(options);
   const about = resources.length === 0 ? [{ resourceType: null, resourceName: null }] : resources;
   const whose = principals.length === 0 ? [null] : principals;
-  return about.flatMap((resource) => whose.map((principal) => ({ ...ANYBODY, ...resource, patternType, principal })));
+  return about.flatMap((resource) => whose.map((principal) => ({ ...MATCH_ALL, ...resource, patternType, principal })));
 }
 
-const ANYBODY = { principal: null, host: null, operation: null, permissionType: null } as const;
+const MATCH_ALL = { principal: null, host: null, operation: null, permissionType: null } as const;
 
 /** Without a pattern type, a named resource selects only literal ACLs, as in Kafka's tool. */
 function filterPattern(options: ResourceOptions): AclFilter['patternType'] {

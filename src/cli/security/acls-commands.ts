@@ -71,9 +71,9 @@ async function remove({ io, print }: CliContext, options: RemoveOptions): Promis
   const filters = removalsOf(options);
   const dryRun = options.dryRun === true;
   const acls = await withAdmin(io, options, async (admin) => {
-    const meant = await removed(admin, filters, true);
-    if (dryRun || meant.length === 0) return meant;
-    await ask(io, options, meant);
+    const intended = await removed(admin, filters, true);
+    if (dryRun || intended.length === 0) return intended;
+    await ask(io, options, intended);
     return removed(admin, filters, false);
   });
   const title = dryRun ? 'Would remove ACLs' : 'Removed ACLs';

@@ -7,7 +7,7 @@ import { usageError } from '../errors.ts';
 
 const FORM = 'SCRAM-SHA-512=[name=alice,password=…]';
 const KEYS = ['name', 'password', 'iterations', 'salt', 'saltedpassword'] as const;
-const ITERATIONS = { least: 4_096, most: 16_384 };
+const ITERATIONS = { min: 4_096, max: 16_384 };
 
 /** The records that the first leader writes for these users. Throws INVALID_ARGUMENT. */
 export function firstUsers(texts: readonly string[]): Promise<readonly RecordOf<'UserScramCredential'>[]> {
@@ -21,9 +21,9 @@ async function firstUser(text: string): Promise<RecordOf<'UserScramCredential'>>
   const given = valuesOf(inner);
   const user = given.get('name') ?? '';
   if (user === '') throw wrong(`it has no name; write ${FORM}`);
-  const iterations = Number(given.get('iterations') ?? ITERATIONS.least);
-  if (!Number.isInteger(iterations) || iterations < ITERATIONS.least || iterations > ITERATIONS.most)
-    throw wrong(`iterations of ${user} must be a whole number from ${ITERATIONS.least} to ${ITERATIONS.most}`);
+  const iterations = Number(given.get('iterations') ?? ITERATIONS.min);
+  if (!Number.isInteger(iterations) || iterations < ITERATIONS.min || iterations > ITERATIONS.max)
+    throw wrong(`iterations of ${user} must be a whole number from ${ITERATIONS.min} to ${ITERATIONS.max}`);
   const who = { kind: 'UserScramCredential', name: user, mechanism: name } as const;
   const [password, salted] = [given.get('password') ?? '', given.get('saltedpassword')];
   if (salted === undefined) {

@@ -9,7 +9,7 @@ import { execute } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
-import { readSettings } from '../topics/setting-list.ts';
+import { readConfigs } from '../topics/config-list.ts';
 
 const TYPE_TEXTS: Readonly<Record<QuotaEntityType, string>> = {
   user: 'user-principal',
@@ -62,7 +62,7 @@ function entityOf(options: EntityOptions): QuotaEntity {
 async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const entity = entityOf(options);
   if (entity.length === 0) throw usageError('give --user, --client, --ip, or one of the defaults');
-  const added = readSettings(options.addConfig ?? []).map(({ name, value }) => {
+  const added = readConfigs(options.addConfig ?? []).map(({ name, value }) => {
     if (value.trim() === '' || Number.isNaN(Number(value)))
       throw usageError(`${name} must be a number, not '${value}'`);
     return { key: name, value: Number(value) };

@@ -12,8 +12,8 @@ import { usageError } from '../errors.ts';
 import { argument, DRY_RUN, gather, option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
-const MOST_MS = 3_153_600_000_000;
-const milliseconds = wholeNumber(-1, MOST_MS);
+const MAX_MS = 3_153_600_000_000;
+const milliseconds = wholeNumber(-1, MAX_MS);
 
 const SELECTOR = [
   argument('[id]', 'id of the token, as in quorate tokens list'),

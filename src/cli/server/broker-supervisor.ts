@@ -1,6 +1,6 @@
 /**
  * Runs an unmodified Kafka broker as a child process, watches whether it is ready, and restarts it if it ends by itself.
- * `broker-life.ts` makes the decisions. The broker's output goes to the log of this process.
+ * `broker-process-state.ts` makes the decisions. The broker's output goes to the log of this process.
  */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,9 +10,9 @@ import type { Logger } from '../../server/node/logger.ts';
 import { SupervisedProcess } from '../child-process.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
-import { BrokerLife, MAX_FAILED_STARTS, type Registration } from './broker-life.ts';
 import { isListening } from './broker-listeners.ts';
 import { BrokerOutput } from './broker-output.ts';
+import { BrokerProcessState, MAX_FAILED_STARTS, type Registration } from './broker-process-state.ts';
 import { type BrokerStatus, writeBrokerStatus } from './broker-status.ts';
 import type { BrokerCommand } from './kafka-program.ts';
 import { BROKER_PROPERTIES } from './node-layout.ts';
@@ -42,7 +42,7 @@ export class BrokerSupervisor {
     this.#giveUp = resolve;
   });
   readonly #options: SupervisorOptions;
-  readonly #life: BrokerLife;
+  readonly #life: BrokerProcessState;
   readonly #checks: NodeJS.Timeout;
   #child: SupervisedProcess | null = null;
   #restart: NodeJS.Timeout | null = null;
@@ -56,7 +56,7 @@ export class BrokerSupervisor {
   /** Starts the broker. */
   constructor(options: SupervisorOptions) {
     this.#options = options;
-    this.#life = new BrokerLife(options.registrationTimeoutMs);
+    this.#life = new BrokerProcessState(options.registrationTimeoutMs);
     this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
     this.#reportIfGone();
     this.#start();

@@ -9,14 +9,14 @@
 import { join } from 'node:path';
 import type { NodeConfig } from '../../config/config.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
-import { type FoldedDirectory, foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
+import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { stateError } from '../errors.ts';
-import { firstKafkaEpochOf, writeKafkaBallot, writeLogForKafka } from '../migration/kafka-controller.ts';
+import { firstKafkaEpochOf, writeKafkaQuorumState, writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { exists, makeFolder, move, remove, writeFile } from './file-tree.ts';
@@ -54,7 +54,7 @@ export function isHandedBack(layout: NodeLayout): boolean {
 }
 
 export interface HandBackPlan {
-  readonly found: FoldedDirectory;
+  readonly found: ReplayedDirectory;
   /**
    * The node has no record from a leader of Quorate, so it gets Kafka's kept log back. A converted log would have
    * higher epochs, and would replace what Kafka's other controllers have committed since.
@@ -66,7 +66,7 @@ export interface HandBackPlan {
 export function planHandBack(layout: NodeLayout, source: string): HandBackPlan {
   const { files } = layout;
   const disk = subDisk(files, source);
-  const found = foldDirectory(disk);
+  const found = replayDirectory(disk);
   const restoresKafkaLog = found.end.epoch < readFormatted(disk).adoptedEpoch;
   const hasKafkaLog =
     exists(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY)) ||
@@ -113,7 +113,7 @@ function writeKafkaLog(layout: NodeLayout, source: string, node: HandedBackNode)
   if (restoresKafkaLog) {
     const kept = join(source, KAFKA_FOLDER);
     // A leader that this node voted for may have records, which must not outrank those that Kafka writes next.
-    if (hasTakenPart(quorate)) writeKafkaBallot(subDisk(files, kept), firstKafkaEpochOf(quorate), found.voters);
+    if (hasTakenPart(quorate)) writeKafkaQuorumState(subDisk(files, kept), firstKafkaEpochOf(quorate), found.voters);
     move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
     return [];
   }
@@ -130,8 +130,8 @@ function writeKafkaLog(layout: NodeLayout, source: string, node: HandedBackNode)
 
 /** Whether the controller may have voted in an election of Quorate. */
 function hasTakenPart(quorate: Disk): boolean {
-  const ballot = loadQuorumState(quorate);
-  return ballot?.leaderEpoch !== readFormatted(quorate).adoptedEpoch || ballot.votedId !== null;
+  const quorumState = loadQuorumState(quorate);
+  return quorumState?.leaderEpoch !== readFormatted(quorate).adoptedEpoch || quorumState.votedId !== null;
 }
 
 /**
@@ -141,7 +141,7 @@ function hasTakenPart(quorate: Disk): boolean {
 function kafkaVoters(
   { files, home }: NodeLayout,
   source: string,
-  { voters, state }: FoldedDirectory,
+  { voters, state }: ReplayedDirectory,
   node: HandedBackNode,
 ): readonly Voter[] | null {
   const kept = join(source, KAFKA_FOLDER);

@@ -2,7 +2,7 @@
 import { messageOf } from '../../base/error.ts';
 import type { Logger } from '../../server/node/logger.ts';
 import type { Admin } from '../connection/admin.ts';
-import type { Registration } from './broker-life.ts';
+import type { Registration } from './broker-process-state.ts';
 
 const INTERVAL_MS = 1_000;
 

@@ -15,7 +15,7 @@ import { stateError } from '../errors.ts';
 import { RUN, runController, withHttp } from '../quorum/controller-command.ts';
 import { brokerDirectoryIds, brokerHolder } from '../storage/broker-directories.ts';
 import { readIdentity } from '../storage/format-node.ts';
-import type { Registration } from './broker-life.ts';
+import type { Registration } from './broker-process-state.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
 import { LocalFiles } from './file-tree.ts';
 import { prepareGuardedBroker } from './kafka-guard.ts';

@@ -5,7 +5,7 @@ import type { TreeDirectory } from './tree-node.ts';
 import { literally, typed, wordsOf } from './words.ts';
 
 /** Maximum number of suggestions. Among a million topics, users type some letters first. */
-const MOST = 200;
+const MAX_COMPLETIONS = 200;
 
 /** The result has the format of readline: the suggestions, and the part of the line that they replace. */
 export function completionsOf(
@@ -30,7 +30,7 @@ export function completionsOf(
   const fitting: string[] = [];
   for (const name of found.node.names()) {
     if (!name.startsWith(start)) continue;
-    if (fitting.length === MOST) return [[...fitting, '…'], begun];
+    if (fitting.length === MAX_COMPLETIONS) return [[...fitting, '…'], begun];
     const isDirectory = found.node.child(name)?.kind === 'directory';
     fitting.push(`${above}${typed(name)}${isDirectory ? '/' : ' '}`);
   }

@@ -5,7 +5,7 @@ import type { TreeDirectory, TreeFile, TreeNode } from './tree-node.ts';
 import { literally } from './words.ts';
 
 /** One part of a command's output. */
-export type Said =
+export type Output =
   /** `text` is for people and `data` for programs; null: only for people. Only one of them is called. */
   | { readonly kind: 'line'; readonly text: () => string; readonly data: (() => unknown) | null }
   | { readonly kind: 'problem'; readonly code: 'INVALID_ARGUMENT' | 'RESOURCE_NOT_FOUND'; readonly message: string }
@@ -15,8 +15,8 @@ interface ShellCommand {
   readonly what: string;
   readonly usage: string;
   /** Maximum number of arguments; undefined: no limit. */
-  readonly most?: number;
-  readonly run: (shell: MetadataShell, args: readonly string[]) => Iterable<Said>;
+  readonly max?: number;
+  readonly run: (shell: MetadataShell, args: readonly string[]) => Iterable<Output>;
 }
 
 export interface ShellOptions {
@@ -34,30 +34,31 @@ export const SHELL_COMMANDS: Readonly<Record<string, ShellCommand>> = {
   cat: {
     what: 'show the contents of files',
     usage: 'cat <path>…',
-    run: (shell, args) => (args.length === 0 ? [misuse('cat: usage: cat <path>…')] : shell.each('cat', args, contents)),
+    run: (shell, args) =>
+      args.length === 0 ? [usageError('cat: usage: cat <path>…')] : shell.each('cat', args, contents),
   },
   cd: {
     what: 'change the directory; without one, to /',
     usage: 'cd [<path>]',
-    most: 1,
+    max: 1,
     run: (shell, args) => shell.cd(args),
   },
-  exit: { what: 'leave', usage: 'exit', most: 0, run: () => [{ kind: 'exit' }] },
+  exit: { what: 'leave', usage: 'exit', max: 0, run: () => [{ kind: 'exit' }] },
   find: {
     what: 'list everything below a path',
     usage: 'find [<path>…]',
     run: (shell, args) => shell.each('find', args, all),
   },
-  help: { what: 'list the commands', usage: 'help', most: 0, run: () => helpLines() },
+  help: { what: 'list the commands', usage: 'help', max: 0, run: () => helpLines() },
   history: {
     what: 'list the last commands',
     usage: 'history [<how many>]',
-    most: 1,
+    max: 1,
     run: (shell, args) => shell.past(args),
   },
   ls: { what: 'list directories', usage: 'ls [<path>…]', run: (shell, args) => shell.ls(args) },
-  man: { what: 'explain a command', usage: 'man <command>', most: 1, run: (_, args) => manual(args) },
-  pwd: { what: 'print the current directory', usage: 'pwd', most: 0, run: (shell) => shell.pwd() },
+  man: { what: 'explain a command', usage: 'man <command>', max: 1, run: (_, args) => manual(args) },
+  pwd: { what: 'print the current directory', usage: 'pwd', max: 0, run: (shell) => shell.pwd() },
   tree: {
     what: 'show everything below a path, with contents',
     usage: 'tree [<path>…]',
@@ -83,20 +84,20 @@ export class MetadataShell {
   }
 
   /** Works lazily: it does only as much as the caller consumes. */
-  *run([name, ...args]: readonly string[]): Generator<Said, void> {
+  *run([name, ...args]: readonly string[]): Generator<Output, void> {
     if (name === undefined) return;
     const command = Object.hasOwn(SHELL_COMMANDS, name) ? SHELL_COMMANDS[name] : undefined;
     if (command === undefined) {
       const names = Object.keys(SHELL_COMMANDS);
-      yield misuse(`there is no command ${name}${didYouMean(name, names)}: choose from ${names.join(', ')}`);
-    } else if (args.length > (command.most ?? Number.POSITIVE_INFINITY)) {
-      yield misuse(`${name}: usage: ${command.usage}`);
+      yield usageError(`there is no command ${name}${didYouMean(name, names)}: choose from ${names.join(', ')}`);
+    } else if (args.length > (command.max ?? Number.POSITIVE_INFINITY)) {
+      yield usageError(`${name}: usage: ${command.usage}`);
     } else {
       yield* command.run(this, args);
     }
   }
 
-  *ls(paths: readonly string[]): Generator<Said, void> {
+  *ls(paths: readonly string[]): Generator<Output, void> {
     const isOne = paths.length <= 1 && !/[*?{]/.test(paths[0] ?? '');
     let isFirst = true;
     for (const found of this.#found('ls', paths)) {
@@ -115,7 +116,7 @@ export class MetadataShell {
     }
   }
 
-  *#names(path: readonly string[], directory: TreeDirectory): Generator<Said, void> {
+  *#names(path: readonly string[], directory: TreeDirectory): Generator<Output, void> {
     const columns = this.#options.columns();
     if (columns === null) {
       for (const name of directory.names()) {
@@ -136,35 +137,39 @@ export class MetadataShell {
   }
 
   /** Says what `say` has for each node that the paths match. */
-  *each(command: string, paths: readonly string[], say: (found: FoundNode) => Iterable<Said>): Generator<Said, void> {
+  *each(
+    command: string,
+    paths: readonly string[],
+    say: (found: FoundNode) => Iterable<Output>,
+  ): Generator<Output, void> {
     for (const found of this.#found(command, paths)) {
       if ('node' in found) yield* say(found);
       else yield found;
     }
   }
 
-  *cd([path = '/']: readonly string[]): Generator<Said, void> {
+  *cd([path = '/']: readonly string[]): Generator<Output, void> {
     const directories: FoundNode[] = [];
     for (const found of this.#found('cd', [path])) {
       if (!('node' in found)) yield found;
-      else if (found.node.kind === 'file') yield misuse(`cd: ${pathText(found.path)} is a file, not a directory`);
+      else if (found.node.kind === 'file') yield usageError(`cd: ${pathText(found.path)} is a file, not a directory`);
       else directories.push(found);
       if (directories.length > 1) {
-        yield misuse(`cd: ${path} fits more than one directory`);
+        yield usageError(`cd: ${path} fits more than one directory`);
         return;
       }
     }
     this.#directory = directories[0]?.path ?? this.#directory;
   }
 
-  *pwd(): Generator<Said, void> {
+  *pwd(): Generator<Output, void> {
     const path = pathText(this.#directory);
     yield line(path, { path });
   }
 
-  *past([count = '1000000']: readonly string[]): Generator<Said, void> {
+  *past([count = '1000000']: readonly string[]): Generator<Output, void> {
     if (!/^\d{1,7}$/.test(count)) {
-      yield misuse(`history: ${count} is not a number of commands`);
+      yield usageError(`history: ${count} is not a number of commands`);
       return;
     }
     const first = Math.max(0, this.history.length - Number(count));
@@ -213,7 +218,7 @@ function* first(names: Iterable<string>, count: number): Generator<string, void>
   }
 }
 
-function* all({ path, node }: FoundNode): Generator<Said, void> {
+function* all({ path, node }: FoundNode): Generator<Output, void> {
   const text = pathText(path);
   yield line(text, { path: text, directory: node.kind === 'directory' });
   if (node.kind === 'file') return;
@@ -224,7 +229,7 @@ function* all({ path, node }: FoundNode): Generator<Said, void> {
 }
 
 /** Shows a file, or everything in a directory. */
-function* contents({ path, node }: FoundNode, depth = 0): Generator<Said, void> {
+function* contents({ path, node }: FoundNode, depth = 0): Generator<Output, void> {
   if (node.kind === 'file') {
     yield fileLine(path, '', node);
     return;
@@ -241,20 +246,20 @@ function* contents({ path, node }: FoundNode, depth = 0): Generator<Said, void> 
   }
 }
 
-function* helpLines(): Generator<Said, void> {
+function* helpLines(): Generator<Output, void> {
   for (const { usage, what } of Object.values(SHELL_COMMANDS))
     yield line(`${usage.padEnd(22)}${what}`, { usage, what });
   yield line(PATHS, null);
 }
 
-function* manual([name]: readonly string[]): Generator<Said, void> {
+function* manual([name]: readonly string[]): Generator<Output, void> {
   if (name === undefined) {
     yield* helpLines();
     return;
   }
   const command = Object.hasOwn(SHELL_COMMANDS, name) ? SHELL_COMMANDS[name] : undefined;
   if (command === undefined) {
-    yield misuse(`man: there is no command ${name}${didYouMean(name, Object.keys(SHELL_COMMANDS))}`);
+    yield usageError(`man: there is no command ${name}${didYouMean(name, Object.keys(SHELL_COMMANDS))}`);
     return;
   }
   const { usage, what } = command;
@@ -263,8 +268,8 @@ function* manual([name]: readonly string[]): Generator<Said, void> {
 }
 
 /** Fills the columns from top to bottom. */
-function* sideBySide(names: readonly string[], columns: number): Generator<Said, void> {
-  const width = names.reduce((most, name) => Math.max(most, name.length), 0) + GAP;
+function* sideBySide(names: readonly string[], columns: number): Generator<Output, void> {
+  const width = names.reduce((max, name) => Math.max(max, name.length), 0) + GAP;
   const across = Math.max(1, Math.floor(columns / width));
   const rows = Math.ceil(names.length / across);
   for (let row = 0; row < rows; row++) {
@@ -274,11 +279,11 @@ function* sideBySide(names: readonly string[], columns: number): Generator<Said,
   }
 }
 
-function line(text: string, data: unknown): Said {
+function line(text: string, data: unknown): Output {
   return { kind: 'line', text: () => text, data: data === null ? null : () => data };
 }
 
-function fileLine(path: readonly string[], before: string, file: TreeFile): Said {
+function fileLine(path: readonly string[], before: string, file: TreeFile): Output {
   return {
     kind: 'line',
     text: () => before + visible(file.text()),
@@ -291,9 +296,9 @@ function visible(text: string): string {
   return text.replace(/\p{Cc}/gu, (one) => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`);
 }
 
-type Problem = Extract<Said, { kind: 'problem' }>;
+type Problem = Extract<Output, { kind: 'problem' }>;
 
-function misuse(message: string): Problem {
+function usageError(message: string): Problem {
   return { kind: 'problem', code: 'INVALID_ARGUMENT', message };
 }
 

@@ -5,8 +5,8 @@ import { shellWord } from '../../base/shell-word.ts';
 import { timeText } from '../../base/time-text.ts';
 import { baseSnapshotId, stateAfterRestore } from '../../engine/storage/base-snapshot.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
-import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
+import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -88,7 +88,7 @@ function ofFile(path: string): Source {
 
 function ofController(directory: string): Source {
   checkNotHeld(directory, holderOf(directory), 'stop all controllers first');
-  const { metaProperties, end, state, lastAppendMs } = inDirectory(directory, foldDirectory);
+  const { metaProperties, end, state, lastAppendMs } = inDirectory(directory, replayDirectory);
   const { clusterId, nodeId } = metaProperties;
   const leaderId = inDirectory(directory, loadQuorumState)?.leaderId ?? nodeId;
   const follower = {

@@ -18,7 +18,7 @@ import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { stateError, usageError } from '../errors.ts';
 import { argument, idNumber, NODE, option } from '../options.ts';
-import { refuseIfLed } from '../quorum/living-quorum.ts';
+import { refuseIfLed } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { checkIdentity, checkWritable, formatRequest, inDirectory } from '../storage/format-node.ts';

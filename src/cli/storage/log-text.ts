@@ -6,8 +6,8 @@ import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log/log
 import type { BatchesFound, FileFound, Verification } from '../../engine/storage/verify-directory.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
+import { expandBatch } from '../../schema/bytes/expand-batch.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
-import { unfoldBatch } from '../../schema/bytes/unfold.ts';
 import { textTable } from '../text-table.ts';
 
 /** Longer values are cut in text, but complete in data. */
@@ -29,16 +29,16 @@ export interface DumpedBatch extends Omit<WalkedBatch['header'], 'length' | 'rec
   readonly records: readonly DumpedRecord[];
 }
 
-/** Decodes a batch. `unfold`: expand bulk records into single ones. Throws MALFORMED_MESSAGE. */
-export function dumpedBatch({ path, position, header, bytes }: WalkedBatch, unfold: boolean): DumpedBatch {
+/** Decodes a batch. `expand`: expand bulk records into single ones. Throws MALFORMED_MESSAGE. */
+export function dumpedBatch({ path, position, header, bytes }: WalkedBatch, expand: boolean): DumpedBatch {
   const { length, recordCount: _, ...shown } = header;
   const decoded = decodeBatch(bytes);
   const placed =
     decoded.kind === 'control'
       ? decoded.records.map((record, index) => ({ offset: header.baseOffset + index, record }))
-      : unfold
-        ? [...unfoldBatch(decoded.batch)]
-        : foldedRecords(decoded.batch);
+      : expand
+        ? [...expandBatch(decoded.batch)]
+        : storedRecords(decoded.batch);
   const records = placed.map(({ offset, record }) => {
     const { type, data } = recordData(record);
     return { offset, type, data: plain(data) as Record<string, unknown> };
@@ -46,7 +46,7 @@ export function dumpedBatch({ path, position, header, bytes }: WalkedBatch, unfo
   return { kind: 'batch', file: path, position, sizeBytes: length, ...shown, records };
 }
 
-function foldedRecords(batch: RecordBatch) {
+function storedRecords(batch: RecordBatch) {
   let next: number = batch.baseOffset;
   return batch.records.map((record) => {
     const offset = next as Offset;

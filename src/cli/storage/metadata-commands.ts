@@ -4,14 +4,14 @@ import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, questionOf } from '../connection/consistency.ts';
+import { CONSISTENCY, queryOptionsOf } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES, exitCodeOf } from '../exit-codes.ts';
 import { argument, gather, option } from '../options.ts';
 import { completionsOf } from '../shell/completions.ts';
 import { metadataTree } from '../shell/metadata-tree.ts';
 import { pathText } from '../shell/paths.ts';
-import { MetadataShell, type Said } from '../shell/shell.ts';
+import { MetadataShell, type Output } from '../shell/shell.ts';
 import { wordsOf } from '../shell/words.ts';
 import { LiveMetadata } from './live-metadata.ts';
 import { DIRECTORY, metadataDirectory } from './metadata-directory.ts';
@@ -21,7 +21,7 @@ import { directoryMetadata, type MetadataSource, snapshotMetadata } from './meta
 export const SHELL_ARGUMENT = 'command';
 
 /** Maximum number of lines that a command prints on a terminal. Files and pipes get all. */
-const MOST_LINES = 1_000;
+const MAX_LINES = 1_000;
 
 const SHELL = [
   ...DIRECTORY,
@@ -49,22 +49,23 @@ async function shell(context: CliContext, options: ShellOptions, words: readonly
     throw usageError('--snapshot cannot be used with --dir or --node-id');
   if (words.length > 0 && command.length > 0)
     throw usageError('give the command after the options or with --command, not both');
-  const talk = (source: MetadataSource): Promise<void> => {
+  const interact = (source: MetadataSource): Promise<void> => {
     const session = new Session(context, source);
     // The whole line may be in quotes.
     if (words.length === 1) return session.once([wordsIn(words[0] ?? '')]);
     if (words.length > 0) return session.once([words]);
     if (command.length > 0) return session.once(command.map(wordsIn));
-    return session.talk();
+    return session.interact();
   };
-  if (snapshot !== undefined) return talk(snapshotMetadata(snapshot));
-  if (dir !== undefined || nodeId !== undefined) return talk(directoryMetadata(metadataDirectory(context, options)));
+  if (snapshot !== undefined) return interact(snapshotMetadata(snapshot));
+  if (dir !== undefined || nodeId !== undefined)
+    return interact(directoryMetadata(metadataDirectory(context, options)));
   await withAdmin(io, options, async (admin) => {
     const live = await opened(context, options, admin);
     try {
       // Only a session that waits for input needs to follow changes.
-      if (words.length + command.length > 0) await talk(live);
-      else await Promise.race([talk(live), live.follow()]);
+      if (words.length + command.length > 0) await interact(live);
+      else await Promise.race([interact(live), live.follow()]);
     } finally {
       live.close();
     }
@@ -73,7 +74,7 @@ async function shell(context: CliContext, options: ShellOptions, words: readonly
 
 async function opened({ io }: CliContext, options: ShellOptions, admin: Admin): Promise<LiveMetadata> {
   try {
-    return await LiveMetadata.open(io, admin, questionOf(options));
+    return await LiveMetadata.open(io, admin, queryOptionsOf(options));
   } catch (thrown) {
     if (!(thrown instanceof QuorateError) || thrown.code !== 'REQUEST_TIMED_OUT') throw thrown;
     if (options.consistency === 'local') throw thrown;
@@ -108,7 +109,7 @@ class Session {
     for (const words of commands) if (this.#print(this.#shell.run(words))) return;
   }
 
-  async talk(): Promise<void> {
+  async interact(): Promise<void> {
     const { io, exitWith } = this.#context;
     const lines = io.readLines({
       prompt: () => `${pathText(this.#shell.directory)}> `,
@@ -119,8 +120,8 @@ class Session {
       if (words.length === 0) continue;
       this.#shell.history.push(line);
       await this.#source.refresh();
-      const trouble = this.#source.trouble();
-      if (trouble !== null) io.err(`note: this may be old: ${trouble}\n`);
+      const problem = this.#source.problem();
+      if (problem !== null) io.err(`note: this may be old: ${problem}\n`);
       if (open !== null)
         this.#print([{ kind: 'problem', code: 'INVALID_ARGUMENT', message: `a ${open} is not closed` }]);
       else if (this.#print(this.#shell.run(words.map(({ text }) => text)))) break;
@@ -130,25 +131,25 @@ class Session {
   }
 
   /** Returns true if the shell should end. */
-  #print(said: Iterable<Said>): boolean {
+  #print(output: Iterable<Output>): boolean {
     const { io, format, exitWith } = this.#context;
-    const most = io.columns() === null ? Number.POSITIVE_INFINITY : MOST_LINES;
+    const max = io.columns() === null ? Number.POSITIVE_INFINITY : MAX_LINES;
     let gathered = '';
     const flush = (): void => {
       if (gathered !== '') io.out(gathered);
       gathered = '';
     };
     let lines = 0;
-    for (const each of said) {
+    for (const each of output) {
       if (each.kind === 'exit') return true;
       if (each.kind === 'problem') {
         flush();
         const { code, message } = each;
         io.err(format === 'json' ? `${JSON.stringify({ error: { code, message } })}\n` : `${message}\n`);
         exitWith(exitCodeOf(code));
-      } else if (lines === most) {
+      } else if (lines === max) {
         flush();
-        io.err(`note: only the first ${most} lines are shown: use a longer path, or write to a file or a pipe\n`);
+        io.err(`note: only the first ${max} lines are shown: use a longer path, or write to a file or a pipe\n`);
         return false;
       } else {
         if (format === 'text') gathered += `${each.text()}\n`;

@@ -1,8 +1,8 @@
 /** Reads metadata for `quorate metadata shell` from a file or a controller's directory. live-metadata.ts reads the running cluster. */
 import { basename, dirname, join, resolve } from 'node:path';
-import { type FoldedDirectory, foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
+import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { readAnySnapshot } from '../../engine/storage/saved-snapshot.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
 import { usageError } from '../errors.ts';
@@ -14,7 +14,7 @@ export interface MetadataSource {
   /** The metadata now. */
   current(): ShownMetadata;
   /** Why the metadata may be out of date; null: it is not, or never changes. */
-  trouble(): string | null;
+  problem(): string | null;
   /** Called before each command. */
   refresh(): Promise<void>;
 }
@@ -36,11 +36,11 @@ export function snapshotMetadata(file: string): MetadataSource {
 /** Reads all metadata in the directory of a controller, Quorate's or Kafka's, committed or not. Throws CORRUPT, STORAGE_STATE. */
 export function directoryMetadata(dir: string): MetadataSource {
   const files = new NodeDisk(dir).list(LOG_DIRECTORY).filter((name) => /\.(log|checkpoint)$/.test(name));
-  if (!files.some((name) => isOfKafka(join(dir, LOG_DIRECTORY, name)))) return still(inDirectory(dir, foldDirectory));
+  if (!files.some((name) => isOfKafka(join(dir, LOG_DIRECTORY, name)))) return still(inDirectory(dir, replayDirectory));
   return still({ ...inDirectory(dir, readKafkaMetadata), voters: null });
 }
 
-type Found = Pick<FoldedDirectory, 'state' | 'end' | 'lastAppendMs'> & { readonly voters: VoterSet | null };
+type Found = Pick<ReplayedDirectory, 'state' | 'end' | 'lastAppendMs'> & { readonly voters: VoterSet | null };
 
 function still({ state, end, lastAppendMs, voters }: Found): MetadataSource {
   const metadata = {
@@ -50,7 +50,7 @@ function still({ state, end, lastAppendMs, voters }: Found): MetadataSource {
     appendTimeMs: lastAppendMs,
     voters: voters ?? [],
   };
-  return { current: () => metadata, trouble: () => null, refresh: async () => undefined };
+  return { current: () => metadata, problem: () => null, refresh: async () => undefined };
 }
 
 /** Kafka's batches begin with an offset, a length and an epoch. The number of their format follows. */

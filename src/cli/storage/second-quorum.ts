@@ -2,7 +2,7 @@
 import type { NodeConfig } from '../../config/config.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliIo } from '../cli-io.ts';
-import { refuseIfLed } from '../quorum/living-quorum.ts';
+import { refuseIfLed } from '../quorum/live-quorum.ts';
 import type { FormatOptions, FormatPlan } from './format-plan.ts';
 
 /** First voters from the configuration join a quorum that already works. Those from options would form a second one. */

@@ -1,6 +1,6 @@
 /** Summarizes metadata for people. */
 import { metadataVersionName } from '../../config/metadata-versions.ts';
-import type { FoldedDirectory } from '../../engine/storage/folded-directory.ts';
+import type { ReplayedDirectory } from '../../engine/storage/replayed-directory.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
 
 export function contentText(state: Parameters<typeof summaryOf>[0]): string {
@@ -13,7 +13,7 @@ export function contentText(state: Parameters<typeof summaryOf>[0]): string {
 export function nodeLines(
   id: number,
   clusterId: string,
-  { state, end }: Pick<FoldedDirectory, 'state' | 'end'>,
+  { state, end }: Pick<ReplayedDirectory, 'state' | 'end'>,
 ): string[] {
   return [
     `Node ${id} of cluster ${clusterId} has ${contentText(state)}.`,

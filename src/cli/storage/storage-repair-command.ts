@@ -10,10 +10,10 @@ import { configFlag } from '../../config/environment/environment-source.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
-import { foldDirectory } from '../../engine/storage/folded-directory.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRepair, type RepairPlan, repairDirectory } from '../../engine/storage/repair-directory.ts';
+import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { type Verification, verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
@@ -21,10 +21,10 @@ import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { withConnection } from '../connection/cluster-access.ts';
-import { shownToControllers } from '../connection/tls-options.ts';
+import { clientCredentials } from '../connection/tls-options.ts';
 import { caught, stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
-import { otherControllers } from '../quorum/living-quorum.ts';
+import { otherControllers } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { checkIdentity, checkWritable, inDirectory } from './format-node.ts';
 import { repairRefusal, roleOf } from './repair-verdict.ts';
@@ -32,7 +32,7 @@ import { repairRefusal, roleOf } from './repair-verdict.ts';
 /** How long to wait for the leader. */
 const LEADER_WAIT_MS = 5000;
 /** Maximum number of damaged places that are listed. */
-const TOLD_DAMAGE = 5;
+const MAX_LISTED_DAMAGE = 5;
 
 export const REPAIR = [
   option('--node-id <id>', 'the controller to repair; it must be stopped', idNumber),
@@ -90,7 +90,7 @@ async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): P
     throw stateError(`${what}; ${keep}`);
   }
   const timeoutMs = options.timeout === undefined ? LEADER_WAIT_MS : options.timeout * 1000;
-  const shown = await shownToControllers(options, node);
+  const shown = await clientCredentials(options, node);
   try {
     return await withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
       await admin.execute({ kind: 'CheckHealth' });
@@ -106,7 +106,7 @@ async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): P
 
 /** The newest voters that can be read from the directory, or else the first ones; empty: neither can be read. */
 function ownVoters(disk: NodeDisk): VoterSet {
-  for (const read of [() => foldDirectory(disk).voters, () => readFormatted(disk).bootstrapVoters ?? []]) {
+  for (const read of [() => replayDirectory(disk).voters, () => readFormatted(disk).bootstrapVoters ?? []]) {
     const voters = caught(read);
     // An error is no surprise: the directory is repaired because it is damaged.
     if (!(voters instanceof QuorateError)) return voters;
@@ -136,9 +136,9 @@ function foundText(node: NodeConfig, { identity, isResumed }: RepairPlan, { dama
   const lines = [`Directory ${node.dir} of controller ${identity.nodeId}, directory id ${identity.directoryId}:`];
   if (isResumed) return [...lines, '  an earlier repair was interrupted, and will be continued'];
   if (damage.length === 0) return [...lines, '  its files are not damaged, but its state may be wrong'];
-  for (const { path, position, what } of damage.slice(0, TOLD_DAMAGE))
+  for (const { path, position, what } of damage.slice(0, MAX_LISTED_DAMAGE))
     lines.push(`  damaged: ${path}${position === null ? '' : ` at byte ${position}`}: ${what}`);
-  if (damage.length > TOLD_DAMAGE) lines.push(`  and ${damage.length - TOLD_DAMAGE} more places`);
+  if (damage.length > MAX_LISTED_DAMAGE) lines.push(`  and ${damage.length - MAX_LISTED_DAMAGE} more places`);
   return lines;
 }
 

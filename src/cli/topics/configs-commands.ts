@@ -1,19 +1,19 @@
 /** `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool. */
 
 import { succeeded, throwFailure } from '../../base/error.ts';
-import { isSecretSetting } from '../../base/secret-settings.ts';
+import { isSecretConfig } from '../../base/secret-configs.ts';
 import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
-import type { Question } from '../../schema/commands/question.ts';
+import type { Query } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, questionOf, tellReadFrom } from '../connection/consistency.ts';
+import { CONSISTENCY, printReadFrom, queryOptionsOf } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { withBrokerValues } from './broker-values.ts';
-import { readSettings } from './setting-list.ts';
+import { readConfigs } from './config-list.ts';
 
 /** Entity types by the names that Kafka's tool uses. `source` is that of values that were set for one entity. */
 const ENTITY_TYPES = {
@@ -88,7 +88,7 @@ function entityOf(options: EntityOptions): { readonly type: EntityType; readonly
 async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>): Promise<void> {
   const { type, name } = entityOf(options);
   if (name === null) throw usageError('--entity-name is missing: you can change only one entity at a time');
-  const added = readSettings(options.addConfig ?? [], options.addConfigFile);
+  const added = readConfigs(options.addConfig ?? [], options.addConfigFile);
   const deleted = (options.deleteConfig ?? []).flatMap((text) => text.split(',').map((key) => key.trim()));
   if (added.length + deleted.length === 0) {
     throw usageError('give --add-config, --add-config-file or --delete-config');
@@ -96,7 +96,7 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const dryRun = options.dryRun === true;
   const resource = { resourceType: ENTITY_TYPES[type].resourceType, resourceName: name };
   const configs = [
-    ...added.map((setting) => ({ ...setting, operation: 'SET' as const })),
+    ...added.map((config) => ({ ...config, operation: 'SET' as const })),
     ...deleted.map((each) => ({ name: each, operation: 'DELETE' as const, value: null })),
   ];
   const resources = [{ ...resource, configs }];
@@ -105,7 +105,7 @@ async function alter({ io, print }: CliContext, options: OptionsOf<typeof ALTER>
   const whose =
     name === '' ? 'default config for brokers in the cluster' : `config for ${ENTITY_TYPES[type].singular} ${name}`;
   const done = dryRun ? `The ${whose} can be updated.` : `Completed updating ${whose}.`;
-  const shown = added.map((setting) => (isSecretSetting(setting.name) ? { ...setting, value: null } : setting));
+  const shown = added.map((config) => (isSecretConfig(config.name) ? { ...config, value: null } : config));
   print({ ...resource, added: shown, deleted, dryRun }, () => [done]);
 }
 
@@ -113,14 +113,19 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
   const { type, name } = entityOf(options);
   const documented = options.documentation === true ? ({ includeDocumentation: true } as const) : {};
   const shown = await withAdmin(io, options, async (admin) => {
-    const names = name === null ? await namesOf(admin, type, questionOf(options)) : [name];
+    const names = name === null ? await namesOf(admin, type, queryOptionsOf(options)) : [name];
     const found: DescribeConfigsReply['resources'][number][] = [];
     for (let from = 0; from < Math.max(1, names.length); from += AT_ONCE) {
       const resources = names
         .slice(from, from + AT_ONCE)
         .map((each) => ({ resourceType: ENTITY_TYPES[type].resourceType, resourceName: each, names: null }));
-      const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...documented, ...questionOf(options) });
-      if (from === 0) tellReadFrom(io, options, reply);
+      const reply = await admin.execute({
+        kind: 'DescribeConfigs',
+        resources,
+        ...documented,
+        ...queryOptionsOf(options),
+      });
+      if (from === 0) printReadFrom(io, options, reply);
       found.push(...reply.resources);
     }
     const described = found.map(({ result, ...resource }) => ({ ...resource, configs: succeeded(result).configs }));
@@ -132,12 +137,12 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
   });
   const kind = options.all === true ? 'All' : 'Dynamic';
   print(shown, () =>
-    shown.flatMap(({ configs, ...resource }) => [titleOf(kind, type, resource), ...configs.flatMap(settingLines)]),
+    shown.flatMap(({ configs, ...resource }) => [titleOf(kind, type, resource), ...configs.flatMap(configLines)]),
   );
 }
 
 /** The names of all entities of this type. */
-async function namesOf(admin: Admin, type: EntityType, asked: Question): Promise<readonly string[]> {
+async function namesOf(admin: Admin, type: EntityType, asked: Query): Promise<readonly string[]> {
   if (type === 'topics') return (await admin.execute({ kind: 'ListTopics', ...asked })).topics.map(({ name }) => name);
   if (type === 'brokers') {
     const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...asked });
@@ -153,7 +158,7 @@ function titleOf(kind: string, type: EntityType, { resourceName }: ConfigResourc
   return `${kind} configs for ${ENTITY_TYPES[type].singular} ${resourceName} are:`;
 }
 
-function settingLines({ name, value, isSensitive, synonyms, documentation }: ConfigDescription): readonly string[] {
+function configLines({ name, value, isSensitive, synonyms, documentation }: ConfigDescription): readonly string[] {
   const from = synonyms.map((synonym) => `${synonym.source}:${synonym.name}=${synonym.value ?? 'null'}`).join(', ');
   const line = `  ${name}=${value ?? 'null'} sensitive=${isSensitive} synonyms={${from}}`;
   return documentation === undefined ? [line] : [line, `      ${documentation}`];

@@ -64,11 +64,11 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
     const forecasts = !needsForecasts ? [] : partitions === null ? await orWhy(forecast) : await forecast();
     if (isUnclean && options.yes !== true) await confirm(io, options, costOf(forecasts, partitions === null));
     if (typeof forecasts !== 'string' && hasBrokerLogin(options) && forecasts.some(({ leader }) => leader !== null)) {
-      tellOutcome(context, electionType, await electForecast(admin, forecasts));
+      printOutcome(context, electionType, await electForecast(admin, forecasts));
       return;
     }
     const asked = options.leader === undefined ? electionType : 'DESIGNATED';
-    tellOutcome(context, electionType, await admin.execute({ kind: 'ElectLeaders', electionType: asked, partitions }));
+    printOutcome(context, electionType, await admin.execute({ kind: 'ElectLeaders', electionType: asked, partitions }));
   });
 }
 
@@ -97,7 +97,7 @@ function forecastLines(forecasts: readonly Forecast[]): readonly string[] {
   return forecasts.map((forecast) => `${nameOf(forecast)}: ${forecast.words}`);
 }
 
-function tellOutcome(context: CliContext, type: ElectionType, reply: ElectLeadersReply): void {
+function printOutcome(context: CliContext, type: ElectionType, reply: ElectLeadersReply): void {
   const { io, print } = context;
   const elected = reply.partitions.filter(({ failure }) => failure === null);
   const noops = reply.partitions.filter(({ failure }) => failure?.code === 'ELECTION_NOT_NEEDED');

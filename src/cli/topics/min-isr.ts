@@ -5,7 +5,7 @@ import { isDynamic } from '../../server/brokers/effective-configs.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { Admin } from '../connection/admin.ts';
 import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../connection/broker-queries.ts';
-import { questionOf } from '../connection/consistency.ts';
+import { queryOptionsOf } from '../connection/consistency.ts';
 
 const NAME = 'min.insync.replicas';
 
@@ -39,7 +39,7 @@ async function findDefault(
 ): Promise<(leader: number) => number> {
   const resource = { resourceType: 'TOPIC', resourceName: topic } as const;
   const resources = [{ ...resource, names: [NAME] }];
-  const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...questionOf(options) });
+  const reply = await admin.execute({ kind: 'DescribeConfigs', resources, ...queryOptionsOf(options) });
   const stored: ConfigDescription | undefined = reply.resources.flatMap(({ result }) => succeeded(result).configs)[0];
   const ofControllers = Number(stored?.value ?? 1);
   const brokers = await kafkaBrokers(admin, options);

@@ -2,7 +2,7 @@
 
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
-import { hasRoomForReplicas } from '../../metadata/brokers.ts';
+import { acceptsNewReplicas } from '../../metadata/brokers.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -97,7 +97,7 @@ async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Pr
   const places = brokers.map(succeeded).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
     if (ids === null && (fenced || inControlledShutdown)) return [];
-    if (!hasRoomForReplicas(broker)) {
+    if (!acceptsNewReplicas(broker)) {
       const what = `all log directories of broker ${brokerId} are cordoned`;
       if (ids !== null) throw usageError(`${what}: leave it out of --broker-list`);
       io.err(`note: ${what}, so the plan does not use it\n`);
@@ -140,12 +140,13 @@ async function cancel(context: CliContext, options: CancelOptions): Promise<void
     }
     await confirm(io, options, `${moves.length} partition(s) keep their old brokers: ${moves.map(nameOf).join(', ')}`);
     const cancelled = moves.map((move) => ({ ...move, replicas: null }));
-    const answers = await reassign(admin, cancelled, true);
-    const done = answers.filter(({ failure }) => failure === null);
+    const results = await reassign(admin, cancelled, true);
+    const done = results.filter(({ failure }) => failure === null);
     const line = `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for:`;
-    print(answers, () => (done.length === 0 ? [] : [`${line} ${done.map(nameOf).join(',')}`]));
-    for (const answer of answers) if (answer.failure !== null) io.err(`${nameOf(answer)}: ${answer.failure.message}\n`);
-    if (done.length < answers.length) context.exitWith(EXIT_CODES.failed);
+    print(results, () => (done.length === 0 ? [] : [`${line} ${done.map(nameOf).join(',')}`]));
+    for (const response of results)
+      if (response.failure !== null) io.err(`${nameOf(response)}: ${response.failure.message}\n`);
+    if (done.length < results.length) context.exitWith(EXIT_CODES.failed);
   });
 }
 

@@ -97,8 +97,8 @@ async function differencesOf(
 
 async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {
   const moves = differences.map(({ to, ...partition }) => ({ ...partition, replicas: to }));
-  const answers = await reassign(admin, moves, options.disallowReplicationFactorChange !== true);
-  const refused = answers.flatMap(({ failure, ...one }) => (failure === null ? [] : [{ ...one, failure }]));
+  const results = await reassign(admin, moves, options.disallowReplicationFactorChange !== true);
+  const refused = results.flatMap(({ failure, ...one }) => (failure === null ? [] : [{ ...one, failure }]));
   const [first] = refused;
   if (first === undefined) return;
   const lines = refused.map((one) => `${nameOf(one)}: ${one.failure.message}`);

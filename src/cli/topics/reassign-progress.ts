@@ -100,7 +100,7 @@ async function watch({ io, printItem }: CliContext, look: () => Promise<readonly
     const lines = await look();
     const now = new Map(lines.map((line) => [nameOf(line.data), line]));
     for (const [name, line] of now)
-      if (toldOf(before.get(name)) !== toldOf(line)) printItem(line.data, () => toldOf(line) ?? '');
+      if (progressOf(before.get(name)) !== progressOf(line)) printItem(line.data, () => progressOf(line) ?? '');
     for (const [name, { data }] of before) {
       if (!now.has(name)) printItem({ ...data, state: 'completed' }, () => `${name}: no longer being moved.`);
     }
@@ -111,6 +111,6 @@ async function watch({ io, printItem }: CliContext, look: () => Promise<readonly
   }
 }
 
-function toldOf(line: Line | undefined): string | undefined {
+function progressOf(line: Line | undefined): string | undefined {
   return line === undefined ? undefined : line.text + line.progress;
 }

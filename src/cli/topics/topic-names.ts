@@ -1,7 +1,7 @@
 /** Finds the topics that `--topic` selects: a name or a regular expression, as in Kafka's tools. */
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../connection/admin.ts';
-import { questionOf, type ReadOptions } from '../connection/consistency.ts';
+import { queryOptionsOf, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;
@@ -24,7 +24,7 @@ export async function matchingTopics(
 ): Promise<readonly string[]> {
   if (PLAIN_NAME.test(text)) return [text];
   const pattern = topicPattern(text);
-  const { topics } = await admin.execute({ kind: 'ListTopics', ...questionOf(consistency) });
+  const { topics } = await admin.execute({ kind: 'ListTopics', ...queryOptionsOf(consistency) });
   const names = topics.map(({ name }) => name).filter((name) => pattern.test(name));
   if (names.length === 0) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `no topic matches '${text}'`);
   return names;

@@ -13,9 +13,9 @@ import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
+import { checkUnit } from './config-list.ts';
 import { findMinIsr } from './min-isr.ts';
 import { parseReplicaLists } from './replica-lists.ts';
-import { checkUnit } from './setting-list.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
 import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
 
@@ -114,7 +114,7 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
 
 function newTopic(options: CreateOptions): NewTopic {
   const { replicaAssignment, partitions, replicationFactor, configs = [] } = options;
-  const settings = configs.filter((text) => text.includes('='));
+  const entries = configs.filter((text) => text.includes('='));
   if (replicaAssignment !== undefined && (partitions !== undefined || replicationFactor !== undefined)) {
     throw usageError('--replica-assignment cannot be used with --partitions or --replication-factor');
   }
@@ -124,12 +124,12 @@ function newTopic(options: CreateOptions): NewTopic {
     partitions: partitions ?? -1,
     replicationFactor: replicationFactor ?? -1,
     assignments: assignments?.map((replicas, partition) => ({ partition, replicas })) ?? null,
-    configs: settings.map((text) => {
+    configs: entries.map((text) => {
       const at = text.indexOf('=');
       if (at < 1) throw usageError(`--config '${text}' cannot be read: write name=value`);
-      const setting = { name: text.slice(0, at).trim(), value: text.slice(at + 1).trim() };
-      checkUnit(setting.name, setting.value);
-      return setting;
+      const config = { name: text.slice(0, at).trim(), value: text.slice(at + 1).trim() };
+      checkUnit(config.name, config.value);
+      return config;
     }),
   };
 }

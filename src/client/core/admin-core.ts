@@ -12,14 +12,14 @@
  *     later attempt was refused.
  */
 import { assertNever } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Random } from '../../base/random.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { AdminEffect, AdminEvent, AdminReply, AdminRequest, AdminResult } from './admin-events.ts';
 import { type AdminCoreOptions, type ResolvedAdminCoreOptions, resolveAdminCoreOptions } from './admin-options.ts';
 import { ControllerLink, type LinkNumber } from './controller-link.ts';
-import { hasEffects, isIdempotent, isQuestion, unknownOutcome } from './request-effects.ts';
+import { hasEffects, isIdempotent, isQuery, unknownOutcome } from './request-effects.ts';
 
 interface Outstanding {
   readonly number: number;
@@ -37,7 +37,7 @@ const DRAIN_MS = 500;
 export class AdminCore {
   readonly #options: ResolvedAdminCoreOptions;
   readonly #link: ControllerLink;
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
   /** In the order of submission, which a Map keeps. */
   readonly #outstanding = new Map<number, Outstanding>();
   /** Those that are not in flight, in the same order. */
@@ -51,12 +51,12 @@ export class AdminCore {
   /** Since when there has been no connection; null: there is one, or none is needed. */
   #unreachableSinceMs: number | null = null;
   /** A node that may not be the active controller has answered a question on the link. */
-  #answersQuestions = false;
+  #servesQueries = false;
   /** The link leads to a node that is not, or no longer, the active controller. Commands in flight may still end. */
   #leaving: { readonly leader: LeaderAddress | null; readonly untilMs: number } | null = null;
   #notBeforeMs = 0;
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
-  #lastTrouble = '';
+  #lastError = '';
   /** Addresses where connecting cannot work with this client's settings, with the reasons. Cleared when the client is idle. */
   readonly #foreign = new Map<string, Failure>();
   #closed = false;
@@ -65,15 +65,15 @@ export class AdminCore {
   constructor(options: AdminCoreOptions, random: Random) {
     this.#options = resolveAdminCoreOptions(options);
     this.#link = new ControllerLink(this.#options.bootstrap, random, this.#options);
-    this.#bound = new Bound('outstanding_commands', this.#options.maxOutstanding);
+    this.#limiter = new Limiter('outstanding_commands', this.#options.maxOutstanding);
   }
 
   get options(): ResolvedAdminCoreOptions {
     return this.#options;
   }
 
-  bound(): BoundUse {
-    return this.#bound.use(this.#outstanding.size);
+  limitUse(): BoundUse {
+    return this.#limiter.use(this.#outstanding.size);
   }
 
   /** Every address this client would try. */
@@ -112,7 +112,7 @@ export class AdminCore {
   /** Whether one more command may be in flight on the link (A3). */
   #mayGo(request: AdminRequest): boolean {
     if (this.#leaving !== null) return false;
-    const isFree = this.#link.confirmed !== null || (this.#answersQuestions && isQuestion(request));
+    const isFree = this.#link.confirmed !== null || (this.#servesQueries && isQuery(request));
     return this.#inFlight() < (isFree ? this.#options.maxInFlight : 1);
   }
 
@@ -146,7 +146,7 @@ export class AdminCore {
         if (event.link === this.#link.open) this.#linkRefused(event.failure, out);
         break;
       case 'answer':
-        this.#answer(event.link, event.number, event.result, nowMs, out);
+        this.#onResult(event.link, event.number, event.result, nowMs, out);
         break;
       case 'close':
         this.#close(out);
@@ -159,7 +159,7 @@ export class AdminCore {
   #submit(number: number, request: AdminRequest, timeoutMs: number, nowMs: number, out: AdminEffect[]): void {
     if (this.#closed) {
       out.push({ kind: 'settle', number, result: failure('SHUTTING_DOWN', 'this client is closed') });
-    } else if (!this.#bound.admits(this.#outstanding.size)) {
+    } else if (!this.#limiter.admits(this.#outstanding.size)) {
       const text = `${this.#outstanding.size} commands of this client are waiting; try again later`;
       out.push({ kind: 'settle', number, result: failure('OVERLOADED', text) });
     } else {
@@ -201,20 +201,20 @@ export class AdminCore {
     }
   }
 
-  #answer(link: LinkNumber, number: number, result: AdminResult, nowMs: number, out: AdminEffect[]): void {
+  #onResult(link: LinkNumber, number: number, result: AdminResult, nowMs: number, out: AdminEffect[]): void {
     if (link !== this.#link.open) return;
     this.#heardMs = nowMs;
     this.#contactMs = nowMs;
     const command = this.#outstanding.get(number);
     if (command === undefined || !command.sent) return;
     if (result.kind === 'reply') {
-      if ('readFrom' in result.reply) this.#answersQuestions = true;
+      if ('readFrom' in result.reply) this.#servesQueries = true;
       else this.#link.confirm(link);
       this.#settle(command, result.reply, out);
       return;
     }
     const { failure: why, leader } = result;
-    this.#lastTrouble = `${this.#link.address}: ${why.code}: ${why.message}`;
+    this.#lastError = `${this.#link.address}: ${why.code}: ${why.message}`;
     if (why.code === 'NOT_CONTROLLER' && leader === null && this.#stays(link, nowMs)) {
       this.#putBack([command]);
     } else if (why.code === 'NOT_CONTROLLER' || why.code === 'SHUTTING_DOWN') {
@@ -225,7 +225,7 @@ export class AdminCore {
       command.inDoubt = true;
       this.#putBack([command]);
     } else {
-      if (why.code !== 'OUTCOME_UNKNOWN' && !isQuestion(command.request)) this.#link.confirm(link);
+      if (why.code !== 'OUTCOME_UNKNOWN' && !isQuery(command.request)) this.#link.confirm(link);
       const isOpen = command.inDoubt && hasEffects(command.request);
       const again = `an answer was lost, and sent again it was refused: ${why.code}: ${why.message}`;
       this.#settle(command, isOpen ? unknownOutcome(command.request, again) : why, out);
@@ -253,7 +253,7 @@ export class AdminCore {
   }
 
   #linkLost(link: LinkNumber, reason: string, nowMs: number, out: AdminEffect[]): void {
-    this.#lastTrouble = `${this.#link.address}: ${reason}`;
+    this.#lastError = `${this.#link.address}: ${reason}`;
     this.#link.lost(link, nowMs, out);
     this.#linkGone(reason, out);
   }
@@ -281,7 +281,7 @@ export class AdminCore {
   #linkGone(reason: string, out: AdminEffect[]): void {
     this.#leaving = null;
     this.#connected = false;
-    this.#answersQuestions = false;
+    this.#servesQueries = false;
     this.#notBeforeMs = 0;
     const again: Outstanding[] = [];
     for (const command of this.#outstanding.values()) {
@@ -335,7 +335,7 @@ export class AdminCore {
       } else if (!this.#connected && this.#contactMs < deadlineMs - timeoutMs) {
         this.#settle(command, this.#unreachable(), out);
       } else {
-        const last = this.#lastTrouble === '' ? '' : ` (last: ${this.#lastTrouble})`;
+        const last = this.#lastError === '' ? '' : ` (last: ${this.#lastError})`;
         const text = `${request.kind}: no active controller answered within ${timeoutMs} ms${last}; nothing was changed`;
         this.#settle(command, failure('REQUEST_TIMED_OUT', text), out);
       }
@@ -356,7 +356,7 @@ export class AdminCore {
   #unreachable(): Failure {
     if (this.#foreign.size > 0) return this.#whyForeign();
     const tried = this.#link.addresses.join(', ');
-    const last = this.#lastTrouble === '' ? '' : ` (last: ${this.#lastTrouble})`;
+    const last = this.#lastError === '' ? '' : ` (last: ${this.#lastError})`;
     return failure('UNREACHABLE', `no controller answers at ${tried}${last}; is the cluster running there?`);
   }
 
@@ -376,7 +376,7 @@ export class AdminCore {
   #rest(out: AdminEffect[]): void {
     if (this.#link.open !== null) this.#link.close(out);
     this.#connected = false;
-    this.#answersQuestions = false;
+    this.#servesQueries = false;
     this.#leaving = null;
     this.#unreachableSinceMs = null;
     this.#foreign.clear();

@@ -197,7 +197,7 @@ export class BrokerCore {
     } else if (reply.kind === 'RegisterBroker') {
       this.#lifecycle.registered(reply, nowMs, this.#out);
     } else if (reply.kind === 'BrokerHeartbeat') {
-      this.#lifecycle.heartbeatAnswered(reply, nowMs, this.#out);
+      this.#lifecycle.onHeartbeatReply(reply, nowMs, this.#out);
     } else if (reply.kind === 'AlterPartition') {
       this.#isrChanges.replied(reply, nowMs, this.#out);
     }

@@ -179,7 +179,7 @@ export class BrokerLifecycle {
     out.push({ kind: 'registered', brokerEpoch: reply.brokerEpoch });
   }
 
-  heartbeatAnswered(reply: BrokerHeartbeatReply, nowMs: number, out: BrokerEffect[]): void {
+  onHeartbeatReply(reply: BrokerHeartbeatReply, nowMs: number, out: BrokerEffect[]): void {
     this.#inFlight = false;
     this.#failures = 0;
     if (this.#phase === 'shuttingDown') {

@@ -29,7 +29,7 @@ export interface IsrChangeLimits {
   readonly maxIsrChangesPerRequest: number;
 }
 
-interface Wish {
+interface IsrRequest {
   readonly requestNumber: number;
   readonly isr: readonly IsrMember[];
   readonly leaderRecoveryState: LeaderRecoveryState | null;
@@ -40,7 +40,7 @@ interface Wish {
 interface Entry {
   readonly topicId: Uuid;
   readonly partition: number;
-  wish: Wish;
+  request: IsrRequest;
   /** `asleep`: refused as outdated after a lost answer. The metadata will show whether this change was applied. */
   place: 'queue' | 'request' | 'asleep';
   /** The change was sent and its answer lost. */
@@ -120,7 +120,7 @@ export class IsrChanges {
     if (impossible !== undefined) {
       const { brokerId, brokerEpoch } = impossible;
       const text = `the ISR cannot have a member with the id ${brokerId} and the broker epoch ${brokerEpoch}`;
-      answer(out, event.requestNumber, failure('INVALID_REQUEST', text));
+      complete(out, event.requestNumber, failure('INVALID_REQUEST', text));
       return;
     }
     const key = partitionKey(event.topicId, event.partition);
@@ -128,17 +128,17 @@ export class IsrChanges {
     if (entry === undefined) {
       if (this.#entries.size >= this.#limits.maxPendingIsrChanges) {
         const why = failure('OVERLOADED', `${this.#entries.size} ISR changes are waiting; try again later`);
-        answer(out, event.requestNumber, why);
+        complete(out, event.requestNumber, why);
       } else {
         this.#begin(key, event, out);
       }
     } else if (entry.place === 'queue' && !entry.maybeApplied) {
-      answer(out, entry.wish.requestNumber, superseded());
+      complete(out, entry.request.requestNumber, superseded());
       this.#entries.delete(key);
       this.#queue.delete(key);
       this.#begin(key, event, out);
     } else {
-      if (entry.next !== null) answer(out, entry.next.requestNumber, superseded());
+      if (entry.next !== null) complete(out, entry.next.requestNumber, superseded());
       entry.next = event;
     }
   }
@@ -151,16 +151,16 @@ export class IsrChanges {
     for (const key of this.#queue) {
       if (keys.length >= this.#limits.maxIsrChangesPerRequest) break;
       const entry = must(this.#entries.get(key), 'I1: what is queued exists');
-      const { wish, topicId, partition } = entry;
+      const { request, topicId, partition } = entry;
       const partitions = byTopic.get(topicId) ?? [];
       byTopic.set(topicId, partitions);
       partitions.push({
         partition,
-        leaderEpoch: wish.leaderEpoch,
-        partitionEpoch: wish.partitionEpoch,
-        newIsr: wish.isr,
+        leaderEpoch: request.leaderEpoch,
+        partitionEpoch: request.partitionEpoch,
+        newIsr: request.isr,
         leaderRecoveryState:
-          wish.leaderRecoveryState ?? this.#lookup(topicId, partition)?.leaderRecoveryState ?? 'RECOVERED',
+          request.leaderRecoveryState ?? this.#lookup(topicId, partition)?.leaderRecoveryState ?? 'RECOVERED',
       });
       entry.place = 'request';
       keys.push(key);
@@ -226,9 +226,9 @@ export class IsrChanges {
 
   /** Answers every change with this failure. */
   failAll(why: Failure, out: BrokerEffect[]): void {
-    for (const { wish, next } of this.#entries.values()) {
-      answer(out, wish.requestNumber, why);
-      if (next !== null) answer(out, next.requestNumber, why);
+    for (const { request, next } of this.#entries.values()) {
+      complete(out, request.requestNumber, why);
+      if (next !== null) complete(out, next.requestNumber, why);
     }
     this.#entries.clear();
     this.#queue.clear();
@@ -240,12 +240,12 @@ export class IsrChanges {
     const known = this.#known(key, event.topicId, event.partition);
     if (known === null) {
       const text = `broker ${this.#limits.brokerId} does not lead partition ${event.partition} of topic ${event.topicId}`;
-      answer(out, event.requestNumber, failure('NOT_LEADER_OR_FOLLOWER', text));
+      complete(out, event.requestNumber, failure('NOT_LEADER_OR_FOLLOWER', text));
       return;
     }
     const { requestNumber, isr, leaderRecoveryState, topicId, partition } = event;
-    const wish = { requestNumber, isr, leaderRecoveryState, ...known };
-    this.#entries.set(key, { topicId, partition, wish, place: 'queue', maybeApplied: false, next: null });
+    const request = { requestNumber, isr, leaderRecoveryState, ...known };
+    this.#entries.set(key, { topicId, partition, request, place: 'queue', maybeApplied: false, next: null });
     this.#queue.add(key);
   }
 
@@ -275,7 +275,7 @@ export class IsrChanges {
 
   #accepted(key: PartitionKey, entry: Entry, result: AlteredPartition, out: BrokerEffect[]): void {
     const state = this.#lookup(entry.topicId, entry.partition);
-    const { leaderEpoch } = entry.wish;
+    const { leaderEpoch } = entry.request;
     const current = state !== null && state.leaderEpoch === leaderEpoch && state.leader === this.#limits.brokerId;
     if (!current || result.leaderEpoch !== leaderEpoch) {
       const why = failure('FENCED_LEADER_EPOCH', 'leadership changed while the ISR change was under way');
@@ -304,15 +304,15 @@ export class IsrChanges {
 
   /** Settles a change whose epochs are outdated (I2). One that may have been applied has succeeded if the metadata shows it. */
   #settleByMetadata(key: PartitionKey, entry: Entry, state: PartitionState | null, out: BrokerEffect[]): void {
-    const { wish } = entry;
+    const { request } = entry;
     if (state === null) {
       this.#settle(key, entry, failure('UNKNOWN_TOPIC_OR_PARTITION', 'the partition was deleted'), out);
-    } else if (state.leaderEpoch !== wish.leaderEpoch || state.leader !== this.#limits.brokerId) {
+    } else if (state.leaderEpoch !== request.leaderEpoch || state.leader !== this.#limits.brokerId) {
       const why = failure('FENCED_LEADER_EPOCH', 'leadership changed before the ISR change was accepted');
       this.#settle(key, entry, why, out);
-    } else if (state.partitionEpoch > wish.partitionEpoch) {
+    } else if (state.partitionEpoch > request.partitionEpoch) {
       const ours =
-        entry.maybeApplied && state.partitionEpoch === wish.partitionEpoch + 1 && hasMembers(state.isr, wish.isr);
+        entry.maybeApplied && state.partitionEpoch === request.partitionEpoch + 1 && hasMembers(state.isr, request.isr);
       sometimes(ours ? 'client: ISR wish fulfilled as metadata shows' : 'client: ISR wish overtaken by metadata');
       const text = 'the partition changed before the ISR change was accepted; decide again on the newest metadata';
       this.#settle(key, entry, ours ? alteredFrom(state) : failure('INVALID_UPDATE_VERSION', text), out);
@@ -322,12 +322,12 @@ export class IsrChanges {
   #settle(key: PartitionKey, entry: Entry, result: AlteredPartition | Failure, out: BrokerEffect[]): void {
     this.#entries.delete(key);
     this.#queue.delete(key);
-    answer(out, entry.wish.requestNumber, result);
+    complete(out, entry.request.requestNumber, result);
     if (entry.next !== null) this.#begin(key, entry.next, out);
   }
 }
 
-function answer(out: BrokerEffect[], requestNumber: number, result: AlteredPartition | Failure): void {
+function complete(out: BrokerEffect[], requestNumber: number, result: AlteredPartition | Failure): void {
   out.push({ kind: 'isrAltered', requestNumber, result });
 }
 

@@ -96,8 +96,8 @@ export function imageDifference(
     const known = from?.topics.byId(topic.id);
     forEachReplicaOf(to, topic, brokerId, (partition, row) => {
       const oldRow = known === undefined ? -1 : rowOf(known, partition);
-      const told = from !== null && oldRow >= 0 && from.partitions.isReplica(oldRow, brokerId);
-      if (!told) become(to, topic, partition, row, brokerId, out);
+      const wasReplica = from !== null && oldRow >= 0 && from.partitions.isReplica(oldRow, brokerId);
+      if (!wasReplica) become(to, topic, partition, row, brokerId, out);
     });
   }
 }

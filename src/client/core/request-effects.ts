@@ -9,13 +9,13 @@ function isTrial(request: AdminRequest): boolean {
 }
 
 /** Whether the request is a question, which any controller that follows the leader can answer. */
-export function isQuestion(request: AdminRequest): boolean {
-  return request.kind in COMMANDS && COMMANDS[request.kind as keyof typeof COMMANDS].isQuestion;
+export function isQuery(request: AdminRequest): boolean {
+  return request.kind in COMMANDS && COMMANDS[request.kind as keyof typeof COMMANDS].isQuery;
 }
 
 /** Whether the request may change something. */
 export function hasEffects(request: AdminRequest): boolean {
-  return !isQuestion(request) && request.kind !== 'DescribeQuorum' && !isTrial(request);
+  return !isQuery(request) && request.kind !== 'DescribeQuorum' && !isTrial(request);
 }
 
 /** Whether the result of two executions is the same as of one, including the reply, whatever others did in between. */

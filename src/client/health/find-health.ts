@@ -12,8 +12,10 @@ export type Propose = () => Promise<NonNullable<Proposal>>;
 export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Propose): Promise<HealthFindings> {
   const { controllers } = survey;
   const asked = controllers.filter(({ status }) => typeof status !== 'string');
-  const told = await Promise.all(asked.map(({ address }) => orWhy(() => admin.describeElectionHistory({ address }))));
-  const histories = told.flatMap((history) => (typeof history === 'string' ? [] : [history]));
+  const statuses = await Promise.all(
+    asked.map(({ address }) => orWhy(() => admin.describeElectionHistory({ address }))),
+  );
+  const histories = statuses.flatMap((history) => (typeof history === 'string' ? [] : [history]));
   if (typeof survey.quorum === 'string')
     return { controllers, quorum: survey.quorum, proposal: null, brokers: null, histories };
   const loading = loadingLeader(survey.quorum.leaderId, controllers);

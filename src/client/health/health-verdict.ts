@@ -12,10 +12,10 @@ import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
-import { adviceWithoutLeader, severalLeaders, troubleOfDirectory } from './directory-trouble.ts';
+import { adviceWithoutLeader, directoryProblem, severalLeaders } from './directory-problem.ts';
 import { remarksOn } from './remarks.ts';
 import type { SurveyedController } from './survey.ts';
-import { lagOf, msSince, sharedAddresses, type VoterStanding, voterStates } from './voter-states.ts';
+import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
 
 export { SILENT_MS } from './voter-states.ts';
 
@@ -37,7 +37,7 @@ export interface HealthFindings {
 }
 
 /** All problems, the most harmful first, which is the order of the output. The names are stable, because scripts use them. */
-const PROBLEMS_BY_HARM = [
+const PROBLEMS_BY_SEVERITY = [
   // Nothing can be changed, or changes cannot be trusted.
   'no-leader',
   'several-leaders',
@@ -59,7 +59,7 @@ const PROBLEMS_BY_HARM = [
   'brokers-unknown',
 ] as const;
 
-export type HealthProblemCode = (typeof PROBLEMS_BY_HARM)[number];
+export type HealthProblemCode = (typeof PROBLEMS_BY_SEVERITY)[number];
 
 export interface HealthProblem {
   readonly code: HealthProblemCode;
@@ -72,10 +72,10 @@ export interface HealthReport {
   readonly remarks: readonly string[];
   /** How many more voters can fail while a majority remains; null: not known without a leader. */
   readonly canLose: number | null;
-  readonly voters: readonly VoterStanding[];
+  readonly voters: readonly VoterCondition[];
 }
 
-export function judgeHealth(findings: HealthFindings): HealthReport {
+export function evaluateHealth(findings: HealthFindings): HealthReport {
   const { quorum } = findings;
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const canLose = typeof quorum === 'string' ? null : spare(states);
@@ -88,15 +88,15 @@ export function judgeHealth(findings: HealthFindings): HealthReport {
     ...brokerProblems(findings.brokers ?? []),
     ...partitionProblems(findings.proposal),
   ];
-  problems.sort((a, b) => PROBLEMS_BY_HARM.indexOf(a.code) - PROBLEMS_BY_HARM.indexOf(b.code));
+  problems.sort((a, b) => PROBLEMS_BY_SEVERITY.indexOf(a.code) - PROBLEMS_BY_SEVERITY.indexOf(b.code));
   return { healthy: problems.length === 0, problems, remarks: remarksOn(findings), canLose, voters: states };
 }
 
 function noLeader(controllers: readonly SurveyedController[], why: string): HealthProblem {
-  const answering = controllers.filter(({ status }) => typeof status !== 'string').length;
+  const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;
   const all = controllers.length;
-  const sum = `${answering} of the ${all} controllers known here ${answering === 1 ? 'answers' : 'answer'}`;
-  const isEnough = answering >= majorityOf(all);
+  const sum = `${reachable} of the ${all} controllers known here ${reachable === 1 ? 'answers' : 'answer'}`;
+  const isEnough = reachable >= majorityOf(all);
   const what = isEnough ? `${sum}, enough to elect one` : `${sum}, and a majority of the voters is needed`;
   return { code: 'no-leader', message: `no leader (${why}): ${what}; ${adviceWithoutLeader(controllers)}` };
 }
@@ -108,7 +108,7 @@ function leaderProblems(controllers: readonly SurveyedController[]): HealthProbl
 
 // --- voters --------------------------------------------------------------------------------------------------------
 
-function spare(states: readonly VoterStanding[]): number {
+function spare(states: readonly VoterCondition[]): number {
   const counting = states.filter(({ state }) => state === 'leader' || state === 'in-step').length;
   return Math.max(0, counting - majorityOf(states.length));
 }
@@ -116,7 +116,7 @@ function spare(states: readonly VoterStanding[]): number {
 function voterProblems(
   { controllers }: HealthFindings,
   quorum: QuorumDescription,
-  states: readonly VoterStanding[],
+  states: readonly VoterCondition[],
 ): HealthProblem[] {
   const problems: HealthProblem[] = [];
   for (const voter of quorum.voters) {
@@ -139,12 +139,12 @@ function voterProblems(
 }
 
 /** Number of controllers that are not voters. One that is silent and without an id may be a voter that does not answer at another address either. */
-function withoutVote(controllers: readonly SurveyedController[], voters: readonly VoterStanding[]): number {
+function withoutVote(controllers: readonly SurveyedController[], voters: readonly VoterCondition[]): number {
   const isVoter = (id: number | null): boolean => voters.some((voter) => voter.id === id);
   const unnamed = controllers.filter(({ id }) => id === null).length;
   const named = controllers.filter(({ id }) => id !== null && !isVoter(id)).length;
-  const answering = controllers.filter(({ id, status }) => isVoter(id) && typeof status !== 'string').length;
-  return named + Math.max(0, unnamed - (voters.length - answering));
+  const reachable = controllers.filter(({ id, status }) => isVoter(id) && typeof status !== 'string').length;
+  return named + Math.max(0, unnamed - (voters.length - reachable));
 }
 
 function silentMessage(
@@ -160,8 +160,8 @@ function silentMessage(
   if (typeof asked.status === 'string')
     return `${what} and does not answer (${asked.status}): start it, or see its log`;
   const where = `although its process answers at ${asked.address}`;
-  const trouble = troubleOfDirectory(voter, asked.status);
-  if (trouble !== null) return `${what} ${where}: ${trouble}`;
+  const problem = directoryProblem(voter, asked.status);
+  if (problem !== null) return `${what} ${where}: ${problem}`;
   if (asked.status.diskIsFull === true)
     return `${what} ${where}: its disk is full; free space, and it goes on by itself`;
   const kept = asked.status.logEndOffset - (voter.logEndOffset ?? 0);

@@ -33,9 +33,9 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   return [
     ...remarks,
     ...staleRestore(controllers),
-    ...boundRemarks(controllers),
-    ...histories.flatMap(diskTrouble),
-    ...clockTrouble(histories),
+    ...limitRemarks(controllers),
+    ...histories.flatMap(diskRemarks),
+    ...clockRemarks(histories),
   ];
 }
 
@@ -52,7 +52,7 @@ function staleRestore(controllers: readonly SurveyedController[]): string[] {
 }
 
 /** The last time that a controller gave up leadership because of its disk, if that was recent. */
-function diskTrouble({ nodeId, wallMs, changes }: ElectionHistory): string[] {
+function diskRemarks({ nodeId, wallMs, changes }: ElectionHistory): string[] {
   const last = changes.filter(({ cause }) => cause === 'slow-flush' || cause === 'no-space').at(-1);
   if (last === undefined || wallMs - last.wallMs > RECENT_MS) return [];
   const ago = seconds(Math.max(0, wallMs - last.wallMs));
@@ -60,7 +60,7 @@ function diskTrouble({ nodeId, wallMs, changes }: ElectionHistory): string[] {
 }
 
 /** Controllers whose clock differs from the others: times in logs, tokens and certificates depend on it. */
-function clockTrouble(histories: readonly ElectionHistory[]): string[] {
+function clockRemarks(histories: readonly ElectionHistory[]): string[] {
   const times = histories.map(({ wallMs }) => wallMs).sort((a, b) => a - b);
   const usualMs = times[Math.floor((times.length - 1) / 2)] ?? 0;
   return histories
@@ -72,7 +72,7 @@ function clockTrouble(histories: readonly ElectionHistory[]): string[] {
 }
 
 /** Limits of controllers that are reached, and those that have refused something. */
-function boundRemarks(controllers: readonly SurveyedController[]): string[] {
+function limitRemarks(controllers: readonly SurveyedController[]): string[] {
   return controllers.flatMap(({ status }) => {
     if (typeof status === 'string') return [];
     return status.bounds

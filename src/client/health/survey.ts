@@ -27,16 +27,16 @@ export interface Survey {
 export async function surveyControllers(admin: HealthAdmin, bootstrap: readonly string[]): Promise<Survey> {
   const refusals: QuorateError[] = [];
   const asked = await Promise.all([...new Set(bootstrap)].map((address) => ask(admin, address, null, refusals)));
-  const answering = asked.filter(({ status }) => typeof status !== 'string');
-  if (answering.length === 0) {
+  const reachable = asked.filter(({ status }) => typeof status !== 'string');
+  if (reachable.length === 0) {
     const [refusal] = refusals;
     if (refusal !== undefined) throw refusal;
     throw new QuorateError('UNREACHABLE', `no controller answers (${asked.map(({ status }) => status).join('; ')})`);
   }
-  const knowsLeader = answering.some(({ status }) => typeof status !== 'string' && status.leader !== null);
+  const knowsLeader = reachable.some(({ status }) => typeof status !== 'string' && status.leader !== null);
   const quorum = knowsLeader ? await orWhy(() => admin.describeQuorum()) : 'no controller that answers knows a leader';
-  const told = typeof quorum === 'string' ? [] : await askOthers(admin, asked, quorum);
-  return { controllers: eachOnce([...asked, ...told]), quorum };
+  const statuses = typeof quorum === 'string' ? [] : await askOthers(admin, asked, quorum);
+  return { controllers: eachOnce([...asked, ...statuses]), quorum };
 }
 
 /** Returns the message of a typed error as text. Errors that `passes` accepts are thrown. */
@@ -95,11 +95,11 @@ async function ask(
 
 /** Removes duplicates: a controller may have several addresses, and the id of a silent one may become known only later. */
 function eachOnce(found: readonly SurveyedController[]): SurveyedController[] {
-  const answering = new Map<number | null, SurveyedController>();
+  const reachable = new Map<number | null, SurveyedController>();
   const silent = new Map<string, SurveyedController>();
   for (const controller of found) {
     if (typeof controller.status === 'string') silent.set(controller.address, controller);
-    else answering.set(controller.id, controller);
+    else reachable.set(controller.id, controller);
   }
-  return [...answering.values(), ...[...silent.values()].filter(({ id }) => id === null || !answering.has(id))];
+  return [...reachable.values(), ...[...silent.values()].filter(({ id }) => id === null || !reachable.has(id))];
 }

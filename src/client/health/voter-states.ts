@@ -9,12 +9,12 @@ export const BEHIND_MS = 5_000;
 
 export type VoterState = 'leader' | 'in-step' | 'behind' | 'silent';
 
-export interface VoterStanding {
+export interface VoterCondition {
   readonly id: number;
   readonly state: VoterState;
 }
 
-export function voterStates(quorum: QuorumDescription): VoterStanding[] {
+export function voterStates(quorum: QuorumDescription): VoterCondition[] {
   return quorum.voters.map((voter) => ({ id: voter.id, state: replicaState(voter, quorum) }));
 }
 

@@ -166,12 +166,12 @@ export class Spread {
   }
 
   #extremes(): readonly [fullest: number, emptiest: number] {
-    let [most, least] = [0, 0];
+    let [max, min] = [0, 0];
     for (let broker = 1; broker < this.#brokers; broker++) {
-      if ((this.#load[broker] as number) > (this.#load[most] as number)) most = broker;
-      if ((this.#load[broker] as number) < (this.#load[least] as number)) least = broker;
+      if ((this.#load[broker] as number) > (this.#load[max] as number)) max = broker;
+      if ((this.#load[broker] as number) < (this.#load[min] as number)) min = broker;
     }
-    return [most, least];
+    return [max, min];
   }
 
   /**

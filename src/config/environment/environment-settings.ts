@@ -63,13 +63,13 @@ class Overlay implements Overlaid {
   readonly warnings: ConfigProblem[] = [];
   isIncomplete = false;
   /** The variable that set each path, including everything below it. */
-  readonly #saidBy = new Map<string, string>();
+  readonly #setBy = new Map<string, string>();
 
   constructor(data: unknown, file: ConfigSource) {
     this.data = data;
     this.source = {
       ...file,
-      says: (path) => (this.#variable(path) === null ? file.says(path) : (valueAt(data, path) ?? null) !== null),
+      defines: (path) => (this.#variable(path) === null ? file.defines(path) : (valueAt(data, path) ?? null) !== null),
       variableAt: (path) => this.#variable(path) ?? file.variableAt(path),
     };
   }
@@ -88,9 +88,9 @@ class Overlay implements Overlaid {
       const place = [...start, ...path];
       if (!put(this.data, place, structuredClone(read.value))) continue;
       const said = pathText(place);
-      for (const below of this.#saidBy.keys())
-        if (below.startsWith(`${said}.`) || below.startsWith(`${said}[`)) this.#saidBy.delete(below);
-      this.#saidBy.set(said, name);
+      for (const below of this.#setBy.keys())
+        if (below.startsWith(`${said}.`) || below.startsWith(`${said}[`)) this.#setBy.delete(below);
+      this.#setBy.set(said, name);
     }
   }
 
@@ -120,7 +120,7 @@ class Overlay implements Overlaid {
     const [only] = path;
     if (path.length === 1 && String(only).startsWith(PREFIX)) return String(only);
     for (let length = path.length; length > 0; length--) {
-      const name = this.#saidBy.get(pathText(path.slice(0, length)));
+      const name = this.#setBy.get(pathText(path.slice(0, length)));
       if (name === undefined) continue;
       const rest = pathText(path.slice(length));
       return rest === '' || rest.startsWith('[') ? name + rest : `${name}.${rest}`;

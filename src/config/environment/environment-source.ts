@@ -9,7 +9,7 @@ export const environmentSource: ConfigSource = {
   file: ENVIRONMENT,
   placeOf: () => ({ line: 0, column: 0 }),
   pathText,
-  says: () => false,
+  defines: () => false,
   // No variable sets this path, so name the one that would.
   variableAt: (path) => variableName(pathText(path.filter((part) => typeof part === 'string'))),
 };

@@ -1,6 +1,6 @@
 /** Finds the id of this process's controller in its environment. */
 import { type ConfigProblem, problem, shown } from '../config-problem.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { HostEnvironment } from '../host-environment.ts';
 import { NODE_ID, NODE_ID_BASE } from './environment-names.ts';
 
 export interface OwnId {
@@ -12,7 +12,7 @@ const MAX_ID = 2_147_483_647;
 const ALLOWED = `a whole number from 0 to ${MAX_ID}`;
 
 /** null: the environment does not contain an id. */
-export function ownId({ environment, hostname }: Surroundings): OwnId | ConfigProblem | null {
+export function ownId({ environment, hostname }: HostEnvironment): OwnId | ConfigProblem | null {
   const written = environment[NODE_ID] ?? '';
   const base = environment[NODE_ID_BASE] ?? '';
   if (written !== '' && base !== '')

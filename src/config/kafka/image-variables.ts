@@ -9,9 +9,9 @@ import { type ConfigProblem, variableProblem } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
 import type { Environment } from '../environment/placeholders.ts';
 import { fileText, readAsLatin1 } from '../file-text.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { HostEnvironment } from '../host-environment.ts';
 import { imageVariableOf, isLikeKey } from './kafka-keys.ts';
-import { type SaidProperty, saidByVariable } from './kafka-variables.ts';
+import { setByVariable, type VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 
 /** The images format their volume with this id. Kafka's files do not have this key. */
@@ -35,7 +35,7 @@ const MAY_BE_EMPTY =
   /identification\.algorithm$|^listener\.name\.[^.]+\.ssl\.|^(metric\.reporters|log\.cleanup\.policy)$/;
 
 export interface ImageVariables {
-  readonly properties: SaidProperty[];
+  readonly properties: VariableProperty[];
   readonly problems: ConfigProblem[];
   readonly warnings: ConfigProblem[];
 }
@@ -47,18 +47,18 @@ interface Variable {
 }
 
 /** A path that is the same in every container. */
-export function imagePath({ imageRoot = '/' }: Surroundings, path: string): string {
+export function imagePath({ imageRoot = '/' }: HostEnvironment, path: string): string {
   return join(imageRoot, path);
 }
 
 /** The file that Apache's image reads, if there is one. The variables override its keys. */
-export function mountedFile(around: Surroundings): string {
-  return imagePath(around, 'mnt/shared/config/server.properties');
+export function mountedFile(host: HostEnvironment): string {
+  return imagePath(host, 'mnt/shared/config/server.properties');
 }
 
 /** Whether the variables of Kafka's images are the configuration `name`, or a part of it. */
-export function isImageConfiguration(name: string, around: Surroundings): boolean {
-  return name === ENVIRONMENT ? !hasControllers(around.environment) : resolve(name) === mountedFile(around);
+export function isImageConfiguration(name: string, host: HostEnvironment): boolean {
+  return name === ENVIRONMENT ? !hasControllers(host.environment) : resolve(name) === mountedFile(host);
 }
 
 /** Whether the variables are meant for a Kafka server, and not for a client. */
@@ -68,8 +68,8 @@ export function describesNode(environment: Environment): boolean {
 }
 
 /** `written`: the properties of the mounted file. */
-export function readImageVariables(written: readonly SaidProperty[], around: Surroundings): ImageVariables {
-  const { environment } = around;
+export function readImageVariables(written: readonly VariableProperty[], host: HostEnvironment): ImageVariables {
+  const { environment } = host;
   const read: ImageVariables = { properties: [], problems: [], warnings: [] };
   for (const variable of variablesOf(environment)) {
     const { name, key, value } = variable;
@@ -82,10 +82,10 @@ export function readImageVariables(written: readonly SaidProperty[], around: Sur
     else read.warnings.push(variableProblem(name, 'is empty, and is left out'));
   }
   addListeners(read, written);
-  addStores(read, written, around);
+  addStores(read, written, host);
   for (const name of CLUSTER_IDS) {
     const id = environment[name] ?? '';
-    if (id !== '') read.properties.push(saidByVariable(name, CLUSTER_ID_KEY, id));
+    if (id !== '') read.properties.push(setByVariable(name, CLUSTER_ID_KEY, id));
   }
   return read;
 }
@@ -97,8 +97,8 @@ export function readImageVariables(written: readonly SaidProperty[], around: Sur
 export function unusedVariablesWarning(
   reader: string,
   text: string,
-  properties: readonly SaidProperty[],
-  { environment }: Surroundings,
+  properties: readonly VariableProperty[],
+  { environment }: HostEnvironment,
 ): ConfigProblem | null {
   const values = new Map(properties.map(({ key, value }) => [key, value.trim()]));
   const [first, ...others] = variablesOf(environment)
@@ -128,41 +128,41 @@ function keyOf(variable: string): string {
 }
 
 /** The image writes `key=value` into a .properties file, where a backslash is an escape or continues the line. */
-function pasted({ name, key, value }: Variable): readonly SaidProperty[] {
+function pasted({ name, key, value }: Variable): readonly VariableProperty[] {
   const line = `${key}=${value}`;
   const inUtf8 = readProperties(line);
   // Kafka cannot use such a value, for example a certificate on several lines. It can only be meant as it is.
   if (inUtf8.some((property, index) => property.hasBadEscape === true || (index > 0 && !isLikeKey(property.key))))
-    return [saidByVariable(name, key, value)];
+    return [setByVariable(name, key, value)];
   return readProperties(readAsLatin1(line)).map((property, index) => ({
-    ...saidByVariable(name, property.key, property.value),
+    ...setByVariable(name, property.key, property.value),
     utf8Value: inUtf8[index]?.value ?? property.value,
   }));
 }
 
-function lastOf(properties: readonly SaidProperty[], key: string): SaidProperty | undefined {
+function lastOf(properties: readonly VariableProperty[], key: string): VariableProperty | undefined {
   return properties.findLast((property) => property.key === key);
 }
 
 /** Without KAFKA_LISTENERS, a broker binds the ports that it advertises, on every interface. */
-function addListeners({ properties }: ImageVariables, written: readonly SaidProperty[]): void {
+function addListeners({ properties }: ImageVariables, written: readonly VariableProperty[]): void {
   const advertised = lastOf(properties, 'advertised.listeners');
   if (advertised === undefined || advertised.value === '' || lastOf(properties, 'listeners') !== undefined) return;
   if (lastOf([...written, ...properties], 'process.roles')?.value === 'controller') return;
   const value = advertised.value.replace(/:\/\/(\[[^\]]*\]|[^:]*):/g, '://0.0.0.0:');
   const variable = `KAFKA_LISTENERS (made from ${advertised.variable})`;
-  properties.push(saidByVariable(variable, 'listeners', value));
+  properties.push(setByVariable(variable, 'listeners', value));
 }
 
 /** Stores and their passwords are files in the folder of secrets. Variables have the names of these files. */
-function addStores(read: ImageVariables, written: readonly SaidProperty[], around: Surroundings): void {
+function addStores(read: ImageVariables, written: readonly VariableProperty[], host: HostEnvironment): void {
   const textOf = (key: string): string => lastOf([...written, ...read.properties], key)?.value ?? '';
   // The image looks only at the advertised listeners. A listener with TLS that is not among them needs the files too.
   const isUsed = /SSL:\/\//.test(lastOf(read.properties, 'advertised.listeners')?.value ?? '');
   const hasTls = isUsed || /SSL/i.test(['listeners', 'listener.security.protocol.map'].map(textOf).join());
   const checksClients = /required|requested/.test(textOf('ssl.client.auth'));
-  const folder = imagePath(around, 'etc/kafka/secrets');
-  for (const { name, key: named, value } of variablesOf(around.environment)) {
+  const folder = imagePath(host, 'etc/kafka/secrets');
+  for (const { name, key: named, value } of variablesOf(host.environment)) {
     if (!SECRET_FILE.test(name) || value === '') continue;
     const key = named.replace(/filename$/, 'location').replace(/credentials$/, 'password');
     const path = join(folder, value);
@@ -180,7 +180,7 @@ function addStores(read: ImageVariables, written: readonly SaidProperty[], aroun
 function addSecret({ properties, problems }: ImageVariables, { name, key, value: path }: Variable): void {
   try {
     const bytes = readFileSync(path);
-    if (key.endsWith('location')) properties.push(saidByVariable(name, key, path));
+    if (key.endsWith('location')) properties.push(setByVariable(name, key, path));
     else properties.push(...pasted({ name, key, value: (fileText(bytes, 'latin1') ?? '').replace(/\n+$/, '') }));
   } catch (thrown) {
     // People put the password itself into these variables, so the name of that file is not shown.

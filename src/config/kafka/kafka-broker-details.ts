@@ -3,8 +3,8 @@ import { type Address, parseAddress } from '../address.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, problem, problemLines } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
+import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { readConfigFile } from '../load-config.ts';
-import { type Surroundings, workingDirectoryOf } from '../surroundings.ts';
 import { readListenerLogin, readListenerStores } from './kafka-broker-login.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import { readDirectories } from './kafka-directories.ts';
@@ -34,20 +34,20 @@ export interface BrokerDetails {
 }
 
 /** `name`: a file that has a broker, or ENVIRONMENT. */
-export function loadBrokerDetails(name: string, nodeId: number, around: Surroundings): BrokerDetails {
+export function loadBrokerDetails(name: string, nodeId: number, host: HostEnvironment): BrokerDetails {
   const input = { name, ...(name === ENVIRONMENT ? { text: null } : readConfigFile(name)) };
-  const file = openKafkaFile(input, around);
-  const base = workingDirectoryOf(around);
+  const file = openKafkaFile(input, host);
+  const base = workingDirectoryOf(host);
   const servers = file.list('controller.quorum.bootstrap.servers');
   const controllers = servers.length > 0 ? servers : file.list('controller.quorum.voters');
   return {
-    logDirs: readDirectories(file, nodeId, around).logDirs,
+    logDirs: readDirectories(file, nodeId, host).logDirs,
     controllers: controllers.flatMap((item) => parseAddress(item.replace(/^(\+?\d+@)?([\w.-]*:\/\/)?/, '')) ?? []),
     registrationTimeoutMs: Number(file.value('initial.broker.registration.timeout.ms')) || REGISTRATION_TIMEOUT_MS,
     http: parseAddress(file.value(HTTP_KEY) ?? ''),
     stores: readAllStores(file, base),
     controllerLogin() {
-      const own = openKafkaFile(input, around);
+      const own = openKafkaFile(input, host);
       const [listener = ''] = own.controllerListeners;
       const { tls, sasl, checksHostName } = readListenerLogin(
         own,

@@ -3,9 +3,9 @@ import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl
 import type { CertificateFiles } from '../config.ts';
 import { configError, shown } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
+import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { withPaths } from '../listeners.ts';
 import { isKafkaFile, readConfigFile } from '../load-config.ts';
-import { type Surroundings, thisMachine, workingDirectoryOf } from '../surroundings.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
@@ -24,24 +24,24 @@ export interface InterBrokerLogin extends KafkaClient {
 }
 
 /** `name`: the file of a configuration. null: it says nothing about brokers. Throws INVALID_ARGUMENT. */
-export function loadInterBrokerLogin(name: string, around: Surroundings = thisMachine): InterBrokerLogin | null {
-  if (name === ENVIRONMENT) return readInterBrokerLogin(name, null, around);
+export function loadInterBrokerLogin(name: string, host: HostEnvironment = thisMachine): InterBrokerLogin | null {
+  if (name === ENVIRONMENT) return readInterBrokerLogin(name, null, host);
   const { text, bytes } = readConfigFile(name);
-  return isKafkaFile(name, text) ? readInterBrokerLogin(name, text, around, bytes) : null;
+  return isKafkaFile(name, text) ? readInterBrokerLogin(name, text, host, bytes) : null;
 }
 
 /** `text` null: there is no file, but the variables of Kafka's container images. `bytes`: what it was decoded from. */
 export function readInterBrokerLogin(
   name: string,
   text: string | null,
-  around: Surroundings,
+  host: HostEnvironment,
   bytes?: Uint8Array,
 ): InterBrokerLogin | null {
-  const file = openKafkaFile({ name, text, bytes }, around);
+  const file = openKafkaFile({ name, text, bytes }, host);
   const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
   if (named === null && !file.isForBroker) return null;
   const listener = (named ?? 'PLAINTEXT').toUpperCase();
-  const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(around)) };
+  const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(host)) };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return login;
 }

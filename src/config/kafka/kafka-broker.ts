@@ -6,8 +6,8 @@ import { relative } from 'node:path';
 import { type Address, addressText } from '../address.ts';
 import { configError, problemLines, shown } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
+import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { defaultFile, isKafkaFile, readConfigFile } from '../load-config.ts';
-import { type Surroundings, thisMachine, workingDirectoryOf } from '../surroundings.ts';
 import { readVoters } from './kafka-controllers.ts';
 import { type NodeDirectories, readDirectories } from './kafka-directories.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -43,12 +43,12 @@ const AUTO_JOIN = 'controller.quorum.auto.join.enable';
  * The broker in the named file, or else in the variables of Kafka's container images; null: the configuration has no broker.
  * Throws INVALID_ARGUMENT.
  */
-export function loadKafkaBroker(named: string | undefined, around: Surroundings = thisMachine): KafkaBroker | null {
-  const file = named ?? defaultFile(around);
-  if (file === null && hasControllers(around.environment)) return null;
+export function loadKafkaBroker(named: string | undefined, host: HostEnvironment = thisMachine): KafkaBroker | null {
+  const file = named ?? defaultFile(host);
+  if (file === null && hasControllers(host.environment)) return null;
   const { bytes, text } = file === null ? { bytes: new Uint8Array(), text: null } : readConfigFile(file);
   if (file !== null && text !== null && !isKafkaFile(file, text)) return null;
-  return readKafkaBroker(file ?? ENVIRONMENT, bytes, text, around);
+  return readKafkaBroker(file ?? ENVIRONMENT, bytes, text, host);
 }
 
 /** `text`: the decoded `bytes`; null: there is no file. */
@@ -56,25 +56,25 @@ export function readKafkaBroker(
   name: string,
   bytes: Uint8Array,
   text: string | null,
-  around: Surroundings,
+  host: HostEnvironment,
 ): KafkaBroker | null {
-  const file = openKafkaFile({ name, text, bytes }, around);
+  const file = openKafkaFile({ name, text, bytes }, host);
   if (!file.isForBroker) return null;
   const hasController = file.list('process.roles').includes('controller');
   const listeners = readBrokerListeners(file, hasController);
   const nodeId = readNodeId(file);
-  const directories = readDirectories(file, nodeId, around);
+  const directories = readDirectories(file, nodeId, host);
   checkFile(file);
   checkQuorum(file, nodeId, hasController);
   const changes = [
     ['process.roles', 'broker'] as const,
-    ...directoryChanges(file, directories, workingDirectoryOf(around)),
+    ...directoryChanges(file, directories, workingDirectoryOf(host)),
     ...(hasController ? besideController(file) : []),
   ];
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   const warnings = hasController ? [] : problemLines(file.source(), file.warnings);
   // Both halves must get the same value for a placeholder that the controller replaces. Its problems are its own.
-  if (hasController) readKafkaConfig(file, around);
+  if (hasController) readKafkaConfig(file, host);
   const { home, logDirs } = directories;
   return {
     nodeId: nodeId ?? 0,

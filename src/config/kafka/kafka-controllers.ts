@@ -13,9 +13,9 @@ import {
 } from '../address.ts';
 import { QUORATE } from '../config.ts';
 import { shown } from '../config-problem.ts';
+import type { HostEnvironment } from '../host-environment.ts';
 import type { ListenerAddresses } from '../listeners.ts';
 import type { ControllerEntry } from '../schema.ts';
-import type { Surroundings } from '../surroundings.ts';
 import { FOLDER_BESIDE_BROKER, readDirectories } from './kafka-directories.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { HTTP_KEY } from './kafka-keys.ts';
@@ -34,25 +34,25 @@ export interface Voter {
 }
 
 /** `nodeId` null: it is invalid. */
-export function readKafkaControllers(file: KafkaFile, nodeId: number | null, around: Surroundings): KafkaControllers {
+export function readKafkaControllers(file: KafkaFile, nodeId: number | null, host: HostEnvironment): KafkaControllers {
   const id = nodeId ?? 0;
   const bootstrapServers = readBootstrapServers(file);
   const voters = readVoters(file);
   const listeners = readOwnListeners(file);
   const listenerNames = Object.keys(listeners);
-  const advertised = readAdvertised(file, listenerNames, around.hostname);
+  const advertised = readAdvertised(file, listenerNames, host.hostname);
   const own: ControllerEntry = {
     id,
-    dir: readDir(file, nodeId, around),
+    dir: readDir(file, nodeId, host),
     http: readHttp(file),
     listeners,
     advertised: whereReached(file, listeners, advertised, voters.find((voter) => voter.id === id)?.address ?? null, {
       bootstrapServers,
-      hostname: around.hostname,
+      hostname: host.hostname,
     }),
   };
   if (voters.length === 0) {
-    file.saidBy('controllers[0].id', 'node.id');
+    file.setBy('controllers[0].id', 'node.id');
     return { controllers: [own], bootstrapServers, listenerNames };
   }
   if (nodeId !== null && !voters.some((voter) => voter.id === id)) {
@@ -61,16 +61,16 @@ export function readKafkaControllers(file: KafkaFile, nodeId: number | null, aro
   }
   const kafkaName = file.controllerListeners.find((name) => name !== QUORATE);
   const controllers = voters.map((voter, index): ControllerEntry => {
-    file.saidBy(`controllers[${index}].id`, 'controller.quorum.voters');
+    file.setBy(`controllers[${index}].id`, 'controller.quorum.voters');
     if (voter.id === id) {
       const [main = QUORATE] = listenerNames;
       if (own.advertised[main] === addressText(voter.address))
-        file.saidBy(`controllers[${index}].advertised.${main}`, 'controller.quorum.voters');
+        file.setBy(`controllers[${index}].advertised.${main}`, 'controller.quorum.voters');
       return own;
     }
     const address = addressText(voter.address);
     const names = kafkaName === undefined ? [QUORATE] : [QUORATE, kafkaName];
-    for (const name of names) file.saidBy(`controllers[${index}].listeners.${name}`, 'controller.quorum.voters');
+    for (const name of names) file.setBy(`controllers[${index}].listeners.${name}`, 'controller.quorum.voters');
     const addresses = Object.fromEntries(names.map((name) => [name, address]));
     return { id: voter.id, dir: null, http: null, listeners: addresses, advertised: {} };
   });
@@ -78,7 +78,7 @@ export function readKafkaControllers(file: KafkaFile, nodeId: number | null, aro
 }
 
 function readHttp(file: KafkaFile): string | null {
-  file.saidBy('controllers[0].http', HTTP_KEY);
+  file.setBy('controllers[0].http', HTTP_KEY);
   const text = file.value(HTTP_KEY);
   if (text === null || parseAddress(text) !== null) return text;
   file.refuse(HTTP_KEY, `${shown(text)} is not an address; allowed: ${ADDRESS_ALLOWED}`);
@@ -153,16 +153,17 @@ function whereReached(
   for (const [name, text] of Object.entries(listeners)) {
     const bound = parseAddress(text);
     if (bound === null) continue;
-    const told = parseAddress(advertised[name] ?? '');
+    const advertisedAddress = parseAddress(advertised[name] ?? '');
     if (name === main && voter !== null) {
-      reached[name] = addressText(voterOrAdvertised(file, voter, told));
-      if (told === null && bound.port !== voter.port) {
+      reached[name] = addressText(voterOrAdvertised(file, voter, advertisedAddress));
+      if (advertisedAddress === null && bound.port !== voter.port) {
         const message = `names port ${voter.port} for this node, its listener ${name} has ${bound.port}: is it forwarded?`;
         file.warn('controller.quorum.voters', message);
       }
-    } else if (told !== null) {
-      if (!isLoopbackHost(told.host) || around.bootstrapServers.every(({ host }) => isLoopbackHost(host))) continue;
-      const what = `names ${addressText(told)}, which other machines cannot reach`;
+    } else if (advertisedAddress !== null) {
+      if (!isLoopbackHost(advertisedAddress.host) || around.bootstrapServers.every(({ host }) => isLoopbackHost(host)))
+        continue;
+      const what = `names ${addressText(advertisedAddress)}, which other machines cannot reach`;
       file.warn('advertised.listeners', `${what}; use the host name of this one`);
     } else if (isWildcardHost(bound.host)) {
       reached[name] = addressText({ host: voter?.host ?? ownHost(bound, around), port: bound.port });
@@ -174,12 +175,16 @@ function whereReached(
   return reached;
 }
 
-function voterOrAdvertised(file: KafkaFile, voter: Address, told: Address | null): Address {
+function voterOrAdvertised(file: KafkaFile, voter: Address, advertisedAddress: Address | null): Address {
   // In Kubernetes, the voter's host is often the advertised one followed by the domain of the cluster.
-  if (told === null || (told.port === voter.port && `${voter.host}.`.startsWith(`${told.host}.`))) return voter;
+  if (
+    advertisedAddress === null ||
+    (advertisedAddress.port === voter.port && `${voter.host}.`.startsWith(`${advertisedAddress.host}.`))
+  )
+    return voter;
   // If the list of voters has a loopback address, others can use only the advertised address.
-  const used = isLoopbackHost(voter.host) && !isLoopbackHost(told.host) ? told : voter;
-  const what = `names ${addressText(told)}, but controller.quorum.voters has ${addressText(voter)} for this node`;
+  const used = isLoopbackHost(voter.host) && !isLoopbackHost(advertisedAddress.host) ? advertisedAddress : voter;
+  const what = `names ${addressText(advertisedAddress)}, but controller.quorum.voters has ${addressText(voter)} for this node`;
   file.warn('advertised.listeners', `${what}: others connect to ${addressText(used)}`);
   return used;
 }
@@ -195,8 +200,8 @@ function ownHost(
   return listed?.host ?? hostname;
 }
 
-function readDir(file: KafkaFile, nodeId: number | null, around: Surroundings): string {
-  const { home, logDirs, metadataDir } = readDirectories(file, nodeId, around);
+function readDir(file: KafkaFile, nodeId: number | null, host: HostEnvironment): string {
+  const { home, logDirs, metadataDir } = readDirectories(file, nodeId, host);
   if (file.isForBroker) return join(home, FOLDER_BESIDE_BROKER);
   if (logDirs.length > 1 && metadataDir === null)
     file.warn('log.dirs', `a controller has one directory: only ${home} is used`);

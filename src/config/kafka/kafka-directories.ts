@@ -8,7 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { DEFAULT_DIRECTORY } from '../environment/environment-value.ts';
 import { foreignPathProblem } from '../environment/placeholders.ts';
-import { type Surroundings, workingDirectoryOf } from '../surroundings.ts';
+import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { imagePath } from './image-variables.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { readProperties, trimLikeJava } from './properties-text.ts';
@@ -36,18 +36,18 @@ export interface NodeDirectories {
   pathsIn(key: string): readonly string[];
 }
 
-export function readDirectories(file: KafkaFile, nodeId: number | null, around: Surroundings): NodeDirectories {
+export function readDirectories(file: KafkaFile, nodeId: number | null, host: HostEnvironment): NodeDirectories {
   const logKey = file.isSet('log.dirs') || !file.isSet('log.dir') ? 'log.dirs' : 'log.dir';
   const hasMetadataDir = file.isSet('metadata.log.dir');
   const keys = [
     ...(hasMetadataDir ? ['metadata.log.dir'] : []),
     ...(file.isForBroker || !hasMetadataDir ? [logKey] : []),
   ];
-  const pathsIn = chooseReading(file, keys, nodeId, workingDirectoryOf(around));
+  const pathsIn = chooseReading(file, keys, nodeId, workingDirectoryOf(host));
   for (const key of keys) refuseTemplates(file, key, pathsIn(key));
   const [metadataDir = null] = pathsIn('metadata.log.dir');
   const named = keys.includes(logKey) ? pathsIn(logKey) : [];
-  const logDirs = named.length === 0 && keys.includes(logKey) ? [defaultLogDir(file, nodeId, around)] : named;
+  const logDirs = named.length === 0 && keys.includes(logKey) ? [defaultLogDir(file, nodeId, host)] : named;
   return { home: metadataDir ?? logDirs[0] ?? KAFKA_LOG_DIR, logDirs, metadataDir, pathsIn };
 }
 
@@ -100,7 +100,7 @@ function refuseTemplates(file: KafkaFile, key: string, paths: readonly string[])
   }
 }
 
-function defaultLogDir(file: KafkaFile, nodeId: number | null, around: Surroundings): string {
+function defaultLogDir(file: KafkaFile, nodeId: number | null, host: HostEnvironment): string {
   if (file.has('log.dirs') && !file.isSet('metadata.log.dir'))
     file.refuse('log.dirs', 'is empty; allowed: a directory for the data of this node');
   if (file.source().file !== ENVIRONMENT) {
@@ -108,7 +108,7 @@ function defaultLogDir(file: KafkaFile, nodeId: number | null, around: Surroundi
     return KAFKA_LOG_DIR;
   }
   // Quorate's image has a volume for the log. A node that comes from another image stays where it is.
-  const known = [DEFAULT_DIRECTORY, ...IMAGE_LOG_DIRS].map((dir) => imagePath(around, dir));
+  const known = [DEFAULT_DIRECTORY, ...IMAGE_LOG_DIRS].map((dir) => imagePath(host, dir));
   const unused = file.isSet('metadata.log.dir') ? KAFKA_LOG_DIR : DEFAULT_DIRECTORY;
   const dir = known.find((each) => hasNode(each, nodeId)) ?? unused;
   file.warn('log.dirs', `is not set, so ${dir} is used; set it to a directory on a volume`);

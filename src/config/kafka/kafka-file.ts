@@ -16,7 +16,7 @@ import { ENVIRONMENT } from '../environment/environment-source.ts';
 import type { Environment } from '../environment/placeholders.ts';
 import { IGNORED_KEYS_KEY, imageVariableOf, isLikeKey, shownKey } from './kafka-keys.ts';
 import { fillKafkaValue, type KafkaValue, wholeFile } from './kafka-providers.ts';
-import type { SaidProperty } from './kafka-variables.ts';
+import type { VariableProperty } from './kafka-variables.ts';
 import { trimLikeJava } from './properties-text.ts';
 
 const REPLACED_BY_QUORATE =
@@ -29,13 +29,13 @@ export class KafkaFile {
   readonly ignored: readonly string[] = [];
   readonly environment: Environment;
   readonly #file: string;
-  readonly #properties: Map<string, SaidProperty>;
+  readonly #properties: Map<string, VariableProperty>;
   /** Values with placeholders replaced, added when they are first read; null: a placeholder could not be replaced. */
   readonly #filled = new Map<string, KafkaValue | null>();
   /** Path in the shape of cluster.yaml → the key that its value comes from. */
-  readonly #saidBy = new Map<string, string>();
+  readonly #setBy = new Map<string, string>();
 
-  constructor(file: string, properties: readonly SaidProperty[], environment: Environment) {
+  constructor(file: string, properties: readonly VariableProperty[], environment: Environment) {
     this.#file = file;
     this.environment = environment;
     this.#properties = new Map(properties.map((property) => [property.key, property]));
@@ -51,7 +51,7 @@ export class KafkaFile {
   }
 
   /** All properties that count, also the ignored ones. Placeholders are not replaced. */
-  written(): readonly SaidProperty[] {
+  written(): readonly VariableProperty[] {
     return [...this.#properties.values()];
   }
 
@@ -61,7 +61,7 @@ export class KafkaFile {
   }
 
   /** Gives a key another value, before it is read. */
-  replace(property: SaidProperty, value: string): void {
+  replace(property: VariableProperty, value: string): void {
     this.#properties.set(property.key, { ...property, value, utf8Value: value });
   }
 
@@ -134,17 +134,17 @@ export class KafkaFile {
   }
 
   /** Remembers that the value at a path of cluster.yaml comes from this key. */
-  saidBy(path: string, key: string): void {
-    this.#saidBy.set(path, key);
+  setBy(path: string, key: string): void {
+    this.#setBy.set(path, key);
   }
 
   source(): ConfigSource {
     return {
       file: this.#file,
       pathText: (path) => shownKey(this.#keyOf(path)),
-      says: (path) => {
+      defines: (path) => {
         // `listeners` has the addresses of the listeners, not their security.
-        const isOther = path[0] === 'security' && !this.#saidBy.has(pathText(path));
+        const isOther = path[0] === 'security' && !this.#setBy.has(pathText(path));
         return !isOther && this.#properties.has(this.#keyOf(path));
       },
       variableAt: (path) => {
@@ -175,7 +175,7 @@ export class KafkaFile {
     return this.#filled.get(key)?.text ?? null;
   }
 
-  #resolve(property: SaidProperty): KafkaValue | { readonly problem: string } {
+  #resolve(property: VariableProperty): KafkaValue | { readonly problem: string } {
     return fillKafkaValue(property, (name) => this.#raw(name), this.environment);
   }
 
@@ -189,7 +189,7 @@ export class KafkaFile {
     const text = pathText(path);
     if (text === 'controllers') return 'controller.quorum.voters';
     if (text.endsWith('.dir')) return this.has('metadata.log.dir') ? 'metadata.log.dir' : 'log.dirs';
-    const said = this.#saidBy.get(text);
+    const said = this.#setBy.get(text);
     if (said !== undefined) return said;
     if (text.includes('.advertised')) return this.has('advertised.listeners') ? 'advertised.listeners' : 'listeners';
     return text.includes('.listeners') ? 'listeners' : text;

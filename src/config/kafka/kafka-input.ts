@@ -2,12 +2,12 @@
 
 import { ownId } from '../environment/own-id.ts';
 import { isUtf8Text, readAsLatin1 } from '../file-text.ts';
-import { type Surroundings, workingDirectoryOf } from '../surroundings.ts';
+import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { isImageConfiguration, readImageVariables, unusedVariablesWarning } from './image-variables.ts';
 import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { DIRECTORY_KEYS, isLikeKey } from './kafka-keys.ts';
-import { kafkaProperties, overrideProperties, type SaidProperty, saidByVariable } from './kafka-variables.ts';
+import { kafkaProperties, overrideProperties, setByVariable, type VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 
 export interface KafkaInput {
@@ -20,31 +20,31 @@ export interface KafkaInput {
 }
 
 /** Later sources override earlier ones: the file, `KAFKA_…`, `QUORATE_…`, `--override`. */
-export function openKafkaFile(input: KafkaInput, around: Surroundings): KafkaFile {
+export function openKafkaFile(input: KafkaInput, host: HostEnvironment): KafkaFile {
   const { name, text } = input;
   const written = writtenProperties(input);
-  const isImage = isImageConfiguration(name, around);
-  const image = isImage ? readImageVariables(written, around) : null;
-  const own = ownId(around);
+  const isImage = isImageConfiguration(name, host);
+  const image = isImage ? readImageVariables(written, host) : null;
+  const own = ownId(host);
   const properties = [
     ...written,
     ...(image?.properties ?? []),
-    ...kafkaProperties(around.environment),
-    ...(own !== null && 'id' in own ? [saidByVariable(own.variable, 'node.id', String(own.id))] : []),
-    ...overrideProperties(around.overrides ?? []),
+    ...kafkaProperties(host.environment),
+    ...(own !== null && 'id' in own ? [setByVariable(own.variable, 'node.id', String(own.id))] : []),
+    ...overrideProperties(host.overrides ?? []),
   ];
-  const file = new KafkaFile(name, properties, around.environment);
+  const file = new KafkaFile(name, properties, host.environment);
   file.problems.push(...(image?.problems ?? []));
   file.warnings.push(...(image?.warnings ?? []));
-  const unused = isImage ? null : unusedVariablesWarning(name, text ?? '', properties, around);
+  const unused = isImage ? null : unusedVariablesWarning(name, text ?? '', properties, host);
   if (unused !== null) file.warnings.push(unused);
-  findStores(file, workingDirectoryOf(around));
+  findStores(file, workingDirectoryOf(host));
   checkCharacters(file);
   return file;
 }
 
 /** Kafka reads its file as Latin-1, also if it was saved in UTF-8. */
-function writtenProperties({ text, bytes }: KafkaInput): readonly SaidProperty[] {
+function writtenProperties({ text, bytes }: KafkaInput): readonly VariableProperty[] {
   const properties = readProperties(text ?? '').map((property) => ({ ...property, variable: null }));
   if (bytes === undefined || !isUtf8Text(bytes)) return properties;
   // Both readings have the same lines, because all characters of the syntax are ASCII.

@@ -6,7 +6,7 @@
 import { closestName } from '../../base/closest-name.ts';
 import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { HostEnvironment } from '../host-environment.ts';
 import { CLUSTER_ID_KEY } from './image-variables.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -30,19 +30,19 @@ export interface KafkaConfig extends WrittenConfig {
   readonly bootstrapServers: readonly Address[];
 }
 
-export function readKafkaConfig(file: KafkaFile, around: Surroundings): KafkaConfig {
+export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaConfig {
   const { problems, warnings } = file;
   if (!isForController(file)) {
     return { data: null, source: file.source(), problems, warnings, nodeId: null, bootstrapServers: [] };
   }
   const nodeId = readNodeId(file);
   const clusterId = readClusterId(file);
-  file.saidBy('quorum.autoJoin', 'controller.quorum.auto.join.enable');
-  const { controllers, bootstrapServers, listenerNames } = readKafkaControllers(file, nodeId, around);
+  file.setBy('quorum.autoJoin', 'controller.quorum.auto.join.enable');
+  const { controllers, bootstrapServers, listenerNames } = readKafkaControllers(file, nodeId, host);
   const security = readKafkaSecurity(file, listenerNames);
   const tokenKey = file.isSet(TOKEN_SECRET_KEY) ? TOKEN_SECRET_KEY : TOKEN_MASTER_KEY;
   const tokenSecretKey = file.value(tokenKey);
-  file.saidBy('security.tokenSecretKey', tokenKey);
+  file.setBy('security.tokenSecretKey', tokenKey);
   if (file.switch(ZOOKEEPER_MIGRATION_KEY) === true) {
     const first = "if brokers still run with ZooKeeper, finish the migration with Kafka's controllers first";
     file.warn(
@@ -70,7 +70,7 @@ export function readKafkaConfig(file: KafkaFile, around: Surroundings): KafkaCon
 /** The cluster id from the variables of a container image; null: they have none. In a file, Kafka ignores the key. */
 export function readClusterId(file: KafkaFile): string | null {
   if (!file.written().some(({ key, variable }) => key === CLUSTER_ID_KEY && variable !== null)) return null;
-  file.saidBy('clusterId', CLUSTER_ID_KEY);
+  file.setBy('clusterId', CLUSTER_ID_KEY);
   return file.value(CLUSTER_ID_KEY);
 }
 

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { messageOf } from '../../base/error.ts';
 import { type Environment, type Filled, fromEnvironment } from '../environment/placeholders.ts';
 import { fileText } from '../file-text.ts';
-import type { SaidProperty } from './kafka-variables.ts';
+import type { VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 
 export interface KafkaValue {
@@ -30,7 +30,7 @@ type Lookup = (key: string) => string | null;
 const UNFILLED = 'has a placeholder that stays text, because it names no provider and no variable that is set';
 
 export function fillKafkaValue(
-  { value, variable }: SaidProperty,
+  { value, variable }: VariableProperty,
   lookup: Lookup,
   environment: Environment,
 ): KafkaValue | { readonly problem: string } {

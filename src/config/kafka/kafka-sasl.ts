@@ -28,7 +28,7 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
   for (const mechanism of mechanisms) {
     const key = `${own}${mechanism.toLowerCase()}.sasl.jaas.config`;
     const logins = readModules(file, key, name, mechanism);
-    if (mechanism === 'PLAIN') file.saidBy(`${at}.users`, key);
+    if (mechanism === 'PLAIN') file.setBy(`${at}.users`, key);
     if (logins === null) continue;
     if (mechanism === 'PLAIN') users.push(...plainUsers(logins));
     const user = loginUser(logins);
@@ -41,8 +41,8 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
     file.refuse(AMONG_CONTROLLERS, `is ${shown(wanted)}, but ${why}`);
   }
   const controllerKey = `${own}${(controller?.mechanism ?? 'PLAIN').toLowerCase()}.sasl.jaas.config`;
-  for (const part of ['', '.mechanism', '.name', '.password']) file.saidBy(`${at}.controller${part}`, controllerKey);
-  file.saidBy(`${at}.mechanisms`, ENABLED);
+  for (const part of ['', '.mechanism', '.name', '.password']) file.setBy(`${at}.controller${part}`, controllerKey);
+  file.setBy(`${at}.mechanisms`, ENABLED);
   return mechanisms.length === 0 ? null : { mechanisms, controller, users };
 }
 

@@ -22,7 +22,7 @@ const OPEN: ListenerSecurity = {
   sasl: null,
 };
 
-const EVERYBODY = ['User:*'];
+const ALL_USERS = ['User:*'];
 /** The principal of clients that have not authenticated. */
 const ANONYMOUS = 'User:ANONYMOUS';
 
@@ -39,24 +39,24 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     const hasTls = protocol === 'SSL' || protocol === 'SASL_SSL';
     const hasSasl = protocol.startsWith('SASL');
     const transport = hasTls ? listenerSecurity(file, name, as, hasSasl) : OPEN;
-    file.saidBy(`security.listeners.${as}.protocol`, MAP);
+    file.setBy(`security.listeners.${as}.protocol`, MAP);
     listeners[as] = hasSasl ? { ...transport, sasl: readSasl(file, name, as) } : transport;
   }
   const all = Object.values(listeners);
   const isMutual = all.some(({ protocol }) => protocol === 'mtls');
   const hasSasl = all.some(({ sasl }) => sasl !== null);
-  for (const path of ['security.roles.controller', 'security.superUsers']) file.saidBy(path, 'super.users');
+  for (const path of ['security.roles.controller', 'security.superUsers']) file.setBy(path, 'super.users');
   const rulesKey = written(file, main ?? QUORATE, 'ssl.principal.mapping.rules');
   const rules = isMutual
     ? mappingRules(file.value(rulesKey) ?? 'DEFAULT', (message) => file.refuse(rulesKey, message))
     : [];
-  for (const index of rules.keys()) file.saidBy(`security.principalRules[${index}].subject`, rulesKey);
-  file.saidBy('security.authorizer', AUTHORIZER_KEY);
-  file.saidBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
+  for (const index of rules.keys()) file.setBy(`security.principalRules[${index}].subject`, rulesKey);
+  file.setBy('security.authorizer', AUTHORIZER_KEY);
+  file.setBy('security.allowEveryoneIfNoAclFound', 'allow.everyone.if.no.acl.found');
   // Separated by semicolons, because subjects have commas.
   const supers = listItems(file.value('super.users') ?? '', ';');
-  const allowsUnspoken = byAcls && (file.switch('allow.everyone.if.no.acl.found') ?? false);
-  if (byAcls && !isMutual && !hasSasl && !allowsUnspoken && !supers.includes(ANONYMOUS))
+  const allowsIfNoAcl = byAcls && (file.switch('allow.everyone.if.no.acl.found') ?? false);
+  if (byAcls && !isMutual && !hasSasl && !allowsIfNoAcl && !supers.includes(ANONYMOUS))
     file.warn(
       AUTHORIZER_KEY,
       `uses ACLs, but this listener does not authenticate clients: brokers and admins are all ${ANONYMOUS}, who may do nothing until an ACL allows it; add ${ANONYMOUS} to super.users, or authenticate clients`,
@@ -71,10 +71,10 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     superUsers: isMutual || byAcls ? supers : [],
     principalRules: rules,
     authorizer: byAcls ? 'acls' : 'roles',
-    allowEveryoneIfNoAclFound: allowsUnspoken,
+    allowEveryoneIfNoAclFound: allowsIfNoAcl,
     // Without an authorizer, Kafka allows authenticated clients everything.
     ...(!byAcls && (hasSasl || (isMutual && supers.length === 0))
-      ? { roles: { controller: EVERYBODY, broker: EVERYBODY, admin: EVERYBODY } }
+      ? { roles: { controller: ALL_USERS, broker: ALL_USERS, admin: ALL_USERS } }
       : {}),
   };
 }
@@ -130,11 +130,11 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
     file.refuse(clientAuthKey, `is ${shown(clientAuth)}; allowed: ${allowed}`);
   }
   const at = `security.listeners.${as}.`;
-  file.saidBy(`${at}keyPassword`, keyOf('ssl.key.password'));
+  file.setBy(`${at}keyPassword`, keyOf('ssl.key.password'));
   const { keys, ...files } = readStores(file, keyOf);
-  for (const [name, key] of Object.entries(keys)) file.saidBy(`${at}${name}`, key);
+  for (const [name, key] of Object.entries(keys)) file.setBy(`${at}${name}`, key);
   const { key: hostCheckKey, checkHostName } = readHostCheck(file, `listener.name.${name.toLowerCase()}.`);
-  file.saidBy(`${at}checkHostName`, hostCheckKey);
+  file.setBy(`${at}checkHostName`, hostCheckKey);
   return { protocol: protocol ?? 'tls', ...files, checkHostName, sasl: null };
 }
 

@@ -18,7 +18,7 @@ const HEARTBEAT_INTERVAL = 'broker.heartbeat.interval.ms';
 const KAFKA_FETCH_TIMEOUT_MS = 2000;
 
 /** The least values. They must hold a fetch or a batch, whose sizes a Kafka file does not set. */
-const LEAST: Readonly<Record<string, number>> = {
+const MINIMUMS: Readonly<Record<string, number>> = {
   'socket.request.max.bytes': SETTINGS.limits.maxFetchBytes.default + HEADROOM_BYTES,
   'metadata.log.segment.bytes': SETTINGS.limits.maxBatchBytes.default + HEADROOM_BYTES,
 };
@@ -35,7 +35,7 @@ export function readKafkaSettings(file: KafkaFile): Sections {
     const value = setting.unit === 'switch' ? file.switch(key) : (numbers.get(key) ?? null);
     if (value === null) continue;
     sections[section] = { ...sections[section], [name]: value };
-    file.saidBy(`${section}.${name}`, key);
+    file.setBy(`${section}.${name}`, key);
   }
   if (file.switch('auto.leader.rebalance.enable') === false)
     sections.timers = { ...sections.timers, leaderImbalanceCheckIntervalMs: 0 };
@@ -46,15 +46,15 @@ export function readKafkaSettings(file: KafkaFile): Sections {
 function readNumber(file: KafkaFile, key: string, setting: NumberSetting): number | null {
   const text = file.value(key);
   if (text === null) return null;
-  const { factor = 1, least = Number.NEGATIVE_INFINITY, unlimited } = setting.kafka ?? {};
+  const { factor = 1, min = Number.NEGATIVE_INFINITY, unlimited } = setting.kafka ?? {};
   const number = /^[+-]?\d{1,19}$/.test(text) ? Number(text) : Number.NaN;
-  if (!(number >= least)) {
-    const allowed = `a whole number${least === Number.NEGATIVE_INFINITY ? '' : ` of at least ${least}`}`;
+  if (!(number >= min)) {
+    const allowed = `a whole number${min === Number.NEGATIVE_INFINITY ? '' : ` of at least ${min}`}`;
     file.refuse(key, `is ${shown(text)}; allowed: ${allowed}`);
     return null;
   }
   if (unlimited !== undefined && number <= unlimited) return setting.max;
-  const low = Math.max(setting.min, LEAST[key] ?? 0) / factor;
+  const low = Math.max(setting.min, MINIMUMS[key] ?? 0) / factor;
   const high = setting.max / factor;
   const used = Math.min(Math.max(number, low), high);
   if (used !== number) giveWay(file, key, number, used, number < low ? 'the least' : 'the most');

@@ -15,16 +15,16 @@ const KEYS: ReadonlyMap<string, string> = new Map(
 const OF_LISTENER = LISTENER_KEYS.map((key) => [variableName(key).slice(PREFIX.length), key] as const);
 
 /** A property from a variable or the command line, or from the file; then `variable` is null. */
-export interface SaidProperty extends Property {
+export interface VariableProperty extends Property {
   readonly variable: string | null;
   /** The value if it is read as UTF-8, as earlier releases did. Kafka reads Latin-1. */
   readonly utf8Value?: string;
 }
-type ByVariable = SaidProperty & { readonly variable: string };
+type ByVariable = VariableProperty & { readonly variable: string };
 
 const NOWHERE = { line: 0, column: 0 };
 
-export function saidByVariable(variable: string, key: string, value: string): ByVariable {
+export function setByVariable(variable: string, key: string, value: string): ByVariable {
   return { key, value, variable, keyPlace: NOWHERE, valuePlace: NOWHERE };
 }
 
@@ -38,7 +38,7 @@ export function kafkaProperties(environment: Environment): readonly ByVariable[]
   return ourVariables(environment).flatMap(([name, value]) => {
     // own-id.ts reads the id of this node, for both kinds of files.
     const key = name === NODE_ID ? undefined : (KEYS.get(name) ?? ofListener(name));
-    return key === undefined ? [] : [saidByVariable(name, key, value)];
+    return key === undefined ? [] : [setByVariable(name, key, value)];
   });
 }
 
@@ -53,9 +53,9 @@ function ofListener(variable: string): string | undefined {
 }
 
 /** The properties of `--override key=value`. As in Kafka, a key alone has the empty value, and nothing is an escape. */
-export function overrideProperties(overrides: readonly string[]): readonly SaidProperty[] {
+export function overrideProperties(overrides: readonly string[]): readonly VariableProperty[] {
   return overrides.map((pair) => {
     const [key = '', ...value] = pair.split('=');
-    return saidByVariable(`--override ${shownKey(key)}`, key, value.join('='));
+    return setByVariable(`--override ${shownKey(key)}`, key, value.join('='));
   });
 }

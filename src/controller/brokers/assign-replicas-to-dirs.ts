@@ -4,7 +4,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import type { AssignReplicasToDirsCommand, AssignReplicasToDirsReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, rulesFor } from '../configs/topic-settings.ts';
+import { electionFor, rulesFor } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
@@ -68,12 +68,12 @@ function* assignments(
     const assigned: AssignedDirectory['topics'][number][] = [];
     results.push({ directoryId, topics: assigned });
     for (const { topicId, partitions } of topics) {
-      const answered: AssignedPartition[] = [];
-      assigned.push({ topicId, partitions: answered });
+      const results: AssignedPartition[] = [];
+      assigned.push({ topicId, partitions: results });
       for (const partition of partitions) {
         if (++worked % PARTITIONS_PER_STEP === 0) yield [];
         if (builder.isFull) yield builder.take();
-        answered.push({ partition, failure: assign(topicId, partition, directoryId) });
+        results.push({ partition, failure: assign(topicId, partition, directoryId) });
       }
     }
   }

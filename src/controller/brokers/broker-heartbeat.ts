@@ -12,7 +12,7 @@ import { type BrokerRegistrationChangeRecord, totalOffsetSpan } from '../../meta
 import type { BrokerHeartbeatCommand, BrokerHeartbeatReply } from '../../schema/commands/commands.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findSender } from '../lookups.ts';
-import { answer, failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { failed, type Outcome, replyOnly, type Steps, unit } from '../outcome.ts';
 import { arrivalSteps, departureSteps, directoryLossSteps } from './broker-moves.ts';
 import type { BrokerSession } from './broker-sessions.ts';
 import { type BrokerState, type NextBrokerState, nextBrokerState } from './broker-state.ts';
@@ -57,7 +57,7 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   if (state === 'CONTROLLED_SHUTDOWN' && next === 'SHUTDOWN_NOW')
     sometimes('controller: controlled shutdown completed');
   const steps = moveSteps(decision, broker, state, next, logDirs, cordonedBy(decision, broker, command));
-  if (steps === null) return answer(reply);
+  if (steps === null) return replyOnly(reply);
   const whole = unit(`broker ${broker.brokerId}: ${state} to ${next}`, steps, () => reply);
   if (next === 'CONTROLLED_SHUTDOWN' && state !== next) {
     const known = whole.kind === 'records';

@@ -9,7 +9,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { elrEnabled } from '../configs/topic-settings.ts';
+import { elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import type { Steps } from '../outcome.ts';
 import { RowElections } from '../partitions/row-elections.ts';

@@ -6,18 +6,21 @@ import type {
   DescribeBrokersCommand,
   DescribeBrokersReply,
 } from '../../schema/commands/commands.ts';
-import { AnswerRoom } from '../answer-room.ts';
-import type { Inquiry } from '../context.ts';
+import type { QueryContext } from '../context.ts';
+import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { fencingOf } from './explain-broker.ts';
 
 /** Describes brokers. Only the active controller knows about their sessions. */
-export function describeBrokers(context: Inquiry, command: DescribeBrokersCommand): DescribeBrokersReply | Failure {
+export function describeBrokers(
+  context: QueryContext,
+  command: DescribeBrokersCommand,
+): DescribeBrokersReply | Failure {
   const { brokers } = context.state;
-  const room = new AnswerRoom(context.options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   const described: DescribeBrokersReply['brokers'][number][] = [];
   for (const brokerId of command.brokerIds ?? brokers.all().map((broker) => broker.brokerId)) {
     const broker = brokers.get(brokerId);
-    const problem = broker === undefined ? null : room.refusesBroker(broker);
+    const problem = broker === undefined ? null : budget.refusesBroker(broker);
     if (problem !== null) return problem;
     if (broker !== undefined) described.push(describeBroker(context, broker));
     else described.push({ ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId });
@@ -25,7 +28,7 @@ export function describeBrokers(context: Inquiry, command: DescribeBrokersComman
   return { kind: 'DescribeBrokers', brokers: described };
 }
 
-function describeBroker(context: Inquiry, broker: BrokerRegistration): BrokerDescription {
+function describeBroker(context: QueryContext, broker: BrokerRegistration): BrokerDescription {
   const session = context.sessions.get(broker.brokerId);
   const { partitions } = context.state;
   const { registrationOffset: _, ...registration } = broker;

@@ -3,7 +3,7 @@ import { counted, sentence } from '../../base/sentences.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
-import type { Inquiry } from '../context.ts';
+import type { QueryContext } from '../context.ts';
 
 /** What ends a state, in complete sentences. */
 export const REMEDIES = {
@@ -24,7 +24,7 @@ export interface Fencing {
 }
 
 /** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
-export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing | null {
+export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fencing | null {
   if (!broker.fenced) return null;
   if (!context.isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
@@ -60,7 +60,11 @@ export function fencingOf(context: Inquiry, broker: BrokerRegistration): Fencing
 }
 
 /** `failedReplicas`: how many of its replicas are in failed log directories. */
-export function explainBroker(context: Inquiry, broker: BrokerRegistration, failedReplicas: number): BrokerExplanation {
+export function explainBroker(
+  context: QueryContext,
+  broker: BrokerRegistration,
+  failedReplicas: number,
+): BrokerExplanation {
   const { brokerId } = broker;
   const { partitions } = context.state;
   const [leads, inSync] = [partitions.leadsOf(brokerId), partitions.inIsrOf(brokerId)];

@@ -27,16 +27,16 @@ import { type Outcome, type Steps, unit } from '../outcome.ts';
 import { clearFilledElrs } from '../partitions/filled-elrs.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { repeatedIn } from '../repeated.ts';
-import { settingPolicy } from '../topics/policies.ts';
+import { configPolicy } from '../topics/policies.ts';
 import { brokerConfigProblem } from './broker-configs.ts';
 import { brokerConfigConflict } from './broker-conflicts.ts';
-import { defaultListOf, IN_WORDS, resourceProblem, SETTINGS } from './config-resources.ts';
-import { topicSettingsFor } from './former-topic-settings.ts';
+import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } from './config-resources.ts';
+import { type ConfigDefinitions, itemsOf } from './config-types.ts';
+import { topicConfigsFor } from './former-topic-configs.ts';
 import { groupConflict, otherConfigProblem } from './other-configs.ts';
-import { itemsOf, type Settings } from './setting-types.ts';
+import { elrEnabled, MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { brokersProblem, topicConfigProblem } from './topic-configs.ts';
 import { topicConfigConflict } from './topic-conflicts.ts';
-import { elrEnabled, MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
 
 const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
 
@@ -70,16 +70,16 @@ class ConfigAlteration {
   readonly #decision: Decision;
   readonly #validateOnly: boolean;
   readonly #builder: BatchBuilder;
-  /** The new values by {@link settingKey}, because the records of the unit are not applied yet. */
+  /** The new values by {@link configKey}, because the records of the unit are not applied yet. */
   readonly #written = new Map<string, string | null>();
-  readonly #topicSettings: Settings;
+  readonly #topicDefinitions: ConfigDefinitions;
   #changesMinIsr = false;
 
   constructor(decision: Decision, validateOnly: boolean) {
     this.#decision = decision;
     this.#validateOnly = validateOnly;
     this.#builder = new BatchBuilder(decision.options);
-    this.#topicSettings = topicSettingsFor(decision.state.brokers);
+    this.#topicDefinitions = topicConfigsFor(decision.state.brokers);
   }
 
   *replace({ resources }: AlterConfigsCommand): Steps {
@@ -123,7 +123,7 @@ class ConfigAlteration {
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
         this.#builder.add(record);
-        this.#written.set(settingKey(resourceType, resourceName, record.name), record.value);
+        this.#written.set(configKey(resourceType, resourceName, record.name), record.value);
         if (record.name === MIN_INSYNC_REPLICAS) this.#changesMinIsr = true;
       }
     }
@@ -133,9 +133,9 @@ class ConfigAlteration {
     yield* lastBatch(this.#builder);
   }
 
-  readonly #valueAfter: ConfigsView['valueOf'] = (...setting) => {
-    const written = this.#written.get(settingKey(...setting));
-    return written === undefined ? this.#decision.state.configs.valueOf(...setting) : written;
+  readonly #valueAfter: ConfigsView['valueOf'] = (...definition) => {
+    const written = this.#written.get(configKey(...definition));
+    return written === undefined ? this.#decision.state.configs.valueOf(...definition) : written;
   };
 
   #configsOf({ resourceType, resourceName }: ConfigResource): ReadonlyMap<string, string> {
@@ -185,7 +185,7 @@ class ConfigAlteration {
         (isLeftOut === true || isKept ? null : this.#valueProblem(resource, name, value)) ??
         this.#minIsrProblem(resource, name, value);
       if (problem !== null) return problem;
-      const fixed = isChanged ? settingPolicy(this.#decision.options.policies, name) : null;
+      const fixed = isChanged ? configPolicy(this.#decision.options.policies, name) : null;
       if (fixed !== null) return fixed;
       if (isChanged || (resourceType === 'BROKER' && value !== null))
         records.push({ kind: 'Config', resourceType, resourceName, name, value });
@@ -223,9 +223,9 @@ class ConfigAlteration {
       return problem ?? (name === CORDONED_LOG_DIRS ? this.#cordoningProblem() : null);
     }
     if (type === 'TOPIC')
-      return topicConfigProblem(name, value, this.#topicSettings) ?? brokersProblem(kind, name, value);
+      return topicConfigProblem(name, value, this.#topicDefinitions) ?? brokersProblem(kind, name, value);
     const range = type === 'GROUP' ? this.#decision.options.groupRanges.get(name) : undefined;
-    const problem = otherConfigProblem(SETTINGS[type], IN_WORDS[type], name, value, range);
+    const problem = otherConfigProblem(CONFIG_DEFINITIONS[type], RESOURCE_NAMES[type], name, value, range);
     return problem ?? (kind === 'kafka' ? valueSizeProblem(name, value) : null);
   }
 
@@ -251,7 +251,7 @@ class ConfigAlteration {
   }
 }
 
-function settingKey(resourceType: string, resourceName: string, name: string): string {
+function configKey(resourceType: string, resourceName: string, name: string): string {
   return `${resourceType}/${resourceName}/${name}`;
 }
 

@@ -3,38 +3,38 @@
  * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known settings.
  */
 import { type Failure, failure } from '../../base/error.ts';
-import { isSecretSetting } from '../../base/secret-settings.ts';
+import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
-import { OWN_BROKER_SETTINGS, SINGLE_BROKER_SETTINGS } from './broker-settings.ts';
+import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
 import {
   both,
+  type ConfigDefinitions,
+  type ConfigValues,
   DISTINCT_LIST,
+  defineConfig,
   int,
   listOf,
   long,
   missingValue,
-  type Settings,
-  type SettingValues,
-  setting,
   valueProblem,
-} from './setting-types.ts';
-import { KAFKA_SEGMENT_BYTES, TOPIC_SETTINGS } from './topic-configs.ts';
+} from './config-types.ts';
+import { KAFKA_SEGMENT_BYTES, TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** The defaults for topics without a setting of their own. */
-const TOPIC_DEFAULTS: Settings = new Map(
-  [...TOPIC_SETTINGS].flatMap(([name, { brokerSetting, values, defaultValue, what }]) => {
-    if (brokerSetting === null) return [];
-    return [[brokerSetting, setting(values, defaultValue, { what: `For topics without ${name}: ${what}` })]];
+const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
+  [...TOPIC_CONFIGS].flatMap(([name, { brokerConfig, values, defaultValue, what }]) => {
+    if (brokerConfig === null) return [];
+    return [[brokerConfig, defineConfig(values, defaultValue, { what: `For topics without ${name}: ${what}` })]];
   }),
 );
 
 /** All known settings. */
-export const BROKER_SETTINGS: Settings = new Map(sortedByKey([...OWN_BROKER_SETTINGS, ...TOPIC_DEFAULTS]));
+export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BROKER_CONFIGS, ...TOPIC_DEFAULTS]));
 
 /** A setting of one listener, such as listener.name.internal.max.connections. */
-const LISTENER_SETTING = /^listener\.name\.[^.]*\.(.+)$/;
+const LISTENER_CONFIG = /^listener\.name\.[^.]*\.(.+)$/;
 /** The listener settings that can be set for all brokers at once. */
 const LISTENER_LIMITS: readonly string[] = ['max.connection.creation.rate', 'max.connections', 'num.network.threads'];
 const KEY_FILES = /^ssl\.(key\.password|(key|trust)store\..+)$/;
@@ -47,7 +47,7 @@ const IN_MILLISECONDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Settings for which Kafka's brokers accept other values than topics do. */
-const KAFKA_VALUES: ReadonlyMap<string, SettingValues> = new Map([
+const KAFKA_VALUES: ReadonlyMap<string, ConfigValues> = new Map([
   ['log.cleanup.policy', both(listOf('compact', 'delete'), DISTINCT_LIST)],
   ['log.flush.interval.ms', long()],
   [
@@ -70,12 +70,12 @@ export function brokerConfigProblem(
   if (name === '') return failure('INVALID_REQUEST', 'a setting has no name');
   if (value === null) return missingValue(name, 'delete it');
   const isKafka = kind === 'kafka';
-  const base = (isKafka ? LISTENER_SETTING.exec(name)?.[1] : undefined) ?? name;
+  const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
   const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;
-  const known = BROKER_SETTINGS.get(base);
+  const known = BROKER_CONFIGS.get(base);
   if (unread !== null || known === undefined || !(isKafka || TOPIC_DEFAULTS.has(name))) return unread;
   const values = (isKafka ? KAFKA_VALUES.get(base) : undefined) ?? known.values;
-  return isSecretSetting(name) ? null : valueProblem(name, value, values);
+  return isSecretConfig(name) ? null : valueProblem(name, value, values);
 }
 
 /** Returns why Kafka's brokers would ignore a setting at this place, or null. `base`: its name without the prefix of a listener. */
@@ -91,7 +91,7 @@ function placeProblem(name: string, base: string, isForAll: boolean): Failure | 
   if (!isOfListener && KEY_FILES.test(name)) {
     return failure('INVALID_CONFIG', `'${name}' is for single listeners: set 'listener.name.NAME.${name}'`);
   }
-  const isForSingleBrokers = isOfListener ? !LISTENER_LIMITS.includes(base) : SINGLE_BROKER_SETTINGS.has(name);
+  const isForSingleBrokers = isOfListener ? !LISTENER_LIMITS.includes(base) : SINGLE_BROKER_CONFIGS.has(name);
   if (!isForAll || !isForSingleBrokers) return null;
   return failure('INVALID_CONFIG', `'${name}' is for single brokers: set it for each by its id`);
 }

@@ -6,9 +6,9 @@ import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
-import { BROKER_SETTINGS } from './broker-configs.ts';
-import { THREADS } from './broker-settings.ts';
-import { TOPIC_SETTINGS } from './topic-configs.ts';
+import { THREADS } from './broker-config-definitions.ts';
+import { BROKER_CONFIGS } from './broker-configs.ts';
+import { TOPIC_CONFIGS } from './topic-configs.ts';
 import { copyLagConflict, type InForce, localRetentionConflict, wholeNumber } from './topic-conflicts.ts';
 
 const CLEANER_THREADS = 'log.cleaner.threads';
@@ -31,7 +31,7 @@ export function brokerConfigConflict(
     return value ?? (resourceName === '' ? '' : (configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name) ?? ''));
   };
   for (const { name, value } of changes) {
-    if (value === null || BROKER_SETTINGS.get(name)?.values !== THREADS) continue;
+    if (value === null || BROKER_CONFIGS.get(name)?.values !== THREADS) continue;
     const [before, after] = [wholeNumber(stored(name), 0n), wholeNumber(value, 0n)];
     if (before === 0n || (after >= before / 2n && after <= before * 2n)) continue;
     const what = `'${name}' is ${before}, and running brokers change it to ${before / 2n || 1n} at the least and ${before * 2n} at the most`;
@@ -42,8 +42,8 @@ export function brokerConfigConflict(
     const what = `${CLEANER_BUFFER} (${buffer}) must be more than 1 MiB for each of ${CLEANER_THREADS} (${threads})`;
     return failure('INVALID_CONFIG', `${what}; change one of them`);
   }
-  const nameOf = (topicSetting: string): string => TOPIC_SETTINGS.get(topicSetting)?.brokerSetting ?? '';
-  const ofBrokers: InForce = (topicSetting) => inForce(nameOf(topicSetting));
+  const nameOf = (topicConfig: string): string => TOPIC_CONFIGS.get(topicConfig)?.brokerConfig ?? '';
+  const ofBrokers: InForce = (topicConfig) => inForce(nameOf(topicConfig));
   const conflict = localRetentionConflict(ofBrokers) ?? copyLagConflict(ofBrokers);
   if (conflict === null) return null;
   const [name, other] = [nameOf(conflict.name), nameOf(conflict.other)];

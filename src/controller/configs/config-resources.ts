@@ -4,22 +4,22 @@ import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
 import type { ConfigResource } from '../../schema/commands/commands.ts';
-import type { Asked } from '../answer-steps.ts';
-import { BROKER_SETTINGS } from './broker-configs.ts';
-import { CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, otherConfigProblem } from './other-configs.ts';
-import type { Settings } from './setting-types.ts';
-import { TOPIC_SETTINGS, topicConfigProblem } from './topic-configs.ts';
+import type { Asked } from '../query-steps.ts';
+import { BROKER_CONFIGS } from './broker-configs.ts';
+import type { ConfigDefinitions } from './config-types.ts';
+import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, otherConfigProblem } from './other-configs.ts';
+import { TOPIC_CONFIGS, topicConfigProblem } from './topic-configs.ts';
 
 /** The known settings for each type of resource. Brokers may have others. */
-export const SETTINGS: Readonly<Record<ConfigResourceType, Settings>> = {
-  TOPIC: TOPIC_SETTINGS,
-  BROKER: BROKER_SETTINGS,
-  GROUP: GROUP_SETTINGS,
-  CLIENT_METRICS: CLIENT_METRICS_SETTINGS,
+export const CONFIG_DEFINITIONS: Readonly<Record<ConfigResourceType, ConfigDefinitions>> = {
+  TOPIC: TOPIC_CONFIGS,
+  BROKER: BROKER_CONFIGS,
+  GROUP: GROUP_CONFIGS,
+  CLIENT_METRICS: CLIENT_METRICS_CONFIGS,
 };
 
 /** The types of resources as messages name them. */
-export const IN_WORDS = { GROUP: 'a group', CLIENT_METRICS: 'client metrics' } as const;
+export const RESOURCE_NAMES = { GROUP: 'a group', CLIENT_METRICS: 'client metrics' } as const;
 
 /** Why there is no such resource, or null if there is one. */
 export function resourceProblem(
@@ -45,7 +45,10 @@ export function resourceProblem(
     case 'CLIENT_METRICS':
     case 'GROUP':
       if (resourceName !== '') return null;
-      return failure('INVALID_REQUEST', `settings of ${IN_WORDS[resourceType]} need its name; there are none for all`);
+      return failure(
+        'INVALID_REQUEST',
+        `settings of ${RESOURCE_NAMES[resourceType]} need its name; there are none for all`,
+      );
     default:
       return assertNever(resourceType);
   }
@@ -53,13 +56,15 @@ export function resourceProblem(
 
 /** The default of a list, or why items cannot be added to this setting or taken from it. */
 export function defaultListOf(type: ConfigResourceType, name: string): string | Failure {
-  const known = SETTINGS[type].get(name);
+  const known = CONFIG_DEFINITIONS[type].get(name);
   if (known?.values.type === 'LIST' && known.defaultValue !== null) return known.defaultValue;
   const message = `'${name}' is no list that items can be added to or taken from; set it as a whole`;
-  return (known === undefined ? unknownSettingProblem(type, name) : null) ?? failure('INVALID_CONFIG', message);
+  return (known === undefined ? unknownConfigProblem(type, name) : null) ?? failure('INVALID_CONFIG', message);
 }
 
-function unknownSettingProblem(type: ConfigResourceType, name: string): Failure | null {
+function unknownConfigProblem(type: ConfigResourceType, name: string): Failure | null {
   if (type === 'BROKER') return null;
-  return type === 'TOPIC' ? topicConfigProblem(name, '') : otherConfigProblem(SETTINGS[type], IN_WORDS[type], name, '');
+  return type === 'TOPIC'
+    ? topicConfigProblem(name, '')
+    : otherConfigProblem(CONFIG_DEFINITIONS[type], RESOURCE_NAMES[type], name, '');
 }

@@ -1,6 +1,6 @@
 /** DescribeConfigs: settings with their effective value and its source. ListConfigResources: the resources that have settings. */
 import { assertNever } from '../../base/assert.ts';
-import { isSecretSetting } from '../../base/secret-settings.ts';
+import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
@@ -12,26 +12,26 @@ import type {
   DescribeConfigsReply,
   ListConfigResourcesCommand,
 } from '../../schema/commands/commands.ts';
-import { AnswerRoom } from '../answer-room.ts';
-import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from '../answer-steps.ts';
+import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { listed } from '../values-in-order.ts';
-import { BROKER_SETTINGS } from './broker-configs.ts';
-import { SINGLE_BROKER_SETTINGS } from './broker-settings.ts';
-import { resourceProblem, SETTINGS } from './config-resources.ts';
-import { FORMER_TOPIC_SETTINGS, topicSettingsFor } from './former-topic-settings.ts';
-import { brokerSettingFor, CLIENT_METRICS_SETTINGS, GROUP_SETTINGS, HIDDEN_GROUP_SETTINGS } from './other-configs.ts';
-import { type Setting, TEXT, wantedOf } from './setting-types.ts';
-import { TOPIC_SETTINGS } from './topic-configs.ts';
-import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './topic-settings.ts';
+import { SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
+import { BROKER_CONFIGS } from './broker-configs.ts';
+import { CONFIG_DEFINITIONS, resourceProblem } from './config-resources.ts';
+import { type ConfigDefinition, TEXT, wantedOf } from './config-types.ts';
+import { FORMER_TOPIC_CONFIGS, topicConfigsFor } from './former-topic-configs.ts';
+import { brokerConfigFor, CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, HIDDEN_GROUP_CONFIGS } from './other-configs.ts';
+import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
+import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 type Context = Pick<Asked, 'state' | 'options'>;
 
-const UNKNOWN: Omit<Setting, 'what'> = { values: TEXT, defaultValue: null, brokerSetting: null };
+const UNKNOWN: Omit<ConfigDefinition, 'what'> = { values: TEXT, defaultValue: null, brokerConfig: null };
 
 /** The work to describe and send one setting of a resource. */
 const DESCRIBE = 1_000;
 
-export function listConfigResources(asked: Asked, { types }: ListConfigResourcesCommand): AnswerSteps {
+export function listConfigResources(asked: Asked, { types }: ListConfigResourcesCommand): QuerySteps {
   const items = listed(asked, {
     values: asked.state.configs.all(),
     isWanted: ({ resourceType }) => types.length === 0 || types.includes(resourceType),
@@ -44,7 +44,7 @@ export function listConfigResources(asked: Asked, { types }: ListConfigResources
 }
 
 /** Describes the settings of each resource. */
-export function describeConfigs(asked: Asked, command: DescribeConfigsCommand): AnswerSteps {
+export function describeConfigs(asked: Asked, command: DescribeConfigsCommand): QuerySteps {
   return inParts(describedResources(asked, command), (resources) => ({ kind: 'DescribeConfigs', resources }));
 }
 
@@ -52,16 +52,16 @@ function* describedResources(
   asked: Asked,
   command: DescribeConfigsCommand,
 ): Items<DescribeConfigsReply['resources'][number]> {
-  const room = new AnswerRoom(asked.options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(asked.options.maxResponseBytes);
   const work = new StepWork(asked.options);
   for (const { names, ...resource } of command.resources) {
     const problem = resourceProblem(asked, resource);
-    const all = problem === null ? settingsOf(asked, resource) : [];
+    const all = problem === null ? configsOf(asked, resource) : [];
     const documented = command.includeDocumentation === true;
     const configs = (names === null ? all : all.filter(({ name }) => names.includes(name))).map((config) =>
       documented ? withDocumentation(resource.resourceType, config) : config,
     );
-    const tooMuch = room.refusesSettings(configs);
+    const tooMuch = budget.refusesSettings(configs);
     if (tooMuch !== null) return tooMuch;
     yield { ...resource, result: problem ?? { configs } };
     if (work.spend(DESCRIBE * (1 + all.length))) yield null;
@@ -69,16 +69,16 @@ function* describedResources(
   return null;
 }
 
-function settingsOf(context: Context, resource: ConfigResource): readonly ConfigDescription[] {
+function configsOf(context: Context, resource: ConfigResource): readonly ConfigDescription[] {
   switch (resource.resourceType) {
     case 'TOPIC':
-      return topicSettings(context, resource.resourceName);
+      return topicConfigs(context, resource.resourceName);
     case 'BROKER':
-      return brokerSettings(context, resource.resourceName);
+      return brokerConfigs(context, resource.resourceName);
     case 'GROUP':
-      return groupSettings(context, resource.resourceName);
+      return groupConfigs(context, resource.resourceName);
     case 'CLIENT_METRICS':
-      return clientMetricsSettings(context, resource.resourceName);
+      return clientMetricsConfigs(context, resource.resourceName);
     default:
       return assertNever(resource.resourceType);
   }
@@ -87,19 +87,19 @@ function settingsOf(context: Context, resource: ConfigResource): readonly Config
 /** The effective settings of a topic without settings of its own. */
 export function defaultTopicConfigs(context: Context): readonly ConfigDescription[] {
   // No topic has an empty name.
-  return topicSettings(context, '');
+  return topicConfigs(context, '');
 }
 
-function topicSettings(context: Context, topic: string): ConfigDescription[] {
+function topicConfigs(context: Context, topic: string): ConfigDescription[] {
   const { configs, brokers } = context.state;
-  const settings = new Map<string, Setting | undefined>(topicSettingsFor(brokers));
+  const values = new Map<string, ConfigDefinition | undefined>(topicConfigsFor(brokers));
   // Clusters that were migrated from Kafka's controllers may have others.
-  const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !settings.has(name));
-  for (const name of others) settings.set(name, FORMER_TOPIC_SETTINGS.get(name));
-  const sorted = others.length === 0 ? [...settings] : sortedByKey(settings);
-  return sorted.map(([name, { values, defaultValue, brokerSetting } = UNKNOWN]) => {
-    const source = brokerSetting ?? name;
-    const dynamic = brokerSetting === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
+  const others = [...configs.configsOf('TOPIC', topic).keys()].filter((name) => !values.has(name));
+  for (const name of others) values.set(name, FORMER_TOPIC_CONFIGS.get(name));
+  const sorted = others.length === 0 ? [...values] : sortedByKey(values);
+  return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
+    const source = brokerConfig ?? name;
+    const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
     return described(name, values.type, false, [
       { name, value: configs.valueOf('TOPIC', topic, name), source: 'DYNAMIC_TOPIC_CONFIG' },
       { name: source, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
@@ -116,10 +116,10 @@ function ownFile({ options }: Context, name: string): string | null {
     [UNCLEAN_LEADER_ELECTION]: String(options.uncleanLeaderElection),
   };
   const value = values[name] ?? null;
-  return value === TOPIC_SETTINGS.get(name)?.defaultValue ? null : value;
+  return value === TOPIC_CONFIGS.get(name)?.defaultValue ? null : value;
 }
 
-function brokerSettings(context: Context, brokerId: string): ConfigDescription[] {
+function brokerConfigs(context: Context, brokerId: string): ConfigDescription[] {
   const { state } = context;
   const isForAll = brokerId === DEFAULT_BROKER_RESOURCE;
   const defaults = state.configs.configsOf('BROKER', DEFAULT_BROKER_RESOURCE);
@@ -127,54 +127,54 @@ function brokerSettings(context: Context, brokerId: string): ConfigDescription[]
   // Settings for single brokers are usually in the brokers' own files, which are not known here.
   const unset =
     state.brokers.clusterKind() === 'kafka'
-      ? [...BROKER_SETTINGS.keys()].filter((name) => !SINGLE_BROKER_SETTINGS.has(name))
+      ? [...BROKER_CONFIGS.keys()].filter((name) => !SINGLE_BROKER_CONFIGS.has(name))
       : [];
   const decided = [MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION].filter(
     (name) => isForAll && ownFile(context, name) !== null,
   );
   const names = [...own.keys(), ...defaults.keys(), ...unset, ...decided];
   return [...new Set(names)].sort().map((name) =>
-    described(name, typeOfBrokerSetting(name), isSecretSetting(name), [
+    described(name, typeOfBrokerConfig(name), isSecretConfig(name), [
       { name, value: own.get(name) ?? null, source: 'DYNAMIC_BROKER_CONFIG' },
       { name, value: defaults.get(name) ?? null, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
       { name, value: isForAll ? ownFile(context, name) : null, source: 'STATIC_BROKER_CONFIG' },
-      { name, value: BROKER_SETTINGS.get(name)?.defaultValue ?? null, source: 'DEFAULT_CONFIG' },
+      { name, value: BROKER_CONFIGS.get(name)?.defaultValue ?? null, source: 'DEFAULT_CONFIG' },
     ]),
   );
 }
 
-function typeOfBrokerSetting(name: string): ConfigDescription['type'] {
-  return isSecretSetting(name) ? 'PASSWORD' : (BROKER_SETTINGS.get(name)?.values.type ?? 'STRING');
+function typeOfBrokerConfig(name: string): ConfigDescription['type'] {
+  return isSecretConfig(name) ? 'PASSWORD' : (BROKER_CONFIGS.get(name)?.values.type ?? 'STRING');
 }
 
-function groupSettings({ state }: Context, group: string): ConfigDescription[] {
+function groupConfigs({ state }: Context, group: string): ConfigDescription[] {
   const own = state.configs.configsOf('GROUP', group);
-  const shown = [...GROUP_SETTINGS].filter(([name]) => own.has(name) || !HIDDEN_GROUP_SETTINGS.has(name));
+  const shown = [...GROUP_CONFIGS].filter(([name]) => own.has(name) || !HIDDEN_GROUP_CONFIGS.has(name));
   return shown.map(([name, { values, defaultValue }]) => {
-    const brokerSetting = brokerSettingFor(name);
+    const brokerConfig = brokerConfigFor(name);
     const dynamic =
-      brokerSetting === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
+      brokerConfig === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
     return described(name, values.type, false, [
       { name, value: own.get(name) ?? null, source: 'GROUP_CONFIG' },
-      { name: brokerSetting ?? name, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
-      { name: brokerSetting ?? name, value: defaultValue, source: 'DEFAULT_CONFIG' },
+      { name: brokerConfig ?? name, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
+      { name: brokerConfig ?? name, value: defaultValue, source: 'DEFAULT_CONFIG' },
     ]);
   });
 }
 
-function clientMetricsSettings({ state }: Context, name: string): ConfigDescription[] {
+function clientMetricsConfigs({ state }: Context, name: string): ConfigDescription[] {
   const own = state.configs.configsOf('CLIENT_METRICS', name);
-  return [...CLIENT_METRICS_SETTINGS].map(([setting, { values, defaultValue }]) =>
-    described(setting, values.type, false, [
-      { name: setting, value: own.get(setting) ?? null, source: 'CLIENT_METRICS_CONFIG' },
-      { name: setting, value: defaultValue, source: 'DEFAULT_CONFIG' },
+  return [...CLIENT_METRICS_CONFIGS].map(([definition, { values, defaultValue }]) =>
+    described(definition, values.type, false, [
+      { name: definition, value: own.get(definition) ?? null, source: 'CLIENT_METRICS_CONFIG' },
+      { name: definition, value: defaultValue, source: 'DEFAULT_CONFIG' },
     ]),
   );
 }
 
 /** Adds what the setting does and which values it accepts. */
 function withDocumentation(type: ConfigResourceType, config: ConfigDescription): ConfigDescription {
-  const known = SETTINGS[type].get(config.name);
+  const known = CONFIG_DEFINITIONS[type].get(config.name);
   return known === undefined
     ? config
     : { ...config, documentation: `${known.what} It takes ${wantedOf(known.values)}.` };

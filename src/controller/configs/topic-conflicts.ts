@@ -6,11 +6,11 @@ import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ControllerContext } from '../context.ts';
-import { itemsOf } from './setting-types.ts';
-import { TOPIC_SETTINGS } from './topic-configs.ts';
+import { itemsOf } from './config-types.ts';
+import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** Returns the effective value of a topic's setting, or of the brokers' setting that is its default. */
-export type InForce = (topicSetting: string) => string;
+export type InForce = (topicConfig: string) => string;
 
 /** A setting that conflicts with another one. */
 interface Conflict {
@@ -50,9 +50,9 @@ export function topicConfigConflict(
 
 /** The default for topics: the value set for all brokers, or Kafka's own default. */
 function defaultOf({ state }: Pick<ControllerContext, 'state'>, name: string): string {
-  const { brokerSetting = null, defaultValue } = TOPIC_SETTINGS.get(name) ?? {};
+  const { brokerConfig = null, defaultValue } = TOPIC_CONFIGS.get(name) ?? {};
   const ofBrokers =
-    brokerSetting === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerSetting);
+    brokerConfig === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
   return ofBrokers ?? defaultValue ?? '';
 }
 
@@ -92,9 +92,9 @@ function isTrue(text: string): boolean {
 }
 
 function compactionConflict(inForce: InForce): Conflict | null {
-  const least = wholeNumber(inForce('min.compaction.lag.ms'), 0n);
-  const most = wholeNumber(inForce('max.compaction.lag.ms'), least);
-  if (least <= most) return null;
+  const min = wholeNumber(inForce('min.compaction.lag.ms'), 0n);
+  const max = wholeNumber(inForce('max.compaction.lag.ms'), min);
+  if (min <= max) return null;
   return { name: 'min.compaction.lag.ms', other: 'max.compaction.lag.ms', wanted: 'at most' };
 }
 

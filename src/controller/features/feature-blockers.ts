@@ -4,7 +4,7 @@ import type { ControllerContext, OtherController } from '../context.ts';
 import { supportedRange } from './broker-features.ts';
 
 /** How many are listed by name. Of the others, only the number is given. */
-const MOST_NAMED = 20;
+const MAX_NAMED = 20;
 
 /** One clause for each, brokers first. Empty: all support the levels. */
 export function blockersOf(
@@ -28,8 +28,8 @@ export function blockersOf(
     const problem = controllerProblem(controller, metadataVersion ?? 0);
     if (problem !== null) blockers.push(problem);
   }
-  if (blockers.length <= MOST_NAMED) return blockers;
-  return [...blockers.slice(0, MOST_NAMED), `and ${blockers.length - MOST_NAMED} more`];
+  if (blockers.length <= MAX_NAMED) return blockers;
+  return [...blockers.slice(0, MAX_NAMED), `and ${blockers.length - MAX_NAMED} more`];
 }
 
 function controllerProblem(controller: OtherController, level: number): string | null {

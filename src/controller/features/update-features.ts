@@ -20,10 +20,10 @@ import {
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
 import type { DescribeFeaturesReply, FeatureUpdate, UpdateFeaturesCommand } from '../../schema/commands/features.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { MIN_INSYNC_REPLICAS } from '../configs/topic-settings.ts';
+import { MIN_INSYNC_REPLICAS } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
-import { answer, failed, inBatches, type Outcome, type Steps, unit } from '../outcome.ts';
-import { dropElrs, partitionWithoutAnyone } from '../partitions/filled-elrs.ts';
+import { failed, inBatches, type Outcome, replyOnly, type Steps, unit } from '../outcome.ts';
+import { dropElrs, partitionWithoutEligibleLeader } from '../partitions/filled-elrs.ts';
 import { blockersOf } from './feature-blockers.ts';
 
 /** Levels that features require of other features. */
@@ -58,14 +58,14 @@ export function updateFeatures(decision: Decision, command: UpdateFeaturesComman
   const unmet = dependencyProblem(after) ?? supportProblem(decision, after);
   if (unmet !== null) return failed(unmet);
   const [elrBefore, elrAfter] = [decision.state.features.levelOf(ELR_FEATURE), after.get(ELR_FEATURE) ?? 0];
-  const leaderless = elrBefore > 0 && elrAfter === 0 ? partitionWithoutAnyone(decision.state) : null;
+  const leaderless = elrBefore > 0 && elrAfter === 0 ? partitionWithoutEligibleLeader(decision.state) : null;
   if (leaderless !== null) {
     const why = `no replica of ${leaderless} is known to have every committed record`;
     const how = 'have a leader elected first: quorate partitions elect --type unclean';
     return failed(failure('INVALID_UPDATE_VERSION', `${ELR_FEATURE} cannot be set to level 0: ${why}; ${how}`));
   }
   const reply = { kind: 'UpdateFeatures' } as const;
-  if (command.validateOnly) return answer(reply);
+  if (command.validateOnly) return replyOnly(reply);
   return unit('feature levels', levelSteps(decision, after), () => reply);
 }
 

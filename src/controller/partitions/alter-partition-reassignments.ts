@@ -19,7 +19,7 @@ import type {
   AlterPartitionReassignmentsReply,
 } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { electsUncleanly, rulesFor } from '../configs/topic-settings.ts';
+import { electsUncleanly, rulesFor } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { findPartition, findTopic } from '../lookups.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
@@ -63,8 +63,8 @@ class Reassignment {
     let worked = 0;
     for (const { name, partitions } of topics) {
       const topic = findTopic(this.#decision.state, { name });
-      const answered: Reassigned['partitions'][number][] = [];
-      this.results.push({ name, partitions: answered });
+      const results: Reassigned['partitions'][number][] = [];
+      this.results.push({ name, partitions: results });
       for (const { partition, replicas } of partitions) {
         if (++worked % PARTITIONS_PER_STEP === 0) yield [];
         if (this.#builder.isFull) yield this.#builder.take();
@@ -75,7 +75,7 @@ class Reassignment {
             ? topic
             : this.#reassign(topic, partition, replicas);
         done.add(key);
-        answered.push({ partition, failure: problem });
+        results.push({ partition, failure: problem });
       }
     }
     yield* lastBatch(this.#builder);

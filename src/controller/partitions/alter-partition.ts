@@ -8,7 +8,7 @@ import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, rulesFor } from '../configs/topic-settings.ts';
+import { electionFor, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';

@@ -5,7 +5,7 @@ import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { canRequestLogEnds } from '../configs/topic-settings.ts';
+import { canRequestLogEnds } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';

@@ -17,8 +17,8 @@ import type {
 } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { fencingOf } from '../brokers/explain-broker.ts';
-import { canRequestLogEnds, neededInSync, rulesFor } from '../configs/topic-settings.ts';
-import type { Inquiry } from '../context.ts';
+import { canRequestLogEnds, neededInSync, rulesFor } from '../configs/replication-rules.ts';
+import type { QueryContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
@@ -29,7 +29,7 @@ type WhyAway = (brokerId: number, inFull?: true) => string | null;
 
 const LOST_DIRECTORY = 'has lost the log directory of this replica';
 
-export function explainPartition(context: Inquiry, topic: Topic, row: number): PartitionExplanation {
+export function explainPartition(context: QueryContext, topic: Topic, row: number): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
   const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
   const needed = neededInSync(context.state.brokers, rules.minIsr, partition.replicas.length);
@@ -58,7 +58,7 @@ export function explainPartition(context: Inquiry, topic: Topic, row: number): P
 }
 
 function explainReplica(
-  context: Inquiry,
+  context: QueryContext,
   partition: PartitionRecord,
   { brokerId, logEnd }: ReplicaLog,
   away: string | null,
@@ -70,7 +70,7 @@ function explainReplica(
   return { brokerId, standing, isAvailable: away === null, words: role + report, ...(logEnd !== null && { logEnd }) };
 }
 
-function whyNoReport({ state, logEnds, isActive }: Inquiry, partition: PartitionRecord, brokerId: number): string {
+function whyNoReport({ state, logEnds, isActive }: QueryContext, partition: PartitionRecord, brokerId: number): string {
   if (!isActive) return 'only the active controller asks the brokers';
   const broker = state.brokers.get(brokerId);
   return (broker && logEnds.get(partition, broker)?.failure?.reason) ?? 'the controller is asking for it';
@@ -88,7 +88,7 @@ function restoredText(
 }
 
 function explainRestored(
-  context: Inquiry,
+  context: QueryContext,
   partition: PartitionRecord,
   logs: readonly ReplicaLog[],
 ): Pick<Explanation<string>, 'reason' | 'remedy'> {

@@ -9,7 +9,7 @@ import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, minInsyncReplicas } from '../configs/topic-settings.ts';
+import { electionFor, minInsyncReplicas } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { Steps } from '../outcome.ts';
@@ -23,11 +23,11 @@ const VISIT_COST = 400;
 
 /** Decides all partitions with an ELR again, with the settings `after` the unit. */
 export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'valueOf'>, builder: BatchBuilder): Steps {
-  const settings = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
+  const configs = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
   const { accepts: isAcceptable } = new AcceptableReplicas(decision.state, null);
   return changeElrs(decision, builder, (partition, topicName) => {
-    const rules = { elrEnabled: true, minIsr: minInsyncReplicas(settings, topicName), isAcceptable };
-    return buildPartitionChange(partition, goalOf(partition, electionFor(settings, topicName)), rules);
+    const rules = { elrEnabled: true, minIsr: minInsyncReplicas(configs, topicName), isAcceptable };
+    return buildPartitionChange(partition, goalOf(partition, electionFor(configs, topicName)), rules);
   });
 }
 
@@ -78,7 +78,7 @@ function changeElrs(
 }
 
 /** A partition without any replica that is known to have every committed record, which an ISR alone cannot express. null: none. */
-export function partitionWithoutAnyone({ partitions, topics }: MetadataState): string | null {
+export function partitionWithoutEligibleLeader({ partitions, topics }: MetadataState): string | null {
   if (partitions.leaderless === 0) return null;
   for (let row = 0; row < partitions.rowEnd; row++) {
     if (!partitions.isLive(row) || partitions.isrMaskOf(row) !== 0 || partitions.elrMaskOf(row) !== 0) continue;

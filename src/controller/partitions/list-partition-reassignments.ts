@@ -4,8 +4,8 @@ import type {
   ListPartitionReassignmentsCommand,
   ListPartitionReassignmentsReply,
 } from '../../schema/commands/commands.ts';
-import { AnswerRoom } from '../answer-room.ts';
-import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from '../answer-steps.ts';
+import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { valuesInOrder } from '../values-in-order.ts';
 
 type Reassigned = ListPartitionReassignmentsReply['topics'][number];
@@ -15,14 +15,14 @@ const FIND = 500;
 const DESCRIBE = 1_000;
 
 /** Lists reassignments of the named partitions, or of all. */
-export function listPartitionReassignments(asked: Asked, command: ListPartitionReassignmentsCommand): AnswerSteps {
+export function listPartitionReassignments(asked: Asked, command: ListPartitionReassignmentsCommand): QuerySteps {
   return inParts(reassigned(asked, command), (topics) => ({ kind: 'ListPartitionReassignments', topics }));
 }
 
 function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignmentsCommand): Items<Reassigned> {
   const { partitions } = asked.state;
   const work = new StepWork(asked.options);
-  const room = new AnswerRoom(asked.options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(asked.options.maxResponseBytes);
   /** By topic id. The rows of a topic are in partition order. */
   const found = new Map<string, { readonly topic: Topic; readonly rows: Set<number> }>();
   for (const [topic, row] of named === null ? allRows(asked) : namedRows(asked, named)) {
@@ -31,8 +31,8 @@ function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignments
     let ofTopic = found.get(topic.id);
     if (ofTopic?.rows.has(row) === true) continue;
     const tooMuch =
-      (ofTopic === undefined ? room.refusesTexts([topic.name]) : null) ??
-      room.refusesReassignment(partitions.replicaCountOf(row));
+      (ofTopic === undefined ? budget.refusesTexts([topic.name]) : null) ??
+      budget.refusesReassignment(partitions.replicaCountOf(row));
     if (tooMuch !== null) return tooMuch;
     if (ofTopic === undefined) {
       ofTopic = { topic, rows: new Set() };

@@ -8,7 +8,7 @@
 import { bestCandidate, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
-import { rulesFor } from '../configs/topic-settings.ts';
+import { rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 

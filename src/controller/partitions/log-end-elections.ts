@@ -6,7 +6,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { canRequestLogEnds, electsUncleanly } from '../configs/topic-settings.ts';
+import { canRequestLogEnds, electsUncleanly } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { TickOutcome } from '../outcome.ts';

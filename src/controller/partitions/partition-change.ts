@@ -149,8 +149,8 @@ function electLeader(
   if (lastKnownCounts && lastKnown !== undefined && acceptable(lastKnown)) return { leader: lastKnown, unclean: true };
 
   const mayBeUnclean = goal.election === 'UNCLEAN' || goal.election === 'DESIGNATED';
-  const anyone = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
-  return anyone === undefined ? { leader: -1, unclean: false } : { leader: anyone, unclean: true };
+  const anyReplica = mayBeUnclean ? goal.replicas.find(acceptable) : undefined;
+  return anyReplica === undefined ? { leader: -1, unclean: false } : { leader: anyReplica, unclean: true };
 }
 
 /** Invariant 2: without ELR, an ISR that would become empty stays as it was. */

@@ -9,7 +9,7 @@ import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
-import { electionFor, elrEnabled, minInsyncReplicas } from '../configs/topic-settings.ts';
+import { electionFor, elrEnabled, minInsyncReplicas } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';

@@ -61,15 +61,15 @@ export function* visitRows(
   let found = 0;
   let spent = 0;
   while (row < partitions.rowEnd && found < search.expected) {
-    const room = Math.min(builder.roomFor(leaderAndIsrBytes(MAX_REPLICAS)), rows.length);
-    if (room === 0) {
+    const maxCount = Math.min(builder.capacityFor(leaderAndIsrBytes(MAX_REPLICAS)), rows.length);
+    if (maxCount === 0) {
       yield builder.take();
       spent = 0;
       continue;
     }
     const budget = maxScanRowsPerStep - spent;
-    const mostVisits = Math.min(room, Math.ceil(budget / search.visitCost));
-    const step = search.scan(row, Math.ceil(budget / search.rowCost), rows.subarray(0, mostVisits));
+    const maxVisits = Math.min(maxCount, Math.ceil(budget / search.visitCost));
+    const step = search.scan(row, Math.ceil(budget / search.rowCost), rows.subarray(0, maxVisits));
     visit(rows, step.found);
     found += step.found;
     spent += (step.nextRow - row) * search.rowCost + step.found * search.visitCost;

@@ -18,9 +18,9 @@ import type {
   DeleteAclsReply,
   DescribeAclsCommand,
 } from '../../schema/commands/commands.ts';
-import { type AnswerSteps, type Asked, inParts } from '../answer-steps.ts';
 import type { Decision } from '../context.ts';
 import { inBatches, type Outcome, type Records, unit } from '../outcome.ts';
+import { type Asked, inParts, type QuerySteps } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
 /** How many ACLs one step processes. */
@@ -86,7 +86,7 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
     const all = [...state.acls.values()];
     let compared = 0;
     for (const filter of filters) {
-      const meant = all.filter((acl) => isMeant(filter, acl));
+      const meant = all.filter((acl) => matchesFilter(filter, acl));
       const inOrder = sortedByKey(meant.map(({ id: _, ...acl }) => [sortKey(acl), acl] as const));
       results.push({ acls: inOrder.map(([, acl]) => acl) });
       compared += all.length;
@@ -104,10 +104,10 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
   return unit('removal of ACLs', inBatches(options, records()), () => ({ kind: 'DeleteAcls', results }));
 }
 
-export function describeAcls(asked: Asked, { filter }: DescribeAclsCommand): AnswerSteps {
+export function describeAcls(asked: Asked, { filter }: DescribeAclsCommand): QuerySteps {
   const items = listed(asked, {
     values: asked.state.acls.values(),
-    isWanted: (acl) => isMeant(filter, acl),
+    isWanted: (acl) => matchesFilter(filter, acl),
     keyOf: sortKey,
     textsOf: ({ resourceName, principal, host }) => [resourceName, principal, host],
     itemOf: ({ id: _, ...acl }) => acl,
@@ -117,7 +117,7 @@ export function describeAcls(asked: Asked, { filter }: DescribeAclsCommand): Ans
 }
 
 /** Whether the filter matches this ACL. */
-function isMeant(filter: AclFilter, acl: Acl): boolean {
+function matchesFilter(filter: AclFilter, acl: Acl): boolean {
   return (
     fits(filter.resourceType, acl.resourceType) &&
     nameFits(filter, acl) &&

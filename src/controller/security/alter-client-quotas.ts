@@ -10,18 +10,18 @@ import { repeatedIn } from '../repeated.ts';
 
 interface Limit {
   /** The maximum of a whole number; null: fractions are allowed. */
-  readonly most: number | null;
+  readonly max: number | null;
   readonly ofAddresses: boolean;
 }
 
 /** The available quotas. Addresses have only the one for new connections. */
 export const QUOTA_KEYS: ReadonlyMap<string, Limit> = new Map([
   // The number closest to Java's largest long, which means no limit.
-  ['producer_byte_rate', { most: 2 ** 63, ofAddresses: false }],
-  ['consumer_byte_rate', { most: 2 ** 63, ofAddresses: false }],
-  ['request_percentage', { most: null, ofAddresses: false }],
-  ['controller_mutation_rate', { most: null, ofAddresses: false }],
-  ['connection_creation_rate', { most: 2 ** 31 - 1, ofAddresses: true }],
+  ['producer_byte_rate', { max: 2 ** 63, ofAddresses: false }],
+  ['consumer_byte_rate', { max: 2 ** 63, ofAddresses: false }],
+  ['request_percentage', { max: null, ofAddresses: false }],
+  ['controller_mutation_rate', { max: null, ofAddresses: false }],
+  ['connection_creation_rate', { max: 2 ** 31 - 1, ofAddresses: true }],
 ]);
 
 type Changes = AlterClientQuotasCommand['entries'][number]['changes'];
@@ -101,8 +101,8 @@ function limitProblem(entity: QuotaEntity, changes: Changes): Failure | null {
       return invalid(`there is no quota '${key}' of it; there are ${allowed.join(', ')}`);
     }
     if (!(value > 0) || value === Number.POSITIVE_INFINITY) return invalid(`${key} must be above 0, not ${value}`);
-    if (limit.most !== null && !(Number.isInteger(value) && value <= limit.most)) {
-      return invalid(`${key} must be a whole number of at most ${limit.most}, not ${value}`);
+    if (limit.max !== null && !(Number.isInteger(value) && value <= limit.max)) {
+      return invalid(`${key} must be a whole number of at most ${limit.max}, not ${value}`);
     }
   }
   return null;

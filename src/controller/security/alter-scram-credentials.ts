@@ -6,8 +6,8 @@ import type { AlterUserScramCredentialsCommand } from '../../schema/commands/com
 import type { Decision } from '../context.ts';
 import { inBatches, type Outcome, unit } from '../outcome.ts';
 
-export const FEWEST_ITERATIONS = 4_096;
-export const MOST_ITERATIONS = 16_384;
+export const MIN_ITERATIONS = 4_096;
+export const MAX_ITERATIONS = 16_384;
 const KEY_BYTES: Readonly<Record<ScramMechanism, number>> = { 'SCRAM-SHA-256': 32, 'SCRAM-SHA-512': 64 };
 const MAX_SALT_BYTES = 1_024;
 const MAX_LETTERS = 10_000;
@@ -61,8 +61,8 @@ function nameProblem(name: string): Failure | null {
 }
 
 function credentialProblem({ mechanism, salt, storedKey, serverKey, iterations }: ScramCredential): Failure | null {
-  if (!(iterations >= FEWEST_ITERATIONS && iterations <= MOST_ITERATIONS)) {
-    return unacceptable(`there must be ${FEWEST_ITERATIONS} to ${MOST_ITERATIONS} iterations, not ${iterations}`);
+  if (!(iterations >= MIN_ITERATIONS && iterations <= MAX_ITERATIONS)) {
+    return unacceptable(`there must be ${MIN_ITERATIONS} to ${MAX_ITERATIONS} iterations, not ${iterations}`);
   }
   const bytes = KEY_BYTES[mechanism];
   if (storedKey.length !== bytes || serverKey.length !== bytes) {

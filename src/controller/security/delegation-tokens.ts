@@ -18,9 +18,9 @@ import {
   type Requester,
   type TokenSelector,
 } from '../../schema/commands/tokens.ts';
-import { type AnswerSteps, type Asked, inParts } from '../answer-steps.ts';
 import type { Decision } from '../context.ts';
 import { failed, inBatches, type Outcome, type Records, type Steps, type TickOutcome, unit } from '../outcome.ts';
+import { type Asked, inParts, type QuerySteps } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
 /** For one principal. Texts in Kafka's records have at most 32,767 bytes, and a character takes up to three. */
@@ -30,11 +30,11 @@ const MAX_RENEWER_LETTERS = 100_000;
 const TOKENS_PER_STEP = 1_000;
 /** The work to describe and send a token. */
 const DESCRIBE = 2_000;
-const NOBODY: Requester = { principal: ANONYMOUS, mayAll: false };
+const NO_REQUESTER: Requester = { principal: ANONYMOUS, mayAll: false };
 
 export function createDelegationToken(
   { options, random, now }: Decision,
-  { owner: named, renewers, maxLifetimeMs, validateOnly, requester = NOBODY }: CreateDelegationTokenCommand,
+  { owner: named, renewers, maxLifetimeMs, validateOnly, requester = NO_REQUESTER }: CreateDelegationTokenCommand,
 ): Outcome {
   const { signToken, tokenMaxLifetimeMs, tokenExpiryTimeMs } = options;
   const owner = named ?? requester.principal;
@@ -83,7 +83,7 @@ function change(
 ): Outcome {
   let result: ChangedToken | Failure = DISABLED;
   function* steps(): Steps {
-    const token = yield* find(decision, command.token, command.requester ?? NOBODY);
+    const token = yield* find(decision, command.token, command.requester ?? NO_REQUESTER);
     if ('code' in token) {
       result = token;
       return;
@@ -136,8 +136,8 @@ function expired({ tokenId, expiryTimestampMs }: DelegationToken): Failure {
 }
 
 /** The requested time, limited to the allowed one. 0 and less mean the allowed time. */
-function shorter(askedMs: number | null, mostMs: number): number {
-  return askedMs === null || askedMs <= 0 ? mostMs : Math.min(askedMs, mostMs);
+function shorter(askedMs: number | null, maxMs: number): number {
+  return askedMs === null || askedMs <= 0 ? maxMs : Math.min(askedMs, maxMs);
 }
 
 function ownerProblem(owner: string): Failure | null {
@@ -165,7 +165,7 @@ function principalProblem(principal: string, form: RegExp, what: string): Failur
   return failure('INVALID_REQUEST', `a principal has ${principal.length} letters; ${MAX_LETTERS} are the most`);
 }
 
-export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): AnswerSteps {
+export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): QuerySteps {
   const wanted = owners === null ? null : new Set(owners);
   const items = listed(asked, {
     values: asked.state.delegationTokens.values(),

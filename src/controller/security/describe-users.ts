@@ -9,22 +9,22 @@ import type {
   DescribeUserScramCredentialsReply,
   QuotaFilter,
 } from '../../schema/commands/commands.ts';
-import { AnswerRoom } from '../answer-room.ts';
-import { type AnswerSteps, type Asked, type Items, inOnePart, inParts, StepWork } from '../answer-steps.ts';
+import { type Asked, type Items, inOnePart, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
 import { repeatedIn } from '../repeated.ts';
+import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { listed, valuesInOrder } from '../values-in-order.ts';
 
 const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
 /** The work to describe and send an entity or a user. */
 const DESCRIBE = 2_000;
 
-export function describeClientQuotas(asked: Asked, { filter }: DescribeClientQuotasCommand): AnswerSteps {
+export function describeClientQuotas(asked: Asked, { filter }: DescribeClientQuotasCommand): QuerySteps {
   if (repeatedIn(filter.parts.map(({ type }) => type)).size > 0) {
     return inOnePart(failure('INVALID_REQUEST', 'the filter names a type twice'));
   }
   const items = listed(asked, {
     values: asked.state.clientQuotas.values(),
-    isWanted: ({ entity }) => isMeant(filter, entity),
+    isWanted: ({ entity }) => matchesFilter(filter, entity),
     keyOf: ({ entity }) => entityKey(entity),
     textsOf: ({ entity, values }) => [...entity.map(({ name }) => name ?? ''), ...values.keys()],
     itemOf: ({ entity, values }) => ({ entity, values: sortedByKey(values).map(([key, value]) => ({ key, value })) }),
@@ -33,7 +33,7 @@ export function describeClientQuotas(asked: Asked, { filter }: DescribeClientQuo
   return inParts(items, (entries) => ({ kind: 'DescribeClientQuotas', entries }));
 }
 
-function isMeant({ parts, strict }: QuotaFilter, entity: QuotaEntity): boolean {
+function matchesFilter({ parts, strict }: QuotaFilter, entity: QuotaEntity): boolean {
   if (strict && entity.length !== parts.length) return false;
   return parts.every(({ type, name }) => {
     const part = entity.find((each) => each.type === type);
@@ -42,7 +42,7 @@ function isMeant({ parts, strict }: QuotaFilter, entity: QuotaEntity): boolean {
   });
 }
 
-export function describeScramCredentials(asked: Asked, command: DescribeUserScramCredentialsCommand): AnswerSteps {
+export function describeScramCredentials(asked: Asked, command: DescribeUserScramCredentialsCommand): QuerySteps {
   return inParts(describedUsers(asked, command), (users) => ({ kind: 'DescribeUserScramCredentials', users }));
 }
 
@@ -50,7 +50,7 @@ function* describedUsers(
   { state, options }: Asked,
   command: DescribeUserScramCredentialsCommand,
 ): Items<DescribeUserScramCredentialsReply['users'][number]> {
-  const room = new AnswerRoom(options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const work = new StepWork(options);
   let names = command.users;
   if (names === null) {
@@ -65,7 +65,7 @@ function* describedUsers(
   }
   const repeated = repeatedIn(names);
   for (const user of names) {
-    const problem = room.refusesTexts([user]);
+    const problem = budget.refusesTexts([user]);
     if (problem !== null) return problem;
     const credentials = MECHANISMS.flatMap((mechanism) => {
       const credential = state.scramCredentials.get(credentialKey({ name: user, mechanism }));

@@ -11,7 +11,7 @@ export type SignToken = (tokenId: string) => Uint8Array;
 /** Each signature takes a few microseconds. */
 const SIGNED_PER_STEP = 500;
 /** How many removed tokens may stay in the cache before it is cleared. */
-const MOST_REMOVED = 1_000;
+const MAX_REMOVED = 1_000;
 /** Longer ones are rejected without a comparison. */
 const MAX_HMAC_BYTES = 256;
 
@@ -25,7 +25,7 @@ export class TokenHmacs {
     const key = textOf(hmac);
     const known = this.#ids.get(key);
     if (known !== undefined) return tokens.has(known) ? known : null;
-    if (this.#signed.size > tokens.size + MOST_REMOVED) this.#forget();
+    if (this.#signed.size > tokens.size + MAX_REMOVED) this.#forget();
     let signed = 0;
     for (const { tokenId } of tokens.values()) {
       if (this.#signed.has(tokenId)) continue;

@@ -6,8 +6,8 @@ import { collisionKey } from '../../metadata/topics.ts';
 import type { CreatedTopic, CreateTopicsCommand, NewTopic } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { defaultTopicConfigs } from '../configs/describe-configs.ts';
-import { topicSettingsFor } from '../configs/former-topic-settings.ts';
-import { brokersProblem, type TopicSetting, topicConfigProblem } from '../configs/topic-configs.ts';
+import { topicConfigsFor } from '../configs/former-topic-configs.ts';
+import { brokersProblem, type TopicConfigDefinition, topicConfigProblem } from '../configs/topic-configs.ts';
 import { topicConfigConflict } from '../configs/topic-conflicts.ts';
 import type { Decision } from '../context.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
@@ -15,7 +15,7 @@ import { lastBatch } from '../partitions/row-scan.ts';
 import { assignmentProblem, orderAssignments } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type ReplicaSource } from './new-partitions.ts';
-import { isTopicOfBrokers, partitionsPolicy, replicationPolicy, settingPolicy, topicNamePolicy } from './policies.ts';
+import { configPolicy, isTopicOfBrokers, partitionsPolicy, replicationPolicy, topicNamePolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
 import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
@@ -23,7 +23,7 @@ import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
 /** How many topics one step checks and places. Each takes about ten microseconds. */
 const TOPICS_PER_STEP = 500;
 
-const NO_SETTINGS: ReadonlyMap<string, string> = new Map();
+const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
 
 /** Decides the creation of topics. A validate-only request writes no records, except for an empty transaction if it is very long. */
 export function createTopics(decision: Decision, command: CreateTopicsCommand): Outcome {
@@ -56,14 +56,14 @@ class TopicCreation {
   readonly #named = new Map<string, number>();
   /** Names that this request will create, by collision key. */
   readonly #created = new Map<string, string>();
-  readonly #settings: ReadonlyMap<string, TopicSetting>;
+  readonly #definitions: ReadonlyMap<string, TopicConfigDefinition>;
   readonly #namePolicy: (name: string) => Failure | null;
 
   constructor(decision: Decision, command: CreateTopicsCommand) {
     this.#decision = decision;
     this.#command = command;
     this.#layout = layoutOf(decision.state.brokers.usable());
-    this.#settings = topicSettingsFor(decision.state.brokers);
+    this.#definitions = topicConfigsFor(decision.state.brokers);
     this.#namePolicy = topicNamePolicy(decision.options.policies);
     this.allowance = allowanceOf(decision, command);
     for (const { name } of command.topics) this.#named.set(name, (this.#named.get(name) ?? 0) + 1);
@@ -109,7 +109,7 @@ class TopicCreation {
   }
 
   #plan(topic: NewTopic): TopicPlan | Failure {
-    const problem = this.#nameProblem(topic.name) ?? configsProblem(topic, this.#decision, this.#settings);
+    const problem = this.#nameProblem(topic.name) ?? configsProblem(topic, this.#decision, this.#definitions);
     if (problem !== null) return problem;
     const plan = topic.assignments === null ? this.#placed(topic) : this.#assigned(topic, topic.assignments);
     if ('code' in plan) return plan;
@@ -119,8 +119,8 @@ class TopicCreation {
   #policyProblem({ name, configs }: NewTopic, { partitions, replicationFactor }: TopicPlan): Failure | null {
     if (isTopicOfBrokers(name)) return null;
     const { policies } = this.#decision.options;
-    for (const setting of configs) {
-      const problem = settingPolicy(policies, setting.name);
+    for (const definition of configs) {
+      const problem = configPolicy(policies, definition.name);
       if (problem !== null) return problem;
     }
     return (
@@ -187,15 +187,15 @@ class TopicCreation {
 function configsProblem(
   topic: NewTopic,
   decision: Decision,
-  settings: ReadonlyMap<string, TopicSetting>,
+  definitions: ReadonlyMap<string, TopicConfigDefinition>,
 ): Failure | null {
   const kind = decision.state.brokers.clusterKind();
   const seen = new Set<string>();
   for (const { name, value } of topic.configs) {
     if (seen.has(name)) return failure('INVALID_CONFIG', `the setting '${name}' is given twice`);
     seen.add(name);
-    const problem = topicConfigProblem(name, value, settings) ?? brokersProblem(kind, name, value);
+    const problem = topicConfigProblem(name, value, definitions) ?? brokersProblem(kind, name, value);
     if (problem !== null) return problem;
   }
-  return topic.configs.length === 0 ? null : topicConfigConflict(decision, NO_SETTINGS, topic.configs);
+  return topic.configs.length === 0 ? null : topicConfigConflict(decision, NO_CONFIGS, topic.configs);
 }

@@ -10,9 +10,9 @@ import type {
   PartitionDescription,
   TopicSelector,
 } from '../../schema/commands/commands.ts';
-import { AnswerRoom } from '../answer-room.ts';
-import { type AnswerSteps, type Asked, type Items, inParts, StepWork } from '../answer-steps.ts';
 import { findTopic } from '../lookups.ts';
+import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { valuesInOrder } from '../values-in-order.ts';
 
 /** The work to look up a topic, and to describe and send a topic or a partition. */
@@ -26,7 +26,7 @@ type Described = DescribeTopicsReply['topics'][number];
 type Refused = Failure & { readonly topic: TopicSelector };
 
 /** All topics, by name. */
-export function listTopics(asked: Asked): AnswerSteps {
+export function listTopics(asked: Asked): QuerySteps {
   return inParts(listed(asked), (topics) => ({ kind: 'ListTopics', topics }));
 }
 
@@ -42,14 +42,14 @@ function* listed(asked: Asked): Items<ListTopicsReply['topics'][number]> {
 }
 
 /** Topics with all their partitions. */
-export function describeTopics(asked: Asked, command: DescribeTopicsCommand): AnswerSteps {
+export function describeTopics(asked: Asked, command: DescribeTopicsCommand): QuerySteps {
   return inParts(described(asked, command), (topics) => ({ kind: 'DescribeTopics', topics }));
 }
 
 function* described(asked: Asked, command: DescribeTopicsCommand): Items<Described> {
   const { state, options } = asked;
   const work = new StepWork(options);
-  const room = new AnswerRoom(options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const found: (Topic | Refused)[] = [];
   const wanted = command.topics ?? (yield* allByName(asked, work));
   if ('code' in wanted) return wanted;
@@ -57,7 +57,7 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
     if (work.spend(LOOK_UP)) yield null;
     const topic = each instanceof Topic ? each : findTopic(state, each);
     const problem =
-      'code' in topic ? room.refusesTexts([topic.message]) : yield* refusesTopic(asked, room, topic, work);
+      'code' in topic ? budget.refusesTexts([topic.message]) : yield* refusesTopic(asked, budget, topic, work);
     if (problem !== null) return problem;
     found.push('code' in topic ? { ...topic, topic: each as TopicSelector } : topic);
   }
@@ -71,11 +71,11 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
 
 /** Returns a failure if the topics alone are too large for an answer. */
 function allByName({ state, options }: Asked, work: StepWork): Generator<null, readonly Topic[] | Failure, void> {
-  const room = new AnswerRoom(options.maxAnswerBytes);
+  const budget = new ResponseSizeBudget(options.maxResponseBytes);
   return valuesInOrder(
     state.topics.all(),
     ({ name }) => name,
-    (topic) => room.refusesTopic(topic, []) ?? true,
+    (topic) => budget.refusesTopic(topic, []) ?? true,
     work,
   );
 }
@@ -83,15 +83,15 @@ function allByName({ state, options }: Asked, work: StepWork): Generator<null, r
 /** Reserves room for a topic with its partitions, or returns why there is none. */
 function* refusesTopic(
   { state }: Asked,
-  room: AnswerRoom,
+  budget: ResponseSizeBudget,
   topic: Topic,
   work: StepWork,
 ): Generator<null, Failure | null, void> {
-  const problem = room.refusesTopic(topic, state.configs.configsOf('TOPIC', topic.name));
+  const problem = budget.refusesTopic(topic, state.configs.configsOf('TOPIC', topic.name));
   if (problem !== null) return problem;
   for (const { firstRow, count } of topic.extents) {
     for (let row = firstRow; row < firstRow + count; row++) {
-      const tooMuch = room.refusesPartition(state.partitions.replicaCountOf(row));
+      const tooMuch = budget.refusesPartition(state.partitions.replicaCountOf(row));
       if (tooMuch !== null) return tooMuch;
       if (work.spend(COUNT_PARTITION)) yield null;
     }

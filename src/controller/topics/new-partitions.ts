@@ -23,14 +23,14 @@ export interface PartitionRun {
 /** Adds the partitions to the builder, with one bulk record for each batch that they fill. */
 export function* newPartitionSteps(builder: BatchBuilder, replicas: NewReplicas, run: PartitionRun): Steps {
   for (let done = 0; done < run.count; ) {
-    const most = Math.floor(MAX_BULK_REPLICAS / run.replicationFactor);
-    const room = Math.min(builder.roomFor(partitionBytes(run.replicationFactor)), run.count - done, most);
-    if (room === 0) {
+    const max = Math.floor(MAX_BULK_REPLICAS / run.replicationFactor);
+    const maxCount = Math.min(builder.capacityFor(partitionBytes(run.replicationFactor)), run.count - done, max);
+    if (maxCount === 0) {
       yield builder.take();
       continue;
     }
-    builder.add(partitionsRecord(replicas, run, done, room));
-    done += room;
+    builder.add(partitionsRecord(replicas, run, done, maxCount));
+    done += maxCount;
   }
 }
 

@@ -45,27 +45,24 @@ export function topicNamePolicy({ topicNamePattern: pattern }: Policies): (name:
 }
 
 /** Returns why a topic must not have this many partitions, or null. */
-export function partitionsPolicy({ maxPartitionsPerTopic: most }: Policies, partitions: number): Failure | null {
-  if (partitions <= most) return null;
+export function partitionsPolicy({ maxPartitionsPerTopic: max }: Policies, partitions: number): Failure | null {
+  if (partitions <= max) return null;
   return violation(
-    `a topic has at most ${most} partitions, not ${partitions}`,
+    `a topic has at most ${max} partitions, not ${partitions}`,
     'maxPartitionsPerTopic',
     'ask for fewer',
   );
 }
 
 /** Returns why partitions must not have this few replicas, or null. */
-export function replicationPolicy(
-  { minReplicationFactor: least }: Policies,
-  replicationFactor: number,
-): Failure | null {
-  if (replicationFactor >= least) return null;
-  const what = `each partition has at least ${least} replicas, not ${replicationFactor}`;
+export function replicationPolicy({ minReplicationFactor: min }: Policies, replicationFactor: number): Failure | null {
+  if (replicationFactor >= min) return null;
+  const what = `each partition has at least ${min} replicas, not ${replicationFactor}`;
   return violation(what, 'minReplicationFactor', 'ask for more');
 }
 
 /** Returns why a client must not change this setting, or null. */
-export function settingPolicy({ fixedSettings }: Policies, name: string): Failure | null {
+export function configPolicy({ fixedSettings }: Policies, name: string): Failure | null {
   if (!fixedSettings.includes(name)) return null;
   return violation(`'${name}' cannot be changed`, 'fixedSettings', 'leave it as it is');
 }

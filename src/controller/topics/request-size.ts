@@ -8,9 +8,9 @@ export function requestSizeProblem(
   requested: readonly number[],
 ): Failure | null {
   const isKafka = state.brokers.clusterKind() === 'kafka';
-  const most = isKafka ? options.maxKafkaPartitionsPerRequest : options.maxPartitionsPerRequest;
+  const max = isKafka ? options.maxKafkaPartitionsPerRequest : options.maxPartitionsPerRequest;
   const sum = requested.reduce((total, partitions) => total + Math.max(0, partitions), 0);
-  if (sum <= most) return null;
+  if (sum <= max) return null;
   const wayOut = isKafka ? 'split it, or raise limits.maxPartitionsPerRequest of the controllers' : 'split it';
-  return failure('POLICY_VIOLATION', `the request asks for ${sum} new partitions, and ${most} are allowed; ${wayOut}`);
+  return failure('POLICY_VIOLATION', `the request asks for ${sum} new partitions, and ${max} are allowed; ${wayOut}`);
 }

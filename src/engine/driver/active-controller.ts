@@ -9,10 +9,10 @@
  */
 
 import { assert, assertNever } from '../../base/assert.ts';
-import type { BoundUse } from '../../base/bound.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerCore } from '../../controller/controller.ts';
 import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -28,9 +28,9 @@ import { DecisionLog } from './decision-log.ts';
 import type { StateHashes } from './hashes/state-hashes.ts';
 import type { Measured } from './options.ts';
 import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
-import type { AnswerParts } from './ports.ts';
-import { LongAnswer, shortAnswer } from './reads/long-answer.ts';
-import { LongQuestions } from './reads/long-questions.ts';
+import type { ReplyParts } from './ports.ts';
+import { LongQueries } from './reads/long-queries.ts';
+import { RunningQuery, runShortQuery } from './reads/running-query.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
 
 interface RunningTransaction {
@@ -43,16 +43,16 @@ interface RunningTransaction {
   /** Why the transaction is being aborted, until the abort is in the log. */
   aborting: Failure | null;
   /** Null for periodic work. */
-  readonly asker: Asker | null;
+  readonly caller: Caller | null;
 }
 
 /** The client that waits for a transaction. */
-interface Asker {
+interface Caller {
   readonly deadlineMs: number;
   readonly reply: () => Reply;
   readonly done: Done;
   /** The command timed out, and the client was told. */
-  isAnswered: boolean;
+  hasReplied: boolean;
 }
 
 /**
@@ -72,11 +72,11 @@ export class ActiveController {
   readonly #heartbeats: CommandQueue;
   /** Heartbeats that would write records, and wait for the end of a transaction. */
   readonly #heldHeartbeats: CommandQueue;
-  readonly #questions: LongQuestions;
+  readonly #queries: LongQueries;
   /** Questions and other commands alternate, so that neither delays the other. */
-  #questionsFirst = false;
+  #queriesFirst = false;
   /** Commands without an answer yet: in a queue, or decided and not committed. */
-  readonly #unanswered = { commands: 0, heartbeats: 0 };
+  readonly #pendingCount = { commands: 0, heartbeats: 0 };
   readonly #units = new UncommittedUnits();
   readonly #decisions: DecisionLog;
   #active = false;
@@ -95,9 +95,9 @@ export class ActiveController {
     this.#commands = new CommandQueue(maxWaitingCommands);
     this.#heartbeats = new CommandQueue(maxWaitingCommands);
     this.#heldHeartbeats = new CommandQueue(maxWaitingCommands);
-    this.#questions = new LongQuestions(
+    this.#queries = new LongQueries(
       maxWaitingCommands,
-      ({ command, parts }) => new LongAnswer(controller, state, command, context.now(), parts),
+      ({ command, parts }) => new RunningQuery(controller, state, command, context.now(), parts),
     );
     this.#stableOffset = offset(state.appliedEndOffset);
     this.#decisions = new DecisionLog(
@@ -117,13 +117,13 @@ export class ActiveController {
 
   /** Commands that wait in a queue. */
   get waitingCommands(): number {
-    return this.#commands.size + this.#questions.size + this.#heartbeats.size + this.#heldHeartbeats.size;
+    return this.#commands.size + this.#queries.size + this.#heartbeats.size + this.#heldHeartbeats.size;
   }
 
   /** How much of each limit is in use, except for bytes. */
   bounds(): readonly BoundUse[] {
-    const { commands, heartbeats } = this.#context.bounds;
-    return [commands.use(this.#unanswered.commands), heartbeats.use(this.#unanswered.heartbeats)];
+    const { commands, heartbeats } = this.#context.limiters;
+    return [commands.use(this.#pendingCount.commands), heartbeats.use(this.#pendingCount.heartbeats)];
   }
 
   /** Replies that wait for the commit of their records. */
@@ -138,30 +138,30 @@ export class ActiveController {
     return Math.min(
       controller,
       this.#pending.nextDeadlineMs,
-      this.#askerDeadlineMs(),
+      this.#callerDeadlineMs(),
       this.#commands.nextDeadlineMs,
-      this.#questions.nextDeadlineMs,
+      this.#queries.nextDeadlineMs,
       this.#heartbeats.nextDeadlineMs,
       this.#heldHeartbeats.nextDeadlineMs,
     );
   }
 
   /** Queues a command. It is answered at once only if too many are waiting, in a queue or for their commit. */
-  submit(command: Command, answer: Done, parts: AnswerParts | null = null): void {
+  submit(command: Command, onResult: Done, parts: ReplyParts | null = null): void {
     const lane = command.kind === 'BrokerHeartbeat' ? 'heartbeats' : 'commands';
     const queue = lane === 'heartbeats' ? this.#heartbeats : this.#commands;
-    const waiting = this.#unanswered[lane];
-    this.#unanswered[lane]++;
+    const waiting = this.#pendingCount[lane];
+    this.#pendingCount[lane]++;
     const done: Done = (result) => {
-      this.#unanswered[lane]--;
-      answer(result);
+      this.#pendingCount[lane]--;
+      onResult(result);
     };
-    const { now, options, bounds } = this.#context;
-    const { limit } = bounds[lane];
+    const { now, options, limiters } = this.#context;
+    const { limit } = limiters[lane];
     const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
     if (waiting < limit && queue.offer({ command, deadlineMs, done, parts })) return;
     done(failed(failure('OVERLOADED', `${limit} commands are waiting already; try again in a moment`)));
-    bounds[lane].noteRefused();
+    limiters[lane].noteRefused();
   }
 
   /**
@@ -200,9 +200,9 @@ export class ActiveController {
       if (transaction !== null) {
         sometimes('driver: leadership lost within a transaction');
         // The next leader aborts a transaction that has no end.
-        const { asker } = transaction;
-        if (asker?.isAnswered === false)
-          asker.done(lost(false, 'this controller lost its leadership within the transaction', leader));
+        const { caller } = transaction;
+        if (caller?.hasReplied === false)
+          caller.done(lost(false, 'this controller lost its leadership within the transaction', leader));
       }
       this.#units.clear();
       this.#decisions.clear();
@@ -214,7 +214,7 @@ export class ActiveController {
     this.#pending.failAll(leader);
     this.#heldHeartbeats.failAll(leader);
     this.#commands.failAll(leader);
-    this.#questions.failAll(leader);
+    this.#queries.failAll(leader);
     this.#heartbeats.failAll(leader);
   }
 
@@ -244,7 +244,7 @@ export class ActiveController {
     this.#pending.expire(nowMs);
     this.#expireTransaction(nowMs);
     this.#commands.expire(nowMs);
-    this.#questions.expire(nowMs);
+    this.#queries.expire(nowMs);
     this.#heartbeats.expire(nowMs);
     this.#heldHeartbeats.expire(nowMs);
   }
@@ -265,14 +265,12 @@ export class ActiveController {
   /** Does one piece of work; false: there is none that can be done now. */
   #step(): boolean {
     if (this.#heartbeatStep()) return true;
-    this.#questionsFirst = !this.#questionsFirst;
-    return this.#questionsFirst
-      ? this.#questionStep() || this.#commandStep()
-      : this.#commandStep() || this.#questionStep();
+    this.#queriesFirst = !this.#queriesFirst;
+    return this.#queriesFirst ? this.#queryStep() || this.#commandStep() : this.#commandStep() || this.#queryStep();
   }
 
-  #questionStep(): boolean {
-    return this.#questions.step(this.#transaction === null, (question, result) => this.#answer(question, result));
+  #queryStep(): boolean {
+    return this.#queries.step(this.#transaction === null, (query, result) => this.#respond(query, result));
   }
 
   #commandStep(): boolean {
@@ -292,15 +290,15 @@ export class ActiveController {
     return true;
   }
 
-  #read(question: WaitingCommand<ReadCommand>, now: Now): void {
-    const result = shortAnswer(this.#controller, question.command, now);
+  #read(query: WaitingCommand<ReadCommand>, now: Now): void {
+    const result = runShortQuery(this.#controller, query.command, now);
     // There is always room: all waiting commands share one limit.
-    if (result === null) this.#questions.offer(question);
-    else this.#answer(question, result);
+    if (result === null) this.#queries.offer(query);
+    else this.#respond(query, result);
   }
 
   /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
-  #answer({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
+  #respond({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
     const { raft, clock } = this.#context;
     // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
     const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
@@ -330,16 +328,16 @@ export class ActiveController {
     const { deadlineMs, done } = waiting;
     switch (outcome.kind) {
       case 'failed':
-        this.#answer(waiting, outcome.failure);
+        this.#respond(waiting, outcome.failure);
         return;
       case 'records': {
         const refusal = this.#write(outcome.records, false);
-        if (refusal !== null) this.#answer(waiting, refusal);
-        else this.#answer(waiting, outcome.reply, outcome.records.length > 0);
+        if (refusal !== null) this.#respond(waiting, refusal);
+        else this.#respond(waiting, outcome.reply, outcome.records.length > 0);
         return;
       }
       case 'transaction':
-        this.#begin(outcome.name, outcome.steps, { deadlineMs, reply: outcome.reply, done, isAnswered: false });
+        this.#begin(outcome.name, outcome.steps, { deadlineMs, reply: outcome.reply, done, hasReplied: false });
         return;
       default:
         assertNever(outcome);
@@ -364,10 +362,10 @@ export class ActiveController {
     this.#context.report('warn', 'periodic-work-refused', { work, code, reason });
   }
 
-  #begin(name: string, steps: Steps, asker: Asker | null): void {
+  #begin(name: string, steps: Steps, caller: Caller | null): void {
     const startOffset = this.#context.raft.logEndOffset;
     const startedMs = this.#context.now().monotonicMs;
-    const transaction = { name, steps, startOffset, startedMs, blocked: null, aborting: null, asker };
+    const transaction = { name, steps, startOffset, startedMs, blocked: null, aborting: null, caller };
     const refusal = this.#write([{ kind: 'BeginTransaction', name }], true);
     if (refusal !== null) this.#finish(transaction, refusal);
     else this.#transaction = transaction;
@@ -420,29 +418,29 @@ export class ActiveController {
   }
 
   /** Answers the client of a transaction that has ended. `refused`: nothing of the transaction was applied. */
-  #finish({ name, asker }: RunningTransaction, refused: Failure | null): void {
-    if (asker === null) {
+  #finish({ name, caller }: RunningTransaction, refused: Failure | null): void {
+    if (caller === null) {
       if (refused !== null) this.#periodicWorkRefused(name, refused);
-    } else if (!asker.isAnswered) {
-      const result: CommandResult = refused === null ? { kind: 'reply', reply: asker.reply() } : failed(refused);
-      const { deadlineMs, done } = asker;
+    } else if (!caller.hasReplied) {
+      const result: CommandResult = refused === null ? { kind: 'reply', reply: caller.reply() } : failed(refused);
+      const { deadlineMs, done } = caller;
       // The commit of the end or abort marker proves the answer.
       const waits = { endOffset: this.#context.raft.logEndOffset, readRound: 0, wrote: refused === null, deadlineMs };
       this.#pending.add(waits, result, done);
     }
   }
 
-  #askerDeadlineMs(): number {
-    const asker = this.#transaction?.asker ?? null;
-    return asker === null || asker.isAnswered ? Number.POSITIVE_INFINITY : asker.deadlineMs;
+  #callerDeadlineMs(): number {
+    const caller = this.#transaction?.caller ?? null;
+    return caller === null || caller.hasReplied ? Number.POSITIVE_INFINITY : caller.deadlineMs;
   }
 
   #expireTransaction(nowMs: number): void {
-    const asker = this.#transaction?.asker ?? null;
-    if (asker === null || this.#askerDeadlineMs() > nowMs) return;
+    const caller = this.#transaction?.caller ?? null;
+    if (caller === null || this.#callerDeadlineMs() > nowMs) return;
     sometimes('driver: transaction outlasts its command');
-    asker.isAnswered = true;
-    asker.done(lost(true, 'its transaction has not ended in time', null));
+    caller.hasReplied = true;
+    caller.done(lost(true, 'its transaction has not ended in time', null));
   }
 
   /** Unfinished work is left to the next leader. */
@@ -455,7 +453,7 @@ export class ActiveController {
   #write(records: readonly MetadataRecord[], transactional: boolean): Failure | null {
     const baseOffset = this.#context.raft.logEndOffset;
     if (records.length === 0) return null;
-    const { raft, clock, bounds, runEffects } = this.#context;
+    const { raft, clock, limiters, runEffects } = this.#context;
     const state = this.#state;
     const startOffset = state.openTransactionOffset ?? baseOffset;
     // An aborted transaction was rolled back, or never applied. The marker is only for readers of the log.
@@ -482,7 +480,7 @@ export class ActiveController {
       state.rollbackTo(baseOffset);
       // Within a transaction this does not count as a refusal: the batch waits for room.
       const isNew = !transactional || records[0]?.kind === 'BeginTransaction';
-      if (isNew && result.failure.code === 'UNCOMMITTED_TAIL_FULL') bounds.uncommittedBytes.noteRefused();
+      if (isNew && result.failure.code === 'UNCOMMITTED_TAIL_FULL') limiters.uncommittedBytes.noteRefused();
       return result.failure;
     }
     this.#units.note(transactionMarkOf(records), result.baseOffset, result.endOffset);

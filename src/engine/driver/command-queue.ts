@@ -5,7 +5,7 @@ import { Queue } from '../../base/queue.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import { type Done, failed } from './pending-replies.ts';
-import type { AnswerParts } from './ports.ts';
+import type { ReplyParts } from './ports.ts';
 
 /** A command that has not been executed yet. */
 export interface WaitingCommand<C extends Command = Command> {
@@ -13,7 +13,7 @@ export interface WaitingCommand<C extends Command = Command> {
   readonly deadlineMs: number;
   readonly done: Done;
   /** Takes the parts of a long answer; null: the answer is sent as a whole. */
-  readonly parts: AnswerParts | null;
+  readonly parts: ReplyParts | null;
 }
 
 export class CommandQueue<C extends Command = Command> {

@@ -1,7 +1,8 @@
 /** What the parts of a driver share: its ports and options, the log, consensus, and the ways to call back into the driver. */
-import type { Bound } from '../../base/bound.ts';
+
 import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
+import type { Limiter } from '../../base/limiter.ts';
 import type { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -20,7 +21,7 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
    * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
    * bytes, but the active controller counts the refusals, because a transaction waits for room instead.
    */
-  readonly bounds: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Bound>>;
+  readonly limiters: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Limiter>>;
   /** The evidence about brokers' processes, which outlives the state. */
   readonly crashes: CrashDetector;
   /** Writes a log line. */

@@ -23,7 +23,7 @@ export class ControllerLevels {
   }
 
   /** Adds this release's newest version to a fetch of this node; leaves other requests as they are. */
-  told(request: RaftRequest): RaftRequest {
+  withLevels(request: RaftRequest): RaftRequest {
     return request.kind === 'Fetch' ? { ...request, newestMetadataVersion: NEWEST_METADATA_VERSION } : request;
   }
 

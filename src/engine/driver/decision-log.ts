@@ -68,7 +68,7 @@ export class DecisionLog {
       first = this.#waiting[0]
     ) {
       this.#waiting.shift();
-      this.#tell(first.decision);
+      this.#write(first.decision);
     }
   }
 
@@ -82,7 +82,7 @@ export class DecisionLog {
     if (decision.lines.length + decision.moved + decision.leaderless > 0) this.#waiting.push({ endOffset, decision });
   }
 
-  #tell({ moved: leadersMoved, leaderless: leadersLost, unclean, lines }: Decision): void {
+  #write({ moved: leadersMoved, leaderless: leadersLost, unclean, lines }: Decision): void {
     const leaders = leadersMoved + leadersLost === 0 ? {} : { leadersMoved, leadersLost };
     if (lines.length === 0) this.#log('info', 'leaders-moved', leaders);
     for (const line of lines) line(leaders);

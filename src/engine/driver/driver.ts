@@ -13,9 +13,9 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
@@ -29,7 +29,7 @@ import type { Log } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
 import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
-import { DiskTrouble } from './disk-trouble.ts';
+import { DiskHealth } from './disk-health.ts';
 import { FollowStreams } from './follow-streams.ts';
 import { StateWatch } from './hashes/state-watch.ts';
 import { HeldCommands } from './held-commands.ts';
@@ -39,16 +39,16 @@ import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import { type Done, failed } from './pending-replies.ts';
 import type {
-  AnswerParts,
   ControllerService,
   FollowHandle,
   FollowSink,
   LocalFollowRequest,
   RaftInbox,
+  ReplyParts,
 } from './ports.ts';
 import { QuorumService } from './quorum-service.ts';
 import { QuorumWarnings } from './quorum-warnings.ts';
-import { RaftAnswers } from './raft-answers.ts';
+import { RaftResponses } from './raft-responses.ts';
 import { isForFollowers, StateReads } from './reads/state-reads.ts';
 import { recoverNode } from './recover-node.ts';
 import { RoleChangeWatch } from './role-changes.ts';
@@ -69,9 +69,9 @@ export class Driver implements ControllerService {
   readonly #stateReads: StateReads;
   readonly #follow: FollowStreams;
   readonly #snapshots: Snapshots;
-  readonly #raftAnswers: RaftAnswers;
+  readonly #raftResponses: RaftResponses;
   readonly #quorum: QuorumService;
-  readonly #trouble: DiskTrouble;
+  readonly #diskHealth: DiskHealth;
   readonly #stateWatch: StateWatch;
   readonly #warnings: QuorumWarnings;
   readonly #roleChanges = new RoleChangeWatch();
@@ -80,7 +80,7 @@ export class Driver implements ControllerService {
   #highWatermark: Offset | null = null;
   #role: RaftStatus['role'] = 'unattached';
   /** Answers that are ready but must not be given from within the call of the client. */
-  #answers: (() => void)[] = [];
+  #pendingResults: (() => void)[] = [];
   #turnRequested = false;
   readonly #wake = (): void => this.#requestTurn();
   /** Why to resign, once the command that noticed the reason is finished. */
@@ -104,14 +104,14 @@ export class Driver implements ControllerService {
     const state = new MetadataState();
     const node = recoverNode(ports, options, state, {
       onPersisted: (generation, endOffset) => {
-        this.#trouble.flushProgressed();
+        this.#diskHealth.flushProgressed();
         this.#post({ kind: 'persisted', generation, endOffset });
       },
       onSaved: (version) => this.#post({ kind: 'statePersisted', version }),
       onError: (error) => this.#fatal(new Error(`the disk failed: ${error.message}`)),
       onNoSpace: () =>
         this.#guard(() => {
-          this.#trouble.noSpace();
+          this.#diskHealth.noSpace();
           this.#post({ kind: 'resign', reason: because('no-space', 'the disk has no space left') });
         }),
     });
@@ -129,10 +129,10 @@ export class Driver implements ControllerService {
       replicaLogs: ports.replicaLogs,
       options,
       raft: this.#raft,
-      bounds: {
-        commands: new Bound('waiting_commands', maxWaitingCommands),
-        heartbeats: new Bound('waiting_heartbeats', maxWaitingCommands),
-        uncommittedBytes: new Bound('uncommitted_bytes', maxUncommittedBytes),
+      limiters: {
+        commands: new Limiter('waiting_commands', maxWaitingCommands),
+        heartbeats: new Limiter('waiting_heartbeats', maxWaitingCommands),
+        uncommittedBytes: new Limiter('uncommitted_bytes', maxUncommittedBytes),
       },
       crashes: new CrashDetector(node.controllerOptions),
       report: (level, event, detail) => observer.log(level, event, detail),
@@ -153,12 +153,12 @@ export class Driver implements ControllerService {
     this.#held = new HeldCommands(clock, maxWaitingCommands);
     this.#logEnds = new LogEndRequests(context);
     this.#warnings = new QuorumWarnings(context.report);
-    this.#trouble = new DiskTrouble(context);
+    this.#diskHealth = new DiskHealth(context);
     this.#stateWatch = new StateWatch(context);
     this.#machine = buildMachine(context, state, this.#stateWatch);
     this.#stateReads = new StateReads(context);
     this.#snapshots = new Snapshots(context);
-    this.#raftAnswers = new RaftAnswers(context, this.#snapshots.store);
+    this.#raftResponses = new RaftResponses(context, this.#snapshots.store);
     this.#quorum = new QuorumService(context, this.#stateWatch);
     this.#follow = new FollowStreams(context, this.#snapshots);
     this.inbox = this.#stateWatch.watched({
@@ -175,26 +175,26 @@ export class Driver implements ControllerService {
 
   // --- the service ---------------------------------------------------------------------------------------------------
 
-  submit(command: Command, done: Done, _origin?: unknown, parts: AnswerParts | null = null): void {
+  submit(command: Command, done: Done, _origin?: unknown, parts: ReplyParts | null = null): void {
     if (!this.#stopped && this.#logEnds.hold(command, () => this.#route(command, done, parts))) this.#requestTurn();
     else this.#route(command, done, parts);
   }
 
-  #route(command: Command, done: Done, parts: AnswerParts | null): void {
+  #route(command: Command, done: Done, parts: ReplyParts | null): void {
     if (this.#stopped || this.#stopping) {
-      this.#answerLater(done, failed(STOPPING, this.#leader()));
+      this.#queueResult(done, failed(STOPPING, this.#leader()));
     } else if (
       isRead(command) &&
       (command.consistency === 'local' || (this.#role === 'follower' && isForFollowers(command)))
     ) {
-      this.#stateReads.submit(command, (result) => this.#answerLater(done, result), parts);
+      this.#stateReads.submit(command, (result) => this.#queueResult(done, result), parts);
       this.#requestTurn();
     } else if (this.#role !== 'leader') {
       const leader = this.#leader();
       if (!this.#raft.hasLeader && this.#held.hold(command, done, parts)) this.#requestTurn();
-      else this.#answerLater(done, failed(notController(leader), leader));
+      else this.#queueResult(done, failed(notController(leader), leader));
     } else {
-      this.#machine.active.submit(command, (result) => this.#answerLater(done, result), parts);
+      this.#machine.active.submit(command, (result) => this.#queueResult(done, result), parts);
       this.#requestTurn();
     }
   }
@@ -217,7 +217,7 @@ export class Driver implements ControllerService {
       return { resume: () => {}, cancel: () => {} };
     }
     const handle = this.#follow.add(request, sink);
-    this.#answers.push(() => this.#follow.start());
+    this.#pendingResults.push(() => this.#follow.start());
     this.#requestTurn();
     return handle;
   }
@@ -234,7 +234,7 @@ export class Driver implements ControllerService {
   }
 
   status(): NodeStatus {
-    return nodeStatus(this.#context, this.#trouble.isFull);
+    return nodeStatus(this.#context, this.#diskHealth.isFull);
   }
 
   finalizedFeatures(): FinalizedFeatures {
@@ -278,10 +278,10 @@ export class Driver implements ControllerService {
   bounds(): readonly BoundUse[] {
     return [
       ...this.#machine.active.bounds(),
-      this.#context.bounds.uncommittedBytes.use(this.#raft.load().uncommittedBytes),
-      this.#stateReads.bound(),
-      this.#follow.bound(),
-      this.#raftAnswers.bound(),
+      this.#context.limiters.uncommittedBytes.use(this.#raft.load().uncommittedBytes),
+      this.#stateReads.limitUse(),
+      this.#follow.limitUse(),
+      this.#raftResponses.limitUse(),
       ...this.#raft.bounds(this.#ports.clock.monotonicMs()),
     ];
   }
@@ -303,13 +303,13 @@ export class Driver implements ControllerService {
 
   #flush(): void {
     this.#log.flush();
-    this.#trouble.flushAsked();
+    this.#diskHealth.flushAsked();
   }
 
   #releaseReplies(): void {
     this.#machine.active.release(this.#ports.clock.monotonicMs());
     this.#stateReads.release();
-    this.#giveAnswers();
+    this.#sendResults();
   }
 
   #requestTurn(): void {
@@ -326,7 +326,7 @@ export class Driver implements ControllerService {
     const now = clock.monotonicMs();
     if (this.#raft.nextDeadlineMs <= now) this.#raft.step({ kind: 'tick' }, now);
     this.#runEffects();
-    this.#trouble.run();
+    this.#diskHealth.run();
     let more = this.#machine.active.active ? false : this.#machine.standby.applySome(now + STEP_MS);
     this.#activateIfReady();
     this.#held.run(this.#stopping || this.#raft.hasLeader, this);
@@ -342,7 +342,7 @@ export class Driver implements ControllerService {
     this.#flush();
     this.#releaseReplies();
     if (this.#highWatermark !== null) this.#follow.stableTo(this.#stableOffset());
-    if (more || this.#answers.length > 0) this.#requestTurn();
+    if (more || this.#pendingResults.length > 0) this.#requestTurn();
     if (!this.#stopped) this.#armTimer();
   }
 
@@ -352,7 +352,7 @@ export class Driver implements ControllerService {
       this.#machine.active.nextDeadlineMs,
       this.#held.nextDeadlineMs,
       this.#logEnds.nextDeadlineMs,
-      this.#trouble.nextDeadlineMs,
+      this.#diskHealth.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
       this.#quorum.nextDeadlineMs,
       this.#stateReads.nextDeadlineMs,
@@ -360,13 +360,13 @@ export class Driver implements ControllerService {
     this.#ports.scheduler.wakeAt(atMs, this.#wake);
   }
 
-  #giveAnswers(): void {
-    const answers = this.#answers;
-    this.#answers = [];
-    for (const answer of answers) answer();
+  #sendResults(): void {
+    const pendingResults = this.#pendingResults;
+    this.#pendingResults = [];
+    for (const send of pendingResults) send();
   }
 
-  #answerLater(done: Done, result: CommandResult): void {
+  #queueResult(done: Done, result: CommandResult): void {
     // Even when there are no more turns, the client gets its answer.
     this.#withinTurn(
       () => done(result),
@@ -379,7 +379,7 @@ export class Driver implements ControllerService {
       this.#ports.scheduler.defer(() => stopping(STOPPING));
       return;
     }
-    this.#answers.push(work);
+    this.#pendingResults.push(work);
     this.#requestTurn();
   }
 
@@ -410,7 +410,7 @@ export class Driver implements ControllerService {
         this.#stateWatch.send(effect);
         return;
       case 'respond':
-        this.#raftAnswers.respond(effect.replyTo, effect.response);
+        this.#raftResponses.respond(effect.replyTo, effect.response);
         return;
       case 'roleChanged':
         this.#roleChanged(effect);
@@ -423,7 +423,7 @@ export class Driver implements ControllerService {
         this.#quorum.confirmReads(effect.round);
         return;
       case 'readOffset':
-        this.#stateReads.told(effect.offset);
+        this.#stateReads.onReadOffset(effect.offset);
         return;
       case 'receiveSnapshot':
         this.#snapshots.receiving.begin(effect.snapshotId);
@@ -438,7 +438,7 @@ export class Driver implements ControllerService {
         this.#warnings.fetchSizeReduced(effect, this.#ports.clock.monotonicMs());
         return;
       case 'standstill':
-        this.#warnings.standstill(effect);
+        this.#warnings.electionStalled(effect);
         return;
       case 'anotherProcess':
         throw anotherProcess(this.status(), effect);
@@ -470,7 +470,7 @@ export class Driver implements ControllerService {
     this.#machine.active.deactivate(this.#leader());
     if (!wasActive) return;
     this.#stateReads.rolledBack();
-    this.#snapshots.taker.rolledBack(this.#machine.active.stableOffset);
+    this.#snapshots.generator.rolledBack(this.#machine.active.stableOffset);
     this.#stateWatch.hashes.rolledBack(this.#machine.active.stableOffset);
     this.#machine.standby.restart(this.#machine.active.stableOffset);
   }
@@ -525,9 +525,9 @@ export class Driver implements ControllerService {
     this.#logEnds.releaseAll();
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.failAll(failed(STOPPING, this.#leader()));
-    // From here on `#answerLater` waits for no turn, so requests that one of the last answers causes are answered too.
+    // From here on `#queueResult` waits for no turn, so requests that one of the last answers causes are answered too.
     this.#stopped = true;
-    this.#giveAnswers();
+    this.#sendResults();
     this.#follow.failAll(STOPPING);
     this.#ports.scheduler.wakeAt(Number.POSITIVE_INFINITY, () => {});
     this.#log.close(() => {

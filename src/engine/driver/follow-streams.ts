@@ -8,10 +8,11 @@
  *   W2  at most one read is in progress for each stream, and none while its sink is full
  *   W3  bytes with a wrong checksum are sent to nobody: the node stops
  */
-import { Bound, type BoundUse } from '../../base/bound.ts';
+
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { ReadResult } from '../storage/log/log.ts';
 import type { DriverContext } from './context.ts';
@@ -29,7 +30,7 @@ interface Stream {
   ready: boolean;
   reading: boolean;
   /** The stable offset that was last sent to the follower. */
-  told: Offset | null;
+  sentOffset: Offset | null;
   snapshot: (SnapshotFile & { sent: number }) | null;
   readonly minSnapshotOffset: number;
 }
@@ -38,7 +39,7 @@ export class FollowStreams {
   readonly #context: DriverContext;
   readonly #snapshots: Snapshots;
   readonly #messageBytes: number;
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
   readonly #streams = new Set<Stream>();
   #stableOffset: Offset | null = null;
 
@@ -47,15 +48,15 @@ export class FollowStreams {
     this.#context = context;
     this.#snapshots = snapshots;
     this.#messageBytes = followMessageBytes;
-    this.#bound = new Bound('follow_streams', maxFollowStreams);
+    this.#limiter = new Limiter('follow_streams', maxFollowStreams);
   }
 
   get size(): number {
     return this.#streams.size;
   }
 
-  bound(): BoundUse {
-    return this.#bound.use(this.size);
+  limitUse(): BoundUse {
+    return this.#limiter.use(this.size);
   }
 
   add(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
@@ -65,12 +66,14 @@ export class FollowStreams {
       claimed: request.position,
       ready: true,
       reading: false,
-      told: null,
+      sentOffset: null,
       snapshot: null,
       minSnapshotOffset: request.minSnapshotOffset ?? 0,
     };
-    if (!this.#bound.admits(this.size)) {
-      sink.failed(failure('OVERLOADED', `${this.#bound.limit} followers are served already (limits.maxFollowStreams)`));
+    if (!this.#limiter.admits(this.size)) {
+      sink.failed(
+        failure('OVERLOADED', `${this.#limiter.limit} followers are served already (limits.maxFollowStreams)`),
+      );
       return { resume: () => {}, cancel: () => {} };
     }
     this.#streams.add(stream);
@@ -122,7 +125,7 @@ export class FollowStreams {
     }
     stream.position = position;
     if (position >= stable) {
-      if (stream.told !== stable) this.#tell(stream, [], stable);
+      if (stream.sentOffset !== stable) this.#send(stream, [], stable);
       return;
     }
     stream.reading = true;
@@ -133,7 +136,7 @@ export class FollowStreams {
       else {
         const last = batches.at(-1);
         if (last !== undefined) stream.position = readBatchHeader(last).endOffset;
-        this.#tell(stream, batches, this.#stableOffset ?? stable);
+        this.#send(stream, batches, this.#stableOffset ?? stable);
         this.#pump(stream);
       }
     });
@@ -146,8 +149,8 @@ export class FollowStreams {
     return isFatal;
   }
 
-  #tell(stream: Stream, batches: readonly Uint8Array[], stable: Offset): void {
-    stream.told = stable;
+  #send(stream: Stream, batches: readonly Uint8Array[], stable: Offset): void {
+    stream.sentOffset = stable;
     stream.ready = stream.sink.batches(batches, stable, this.#context.leader());
   }
 
@@ -159,7 +162,7 @@ export class FollowStreams {
     const isBefore = claimed !== null && log.startOffset > 0 && claimed.offset <= log.startOffset;
     if (claimed === null || isBefore) {
       stream.reading = true;
-      this.#snapshots.taker.request(
+      this.#snapshots.generator.request(
         this.#context.stableOffset(),
         (snapshot) => this.#beginAt(stream, snapshot),
         stream.minSnapshotOffset,

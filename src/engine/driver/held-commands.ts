@@ -4,10 +4,10 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import { CommandQueue, notController } from './command-queue.ts';
 import { type Done, failed } from './pending-replies.ts';
-import type { AnswerParts, ControllerService } from './ports.ts';
+import type { ControllerService, ReplyParts } from './ports.ts';
 
 /** Most elections take less. */
-const PATIENCE_MS = 200;
+const TIMEOUT_MS = 200;
 
 export class HeldCommands {
   readonly #clock: Clock;
@@ -23,8 +23,8 @@ export class HeldCommands {
   }
 
   /** False: too many wait already. */
-  hold(command: Command, done: Done, parts: AnswerParts | null): boolean {
-    return this.#queue.offer({ command, deadlineMs: this.#clock.monotonicMs() + PATIENCE_MS, done, parts });
+  hold(command: Command, done: Done, parts: ReplyParts | null): boolean {
+    return this.#queue.offer({ command, deadlineMs: this.#clock.monotonicMs() + TIMEOUT_MS, done, parts });
   }
 
   /** Submits all commands again when the election is over. Until then it refuses those that have waited for too long. */

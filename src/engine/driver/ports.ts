@@ -64,7 +64,7 @@ export interface Scheduler {
 // --- above: what the driver offers ----------------------------------------------------------------------------------
 
 /** Takes a long answer part by part, each as a reply with some of the items. The reply itself is the last part. */
-export interface AnswerParts {
+export interface ReplyParts {
   /** The answer starts, or starts again: earlier parts are void. */
   begin(): void;
   add(part: Reply): void;
@@ -77,7 +77,7 @@ export interface ControllerService {
    * accepts what this node has applied (`local`). Calls back exactly once, never from within the call. `origin`: for
    * the log. `parts`: takes the parts of a long answer; without it, the reply has all of it.
    */
-  submit(command: Command, done: (result: CommandResult) => void, origin?: Origin, parts?: AnswerParts): void;
+  submit(command: Command, done: (result: CommandResult) => void, origin?: Origin, parts?: ReplyParts): void;
   /**
    * The quorum as the leader sees it, confirmed by a majority like every read. Other nodes answer NOT_CONTROLLER. With
    * `local`, any node answers at once with what it knows.

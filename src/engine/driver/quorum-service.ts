@@ -53,7 +53,7 @@ export class QuorumService {
       else
         this.#reads.add((problem) => {
           const description = this.#description();
-          this.#answer((leader) => done(problem === null ? description : { ...problem, leader }));
+          this.#respond((leader) => done(problem === null ? description : { ...problem, leader }));
         });
     });
   }
@@ -68,7 +68,7 @@ export class QuorumService {
         this.#waiting.push({ endOffset: result.endOffset, deadlineMs, done });
       } else {
         const rejection = result.kind === 'refused' ? result.failure : null;
-        this.#confirm(rejection, (problem) => this.#answerChange(done, problem));
+        this.#confirm(rejection, (problem) => this.#completeChange(done, problem));
       }
       // Appended records must be flushed and fetched.
       wake();
@@ -80,12 +80,12 @@ export class QuorumService {
     this.#withinTurn(done, () => {
       const result = raft.transferLeadership(to, dryRun, clock.monotonicMs());
       runEffects();
-      const fail = (problem: Failure): void => this.#answer((leader) => done({ ...problem, leader }));
+      const fail = (problem: Failure): void => this.#respond((leader) => done({ ...problem, leader }));
       if (result.kind === 'refused') {
         this.#confirm(result.failure, (problem) => fail(problem ?? result.failure));
         return;
       }
-      const succeed = (): void => this.#answer(() => done({ to: result.to }));
+      const succeed = (): void => this.#respond(() => done({ to: result.to }));
       if (dryRun) this.#reads.add((problem) => (problem === null ? succeed() : fail(problem)));
       else succeed();
     });
@@ -143,18 +143,18 @@ export class QuorumService {
     const over = this.#waiting.filter(isOver);
     if (over.length === 0) return;
     this.#waiting = this.#waiting.filter((waiting) => !isOver(waiting));
-    for (const { done } of over) this.#answerChange(done, problem);
+    for (const { done } of over) this.#completeChange(done, problem);
   }
 
-  #answerChange(done: QuorumChangeDone, problem: Failure | null): void {
-    this.#answer((leader) => done(problem === null ? null : { ...problem, leader }));
+  #completeChange(done: QuorumChangeDone, problem: Failure | null): void {
+    this.#respond((leader) => done(problem === null ? null : { ...problem, leader }));
   }
 
   /** Answers within a turn. Once a change is committed or refused, the answer stays true even if the node stops meanwhile. */
-  #answer(give: (leader: LeaderAddress | null) => void): void {
+  #respond(give: (leader: LeaderAddress | null) => void): void {
     const leader = this.#context.leader();
-    const answer = (): void => give(leader);
-    this.#context.withinTurn(answer, answer);
+    const respond = (): void => give(leader);
+    this.#context.withinTurn(respond, respond);
   }
 }
 

@@ -1,9 +1,9 @@
-/** Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most MAX_TOLD of them. */
+/** Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most MAX_LOGGED of them. */
 import type { RaftEffect } from '../../raft/events.ts';
 import type { DriverObserver } from './options.ts';
 
 /** Number of different problems that are logged. */
-const MAX_TOLD = 1000;
+const MAX_LOGGED = 1000;
 /** Minimum time between two lines about smaller fetches with the same cause. */
 const FETCH_SIZE_LOG_INTERVAL_MS = 60_000;
 
@@ -14,7 +14,7 @@ const FETCH_SIZE_CAUSES = {
 
 export class QuorumWarnings {
   readonly #fetchSizeLoggedMs = new Map<string, number>();
-  readonly #told = new Set<string>();
+  readonly #logged = new Set<string>();
   readonly #report: DriverObserver['log'];
 
   constructor(report: DriverObserver['log']) {
@@ -26,7 +26,7 @@ export class QuorumWarnings {
       this.#report('warn', 'stranger-refused', { ...replica, clusterId, why });
   }
 
-  standstill({ why }: Extract<RaftEffect, { kind: 'standstill' }>): void {
+  electionStalled({ why }: Extract<RaftEffect, { kind: 'standstill' }>): void {
     if (this.#isNew(why)) this.#report('warn', 'quorum-stands-still', { why });
   }
 
@@ -40,8 +40,8 @@ export class QuorumWarnings {
   }
 
   #isNew(what: string): boolean {
-    if (this.#told.has(what) || this.#told.size >= MAX_TOLD) return false;
-    this.#told.add(what);
+    if (this.#logged.has(what) || this.#logged.size >= MAX_LOGGED) return false;
+    this.#logged.add(what);
     return true;
   }
 }

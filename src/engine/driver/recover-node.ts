@@ -13,10 +13,10 @@ import { snapshotPath } from '../storage/layout.ts';
 import { Log } from '../storage/log/log.ts';
 import type { LogEvents } from '../storage/log/log-writer.ts';
 import {
-  ballotProblem,
   loadQuorumState,
   type QuorumStateEvents,
   QuorumStateFile,
+  quorumStateProblem,
 } from '../storage/quorum-state-file.ts';
 import { listSnapshots } from '../storage/snapshot-files.ts';
 import { type DriverOptions, type DriverPorts, MIN_DISCONNECT_TIMEOUT_MS } from './options.ts';
@@ -72,9 +72,9 @@ export function recoverNode(
   const { recovered } = log;
   const { latestSnapshotId } = recovered;
   if (latestSnapshotId !== null) loadState(disk, latestSnapshotId, state);
-  const ballot = loadQuorumState(disk);
-  const problem = ballotProblem(ballot, recovered.epochs.at(-1)?.epoch ?? null);
-  if (ballot === null || problem !== null) {
+  const quorumState = loadQuorumState(disk);
+  const problem = quorumStateProblem(quorumState, recovered.epochs.at(-1)?.epoch ?? null);
+  if (quorumState === null || problem !== null) {
     throw new QuorateError('CORRUPT', `${problem}. Restore this node from the others (quorate storage repair)`);
   }
   return {
@@ -84,7 +84,7 @@ export function recoverNode(
     log,
     quorumState: new QuorumStateFile(disk, events),
     restored: {
-      quorumState: ballot,
+      quorumState,
       ...recovered,
       // While the log is complete it serves every controller, and snapshots are only for brokers.
       latestSnapshotId: recovered.logStartOffset > 0 ? latestSnapshotId : null,

@@ -119,8 +119,8 @@ function writeFiles(disk: Disk, request: FormatRequest): void {
     // An earlier, interrupted format had voters; this one has none.
     disk.runSync([{ kind: 'remove', path: BOOTSTRAP_SNAPSHOT }, FLUSH_LOG_DIRECTORY]);
   }
-  const ballot = { ...INITIAL_QUORUM_STATE, leaderEpoch: request.lastEpoch ?? INITIAL_QUORUM_STATE.leaderEpoch };
-  disk.runSync(replaceFileOps(QUORUM_STATE, formatQuorumState(ballot)));
+  const quorumState = { ...INITIAL_QUORUM_STATE, leaderEpoch: request.lastEpoch ?? INITIAL_QUORUM_STATE.leaderEpoch };
+  disk.runSync(replaceFileOps(QUORUM_STATE, formatQuorumState(quorumState)));
   if (request.base !== undefined) writeBaseSnapshot(disk, { ...request.base, voters: voters ?? [] });
   disk.runSync(replaceFileOps(META_PROPERTIES, properties));
 }

@@ -119,7 +119,7 @@ function textOf(disk: DiskReader): string | null {
  * file, or the log has a later epoch, the file was lost or restored from an earlier time, perhaps together with a vote.
  * A node that votes twice in an epoch can help to elect two leaders.
  */
-export function ballotProblem(state: QuorumState | null, lastEpoch: Epoch | null): string | null {
+export function quorumStateProblem(state: QuorumState | null, lastEpoch: Epoch | null): string | null {
   if (state === null && lastEpoch === null) {
     const unused =
       'a node that has never run since it was formatted is formatted anew (quorate storage format) in an empty directory';

@@ -12,13 +12,13 @@ import { type Endpoint, SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/
 import { replaceFileOps } from './atomic-file.ts';
 import { baseSnapshotId, writeBaseSnapshot } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
-import type { FoldedDirectory } from './folded-directory.ts';
 import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf } from './layout.ts';
+import type { ReplayedDirectory } from './replayed-directory.ts';
 
 const MARKER = CLEAN_MARKER.slice(LOG_DIRECTORY.length + 1);
 
 export interface RecoveryPlan {
-  readonly found: FoldedDirectory;
+  readonly found: ReplayedDirectory;
   /** The position at which the quorum starts again. */
   readonly base: OffsetAndEpoch;
   /** The only voter after the recovery. */
@@ -30,7 +30,7 @@ export interface RecoveryPlan {
 }
 
 /** Plans the recovery without changing anything. */
-export function planRecovery(found: FoldedDirectory, endpoints: readonly Endpoint[]): RecoveryPlan {
+export function planRecovery(found: ReplayedDirectory, endpoints: readonly Endpoint[]): RecoveryPlan {
   const base = baseSnapshotId({ offset: found.end.offset, epoch: found.newestEpoch });
   const { nodeId, directoryId } = found.metaProperties;
   return {

@@ -2,7 +2,7 @@
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import { StateFold } from '../../metadata/state-fold.ts';
+import { StateReplayer } from '../../metadata/state-replayer.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
 import { type BaseSnapshot, baseSnapshotId } from './base-snapshot.ts';
 import type { Disk } from './disk.ts';
@@ -35,19 +35,19 @@ export function readSavedSnapshot(disk: Disk, path: string): SavedSnapshot {
 export function readAnySnapshot(disk: Disk, path: string): SavedSnapshot {
   const sizeBytes = disk.size(path);
   if (sizeBytes === null) throw new QuorateError('INVALID_ARGUMENT', `there is no file ${path}`);
-  const fold = new StateFold();
+  const replayer = new StateReplayer();
   const head = readSnapshotAt(disk, path, PIECE_BYTES, (records, { endOffset }) =>
-    fold.snapshotRecords(records, offset(endOffset)),
+    replayer.snapshotRecords(records, offset(endOffset)),
   );
   const end = offset(head.endOffset);
-  fold.snapshotEnd(end);
+  replayer.snapshotEnd(end);
   return {
     id: { offset: end, epoch: head.epoch },
     clusterId: head.clusterId ?? null,
     sizeBytes,
     lastContainedLogTimestampMs: head.lastContainedLogTimestampMs,
     voters: head.voters?.voters ?? null,
-    state: fold.state,
+    state: replayer.state,
   };
 }
 

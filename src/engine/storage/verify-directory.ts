@@ -32,7 +32,7 @@ import {
   walkSnapshot,
 } from './log/log-inspection.ts';
 import { loadMetaProperties, type MetaProperties } from './meta-properties.ts';
-import { ballotProblem, loadQuorumState } from './quorum-state-file.ts';
+import { loadQuorumState, quorumStateProblem } from './quorum-state-file.ts';
 import { listSnapshots } from './snapshot-files.ts';
 
 /** The content of a file of batches, as far as it can be read. */
@@ -138,7 +138,7 @@ class Inspection implements Verification {
   #quorumState(): void {
     const found = loadQuorumState(this.#disk);
     if (found !== null) this.files.push({ kind: 'quorumState', path: QUORUM_STATE, ...found });
-    const problem = ballotProblem(found, this.#lastEpoch);
+    const problem = quorumStateProblem(found, this.#lastEpoch);
     if (problem !== null) this.#damaged(QUORUM_STATE, problem);
   }
 
@@ -211,8 +211,8 @@ class Inspection implements Verification {
 
   /** Reported once for each file: the next batches are of that release too. */
   #later(path: string, position: number, what: string): void {
-    const isSaid = this.damage.some((damage) => damage.path === path && damage.what === what);
-    if (!isSaid) this.damage.push({ path, position, offset: null, what });
+    const isReported = this.damage.some((damage) => damage.path === path && damage.what === what);
+    if (!isReported) this.damage.push({ path, position, offset: null, what });
   }
 
   #unfinished(): void {

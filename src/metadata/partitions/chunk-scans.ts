@@ -20,7 +20,7 @@ export function scanIsr(
 ): number {
   if (chunk.longLists.size > 0) return scanIsrOfAnyLength(chunk, broker, from, to, base, out, found);
   const { replicas, isr, flags } = chunk;
-  const room = out.length;
+  const capacity = out.length;
   let n = found;
   for (let i = from, r = from * INLINE_REPLICAS; i < to; i++, r += INLINE_REPLICAS) {
     let bit = 0;
@@ -31,7 +31,7 @@ export function scanIsr(
     else continue;
     if (((isr[i] as number) & bit) === 0 || ((flags[i] as number) & ROW_LIVE) === 0) continue;
     out[n++] = base + i;
-    if (n === room) return n;
+    if (n === capacity) return n;
   }
   return n;
 }

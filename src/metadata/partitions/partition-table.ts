@@ -28,7 +28,7 @@ import { RowAllocator } from './row-allocator.ts';
 /** Rows in a full chunk, as a power of two: 65,536 rows are 3.8 MB, which take about a millisecond to copy. */
 export const DEFAULT_CHUNK_BITS = 16;
 /** The smallest size of a chunk. */
-const LEAST_ROWS = 64;
+const MIN_ROWS = 64;
 
 /** A row as a value, for single records and for undo. */
 export interface PartitionValue {
@@ -100,7 +100,7 @@ export class PartitionTable extends PartitionRows {
   allocate(count: number, preferred: number = -1): number {
     const first = this.#allocator.take(count, preferred);
     this.end = this.#allocator.end;
-    this.#makeRoom();
+    this.#ensureCapacity();
     return first;
   }
 
@@ -258,10 +258,10 @@ export class PartitionTable extends PartitionRows {
   // --- inside --------------------------------------------------------------------------------------------------------
 
   /** Creates chunks up to the end. The last one is only as large as necessary, so a small cluster does not pay for 65,536 partitions. */
-  #makeRoom(): void {
-    const most = 1 << this.chunkBits;
-    for (let number = Math.max(0, this.chunks.length - 1); number < this.end / most; number++) {
-      const rows = roomFor(Math.min(this.end - number * most, most), most);
+  #ensureCapacity(): void {
+    const max = 1 << this.chunkBits;
+    for (let number = Math.max(0, this.chunks.length - 1); number < this.end / max; number++) {
+      const rows = capacityFor(Math.min(this.end - number * max, max), max);
       const chunk = this.chunks[number];
       if (chunk === undefined) this.chunks[number] = newChunk(rows);
       else if (chunk.leaders.length < rows) this.chunks[number] = grownChunk(chunk, rows);
@@ -368,6 +368,6 @@ export class PartitionTable extends PartitionRows {
 }
 
 /** A power of two, so that the cost of growing per row does not depend on the step size. */
-function roomFor(rows: number, most: number): number {
-  return Math.min(most, Math.max(LEAST_ROWS, 2 ** Math.ceil(Math.log2(rows))));
+function capacityFor(rows: number, max: number): number {
+  return Math.min(max, Math.max(MIN_ROWS, 2 ** Math.ceil(Math.log2(rows))));
 }

@@ -1,6 +1,6 @@
 /** The rules for moving a partition. The controller applies them, and dry runs use them to predict its decision. */
 import { type Failure, failure } from '../../base/error.ts';
-import { type BrokerRegistration, hasRoomForReplicas } from '../brokers.ts';
+import { acceptsNewReplicas, type BrokerRegistration } from '../brokers.ts';
 import type { PartitionRecord } from '../records.ts';
 import { isDirectoryOnline } from './directory-table.ts';
 import { MAX_REPLICAS } from './isr-mask.ts';
@@ -20,7 +20,7 @@ export function replicaListProblem(brokers: BrokerLookup, replicas: readonly num
   for (const [index, broker] of replicas.entries()) {
     const registration = brokers.get(broker);
     if (registration === undefined) return `broker ${broker} is not registered`;
-    if (!hasRoomForReplicas(registration)) return `all log directories of broker ${broker} are cordoned`;
+    if (!acceptsNewReplicas(registration)) return `all log directories of broker ${broker} are cordoned`;
     if (replicas.indexOf(broker) !== index) return `broker ${broker} is named twice`;
   }
   return null;

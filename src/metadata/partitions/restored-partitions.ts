@@ -12,12 +12,12 @@
  * The state uses only the fields of Kafka's records, so Kafka's brokers and earlier releases read it.
  */
 import { offset } from '../../base/ids.ts';
+import { allSingles } from '../expand-record.ts';
 import { partitionView } from '../image-readers.ts';
 import { MetadataState } from '../metadata-state.ts';
 import { NO_LEADER, type PartitionRecord } from '../records.ts';
 import { snapshotContent } from '../snapshot-content.ts';
 import { partitionOf } from '../topics.ts';
-import { allSingles } from '../unfold-record.ts';
 import { DIRECTORY_UNASSIGNED } from './directory-table.ts';
 import { MAX_REPLICAS } from './isr-mask.ts';
 

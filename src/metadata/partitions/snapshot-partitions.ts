@@ -19,9 +19,9 @@ export function partitionRun(
 ): PartitionsRecord | null {
   const at = rowsOf(topic, first, space.int32(Math.min(limit, topic.partitionCount - first)));
   const width = rows.replicaCountOf(at[0] as number);
-  const most = Math.min(at.length, Math.floor(MAX_BULK_REPLICAS / width));
+  const max = Math.min(at.length, Math.floor(MAX_BULK_REPLICAS / width));
   let count = 0;
-  while (count < most && fits(rows, at[count] as number, width)) count++;
+  while (count < max && fits(rows, at[count] as number, width)) count++;
   return count === 0 ? null : buildRun(rows, topic, first, at.subarray(0, count), width, space);
 }
 

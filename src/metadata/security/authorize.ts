@@ -13,7 +13,7 @@ import {
   type AclOperation,
   type AclPermissionType,
   type AclResourceType,
-  EVERYBODY,
+  ALL_USERS,
 } from './security-records.ts';
 
 /** An operation that a client wants to do. */
@@ -40,7 +40,7 @@ export function verdictOn(acls: AclIndex, attempt: Attempt): AclPermissionType |
   for (const who of namesOf(principal)) {
     for (const list of acls.about(resourceType, resourceName, who)) {
       for (const acl of list) {
-        if (!speaksOf(acl, attempt)) continue;
+        if (!appliesTo(acl, attempt)) continue;
         if (acl.permissionType === 'DENY') return 'DENY';
         verdict = 'ALLOW';
       }
@@ -50,32 +50,32 @@ export function verdictOn(acls: AclIndex, attempt: Attempt): AclPermissionType |
 }
 
 /** Whether an ACL allows, or denies, the operation on any resource of the type. Another ACL may decide otherwise there. */
-export function isSaidSomewhere(
+export function hasAclForAnyResource(
   acls: AclIndex,
   attempt: Omit<Attempt, 'resourceName'>,
   permissionType: AclPermissionType,
 ): boolean {
-  const saysSo = (acl: Acl): boolean =>
-    acl.resourceType === attempt.resourceType && acl.permissionType === permissionType && speaksOf(acl, attempt);
-  return namesOf(attempt.principal).some((who) => acls.of(who).some((list) => list.some(saysSo)));
+  const matchesOperation = (acl: Acl): boolean =>
+    acl.resourceType === attempt.resourceType && acl.permissionType === permissionType && appliesTo(acl, attempt);
+  return namesOf(attempt.principal).some((who) => acls.of(who).some((list) => list.some(matchesOperation)));
 }
 
 function namesOf(principal: string): readonly string[] {
-  return principal === EVERYBODY ? [EVERYBODY] : [principal, EVERYBODY];
+  return principal === ALL_USERS ? [ALL_USERS] : [principal, ALL_USERS];
 }
 
 /** Whether an ACL for this principal and resource also applies to this operation and host. */
-export function speaksOf(
+export function appliesTo(
   { operation, permissionType, host }: Pick<Acl, 'operation' | 'permissionType' | 'host'>,
   attempt: Pick<Attempt, 'operation' | 'host'>,
 ): boolean {
   return covers(operation, permissionType === 'ALLOW', attempt.operation) && hostFits(host, attempt.host);
 }
 
-function covers(said: AclOperation, allows: boolean, wanted: AclOperation): boolean {
-  if (said === 'ALL' || said === wanted) return true;
+function covers(operation: AclOperation, allows: boolean, wanted: AclOperation): boolean {
+  if (operation === 'ALL' || operation === wanted) return true;
   if (!allows) return false;
   return wanted === 'DESCRIBE'
-    ? IMPLY_DESCRIBE.includes(said)
-    : wanted === 'DESCRIBE_CONFIGS' && said === 'ALTER_CONFIGS';
+    ? IMPLY_DESCRIBE.includes(operation)
+    : wanted === 'DESCRIBE_CONFIGS' && operation === 'ALTER_CONFIGS';
 }

@@ -39,9 +39,9 @@ function rangeOf(text: string): Range | null {
   const [address = '', length, ...rest] = text.split('/');
   const bytes = bytesOfAddress(address);
   if (bytes === null || rest.length > 0) return null;
-  const most = 8 * bytes.length;
-  if (length === undefined) return { bytes, bits: most };
-  return /^\d{1,3}$/.test(length) && Number(length) <= most ? { bytes, bits: Number(length) } : null;
+  const max = 8 * bytes.length;
+  if (length === undefined) return { bytes, bits: max };
+  return /^\d{1,3}$/.test(length) && Number(length) <= max ? { bytes, bits: Number(length) } : null;
 }
 
 /** The 4 or 16 bytes of an address, or null if the text is not one. An IPv4 address in IPv6 notation counts as IPv4. */

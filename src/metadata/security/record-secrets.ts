@@ -3,7 +3,7 @@
  * Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a setting, and empty
  * keys for a user, which no password matches.
  */
-import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
+import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import type { MetadataRecord } from '../records.ts';
 import type { StateView } from '../state-view.ts';
 
@@ -21,14 +21,14 @@ export function mayHoldSecrets(record: { readonly kind: string }): record is Rec
 export function withoutSecrets<R extends RecordWithSecrets>(record: R): R {
   if (record.kind === 'UserScramCredential')
     return { ...record, salt: NOTHING, storedKey: NOTHING, serverKey: NOTHING };
-  return record.value === null || !isSecretSetting(record.name) ? record : { ...record, value: HIDDEN };
+  return record.value === null || !isSecretConfig(record.name) ? record : { ...record, value: HIDDEN };
 }
 
 /** The secrets that are only marks in this state, because it was read by a client with read access. Empty: it is complete. */
 export function missingSecrets({ configs, scramCredentials }: StateView): readonly RecordWithSecrets[] {
   const settings = [...configs.all()].flatMap(({ resourceType, resourceName, values }) =>
     [...values]
-      .filter(([name, value]) => value === HIDDEN && isSecretSetting(name))
+      .filter(([name, value]) => value === HIDDEN && isSecretConfig(name))
       .map(([name, value]) => ({ kind: 'Config' as const, resourceType, resourceName, name, value })),
   );
   const users = [...scramCredentials.values()].filter(({ storedKey }) => storedKey.length === 0);

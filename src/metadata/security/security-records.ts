@@ -63,7 +63,7 @@ export const ACL_PERMISSION_TYPES = { DENY: 2, ALLOW: 3 } as const satisfies Rec
 /** As the literal name of a resource: all resources of its type. As a host: all hosts. */
 export const ACL_WILDCARD = '*';
 /** The principal that includes all users. */
-export const EVERYBODY = 'User:*';
+export const ALL_USERS = 'User:*';
 /** The only resource of type CLUSTER. */
 export const CLUSTER_RESOURCE = 'kafka-cluster';
 

@@ -7,7 +7,7 @@
  * 2. Controllers and brokers are closed only if they themselves take most of the connections or of the memory.
  */
 import type { Socket } from 'node:net';
-import { Bound, type BoundUse } from '../../base/bound.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { destroySocket } from './destroy-socket.ts';
 import type { BudgetLimits } from './process-limits.ts';
 import { type Step, WorkQueue } from './work-queue.ts';
@@ -94,14 +94,14 @@ export class ConnectionBudget {
   readonly clientWork: WorkQueue = new WorkQueue();
   readonly memberWork: WorkQueue = new WorkQueue();
   readonly #accounts = new Set<Account>();
-  readonly #connections: Bound;
-  readonly #memory: Bound;
+  readonly #connections: Limiter;
+  readonly #memory: Limiter;
   #bytes = 0;
   #updates = 0;
 
   constructor({ maxConnections, maxBytes }: BudgetLimits) {
-    this.#connections = new Bound('connections', maxConnections);
-    this.#memory = new Bound('connection_bytes', maxBytes);
+    this.#connections = new Limiter('connections', maxConnections);
+    this.#memory = new Limiter('connection_bytes', maxBytes);
   }
 
   /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */

@@ -2,7 +2,7 @@
 import { isIP, type Socket } from 'node:net';
 import { ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js';
 import type { SaslUser } from '../../base/sasl.ts';
-import { introduceOn } from '../sasl/introduction.ts';
+import { authenticateOn } from '../sasl/authenticate-socket.ts';
 import { type ChannelTls, hostOf, textOf } from './channel-tls.ts';
 
 /** The security of one channel to one address. */
@@ -60,7 +60,7 @@ class SaslCredentials extends ChannelCredentials {
     return {
       connect: async (socket: Socket) => {
         const made = await inner.connect(socket);
-        await introduceOn(made.socket, this.#user).catch(asGrpcTellsIt);
+        await authenticateOn(made.socket, this.#user).catch(throwAsGrpcError);
         return made;
       },
       waitForReady: () => inner.waitForReady(),
@@ -71,6 +71,6 @@ class SaslCredentials extends ChannelCredentials {
 }
 
 /** grpc-js keeps only the text of an error. */
-function asGrpcTellsIt(thrown: unknown): never {
+function throwAsGrpcError(thrown: unknown): never {
   throw new Error(textOf(thrown));
 }

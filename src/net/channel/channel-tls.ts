@@ -51,7 +51,7 @@ export class ChannelTls {
   async open(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<Socket> {
     const host = hostOf(address);
     // Loaded before the connection is opened, because nothing else listens to its events.
-    const login = this.user === null ? null : await import('../sasl/introduction.ts');
+    const login = this.user === null ? null : await import('../sasl/authenticate-socket.ts');
     waits(isLookedUp(host));
     const addresses = await nameLookups.addressesOf(host);
     waits(null);
@@ -69,7 +69,7 @@ export class ChannelTls {
         : connectTls({ ...to, secureContext, checkServerIdentity: (_name, shown) => this.checkHost(host, shown) });
     signal.addEventListener('abort', () => socket.destroy());
     await once(socket, secureContext === null ? 'connect' : 'secureConnect');
-    if (this.user !== null) await login?.introduceOn(socket, this.user);
+    if (this.user !== null) await login?.authenticateOn(socket, this.user);
     return socket;
   }
 }

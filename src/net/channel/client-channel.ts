@@ -46,7 +46,7 @@ export class ClientChannel {
   /** Connects to `address` (`host:port`) with the first call, or when {@link state} is told to. */
   constructor(address: string, tls: ChannelTls, options: ChannelOptions, names: NameLookups = nameLookups) {
     const security = channelSecurity(tls, address);
-    this.#way = { names, signal: this.#connecting.signal, trouble: null };
+    this.#way = { names, signal: this.#connecting.signal, lastError: null };
     this.#client = new Client(`${SCHEME}:${address}`, security.credentials, {
       ...OPTIONS,
       ...options,
@@ -61,8 +61,8 @@ export class ClientChannel {
   }
 
   /** Why the name of the other side has no address; null: there is no problem, or none is known yet. */
-  get nameTrouble(): string | null {
-    return this.#way.trouble;
+  get lookupError(): string | null {
+    return this.#way.lastError;
   }
 
   /** Calls back once the connection is no longer in this state, or with an error at the deadline. */
@@ -89,7 +89,7 @@ export class ClientChannel {
     { path, requestSerialize, responseDeserialize }: BytesMethod,
     request: Buffer,
     deadline: Date | number,
-    done: (error: ServiceError | null, answer?: Buffer) => void,
+    done: (error: ServiceError | null, response?: Buffer) => void,
   ): void {
     this.#client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, { deadline }, done);
   }

@@ -17,22 +17,22 @@ export type AskSystem = (name: string) => Promise<readonly string[]>;
 
 export interface NameLookupOptions {
   /** After this time the last answer is used, milliseconds (default 20): less than a reconnect may take. */
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
   /** Number of names that are looked up at once (default 256); further ones are refused. As many answers are kept. */
   readonly maxNames?: number;
 }
 
 export class NameLookups {
   readonly #ask: AskSystem;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   readonly #maxNames: number;
   readonly #underWay = new Map<string, Promise<readonly string[]>>();
   /** The last answers. */
   readonly #known: BoundedMap<string, readonly string[]>;
 
-  constructor(ask: AskSystem = askSystem, { patienceMs = 20, maxNames = 256 }: NameLookupOptions = {}) {
+  constructor(ask: AskSystem = askSystem, { timeoutMs = 20, maxNames = 256 }: NameLookupOptions = {}) {
     this.#ask = ask;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
     this.#maxNames = maxNames;
     this.#known = new BoundedMap(maxNames);
   }
@@ -40,9 +40,9 @@ export class NameLookups {
   /** Resolves with at least one address. Rejects with UNREACHABLE and the reason if there is none, with OVERLOADED if too many names wait. */
   addressesOf(host: string): Promise<readonly string[]> {
     if (isIP(host) !== 0) return Promise.resolve([host]);
-    const answer = this.#underWay.get(host) ?? this.#begin(host);
+    const addresses = this.#underWay.get(host) ?? this.#begin(host);
     const known = this.#known.get(host);
-    return known === undefined ? answer : Promise.race([answer, after(this.#patienceMs, known, { ref: false })]);
+    return known === undefined ? addresses : Promise.race([addresses, after(this.#timeoutMs, known, { ref: false })]);
   }
 
   #begin(host: string): Promise<readonly string[]> {
@@ -50,14 +50,14 @@ export class NameLookups {
       const why = `the name service has ${this.#maxNames} names to answer for already`;
       return Promise.reject(new QuorateError('OVERLOADED', `${host} is not looked up: ${why}`));
     }
-    const answer = this.#answerOf(host);
+    const addresses = this.#lookUpOnce(host);
     // Prevents an unhandled rejection if the callers no longer wait.
-    answer.catch(() => {});
-    this.#underWay.set(host, answer);
-    return answer;
+    addresses.catch(() => {});
+    this.#underWay.set(host, addresses);
+    return addresses;
   }
 
-  async #answerOf(host: string): Promise<readonly string[]> {
+  async #lookUpOnce(host: string): Promise<readonly string[]> {
     try {
       const addresses = await this.#ask(host);
       this.#known.set(host, addresses);

@@ -17,7 +17,7 @@ export interface Way {
   /** Aborts connections that are being opened. */
   readonly signal: AbortSignal;
   /** Why there is no address, or none yet; null: there is no such problem. */
-  trouble: string | null;
+  lastError: string | null;
 }
 
 class NameResolver implements experimental.Resolver {
@@ -45,19 +45,19 @@ class NameResolver implements experimental.Resolver {
     const wanted = Symbol();
     this.#wanted = wanted;
     const { host, port = 443 } = this.#address;
-    const tell = (result: Parameters<experimental.ResolverListener>[0]): void => {
+    const notify = (result: Parameters<experimental.ResolverListener>[0]): void => {
       if (this.#wanted === wanted) this.#listener(result, {}, null, '');
     };
-    this.#way.trouble = isLookedUp(host);
+    this.#way.lastError = isLookedUp(host);
     this.#way.names.addressesOf(host).then(
       (hosts) => {
-        this.#way.trouble = null;
-        tell(experimental.statusOrFromValue(hosts.map((one) => this.#endpoint(one, port))));
+        this.#way.lastError = null;
+        notify(experimental.statusOrFromValue(hosts.map((one) => this.#endpoint(one, port))));
       },
       (error: unknown) => {
         const details = messageOf(error);
-        this.#way.trouble = details;
-        tell(experimental.statusOrFromError({ code: Status.UNAVAILABLE, details }));
+        this.#way.lastError = details;
+        notify(experimental.statusOrFromError({ code: Status.UNAVAILABLE, details }));
       },
     );
   }

@@ -107,8 +107,8 @@ export function callFailureOf(error: ServiceError): CallFailure {
       return { failure: failure(thrown.code, thrown.message), leader: null, fromController: true };
     }
   }
-  const said = failure(CODES[error.code] ?? 'UNKNOWN_SERVER_ERROR', wordsOf(error) || error.message);
-  return { failure: said, leader: null, fromController: false };
+  const problem = failure(CODES[error.code] ?? 'UNKNOWN_SERVER_ERROR', wordsOf(error) || error.message);
+  return { failure: problem, leader: null, fromController: false };
 }
 
 /** The error message without the text that grpc-js adds. */

@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { messageOf } from '../../base/error.ts';
 import { type ChannelTls, textOf } from '../channel/channel-tls.ts';
 import { type PeerOptions, PROGRESS_INTERVAL_MS } from '../channel/options.ts';
-import type { Greeting } from '../port/first-words.ts';
+import type { Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, type FrameKind, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -58,10 +58,10 @@ export class FramedConnection {
     this.#events = events;
     this.#greeting = greeting;
     this.#times = times;
-    let trouble: string | null = null;
-    this.#timer = setTimeout(() => this.#end(trouble ?? 'no answer in time'), timeoutMs);
+    let lastError: string | null = null;
+    this.#timer = setTimeout(() => this.#end(lastError ?? 'no answer in time'), timeoutMs);
     const waits = (why: string | null): void => {
-      trouble = why;
+      lastError = why;
     };
     tls.open(address, this.#opening.signal, waits).then(
       (socket) => this.#greet(socket),

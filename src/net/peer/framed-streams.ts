@@ -6,7 +6,7 @@ import type { Failure } from '../../base/error.ts';
 import { type Account, accountOf } from '../budget/connection-budget.ts';
 import { destroySocket } from '../budget/destroy-socket.ts';
 import type { FailedCall } from '../channel/status.ts';
-import { GREETINGS, type Greeting } from '../port/first-words.ts';
+import { GREETINGS, type Greeting } from '../port/detect-protocol.ts';
 import { type FramedStreamName, PeerFrames, STILL_RECEIVING } from './peer-frames.ts';
 
 const NOTHING = new Uint8Array(0);

@@ -7,12 +7,12 @@
  * 3. After other failures there is a short, growing pause. Requests wait for its end.
  * 4. A controller of an earlier release may answer that it does not know a request. That request fails, and the connection stays.
  */
-import type { Bound } from '../../base/bound.ts';
+import type { Limiter } from '../../base/limiter.ts';
 import type { CorrelationId } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
 import type { ChannelTls } from '../channel/channel-tls.ts';
 import type { PeerOptions } from '../channel/options.ts';
-import { GREETINGS } from '../port/first-words.ts';
+import { GREETINGS } from '../port/detect-protocol.ts';
 import { FramedConnection, type PeerConnectionEvents } from './framed-connection.ts';
 import { PeerConnection } from './peer-connection.ts';
 import { decodeResponseFrame, encodeRequestFrame, raftStreamOf } from './raft-messages.ts';
@@ -49,7 +49,7 @@ type State =
 export class PeerLink {
   readonly #tls: ChannelTls;
   readonly #options: PeerOptions;
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
   readonly #events: PeerLinkEvents;
   #address: string;
   #state: State = { kind: 'idle' };
@@ -60,12 +60,12 @@ export class PeerLink {
   /** Requests that wait for a connection. */
   readonly #waiting: Outgoing[] = [];
 
-  /** `bound` limits the requests that wait or are in flight. */
-  constructor(address: string, tls: ChannelTls, options: PeerOptions, bound: Bound, events: PeerLinkEvents) {
+  /** `limiter` limits the requests that wait or are in flight. */
+  constructor(address: string, tls: ChannelTls, options: PeerOptions, limiter: Limiter, events: PeerLinkEvents) {
     this.#address = address;
     this.#tls = tls;
     this.#options = options;
-    this.#bound = bound;
+    this.#limiter = limiter;
     this.#events = events;
   }
 
@@ -73,7 +73,7 @@ export class PeerLink {
   request(address: string, correlationId: CorrelationId, request: RaftRequest): void {
     if (this.#state.kind === 'closed') return;
     if (address !== this.#address) this.#move(address);
-    if (this.#bound.admits(this.requests)) this.#deliver({ correlationId, request });
+    if (this.#limiter.admits(this.requests)) this.#deliver({ correlationId, request });
     else this.#failOne(correlationId);
   }
 

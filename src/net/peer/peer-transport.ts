@@ -3,8 +3,8 @@
  * arrive through {@link GrpcTransport.incoming}, which the server serves.
  */
 import { assert } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import type { NodeId } from '../../base/ids.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { RaftInbox, Transport } from '../../engine/driver/ports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
@@ -36,7 +36,7 @@ export class GrpcTransport implements Transport {
   readonly #options: PeerOptions;
   readonly #log: GrpcLog;
   readonly #tls: ChannelTls;
-  readonly #requests: Bound;
+  readonly #requests: Limiter;
   readonly #links = new Map<NodeId, PeerLink>();
   /** Nodes that cannot be reached and were logged: there is one log line for each outage. */
   readonly #reported = new Set<NodeId>();
@@ -51,7 +51,7 @@ export class GrpcTransport implements Transport {
     this.#log = log;
     this.#tls = tls;
     this.#options = resolvePeerOptions(options);
-    this.#requests = new Bound('requests_per_peer', this.#options.maxRequestsPerPeer);
+    this.#requests = new Limiter('requests_per_peer', this.#options.maxRequestsPerPeer);
     this.incoming = new RaftStreams(log);
   }
 
@@ -106,7 +106,7 @@ export class GrpcTransport implements Transport {
     const existing = this.#links.get(to);
     if (existing !== undefined) return existing;
     const link = new PeerLink(address, this.#tls, this.#options, this.#requests, {
-      response: (correlationId, response) => this.#answered(to, correlationId, response),
+      response: (correlationId, response) => this.#onResponse(to, correlationId, response),
       arriving: () => this.#inbox?.responseArriving(to),
       failed: (correlationId) => this.#inbox?.requestFailed(to, correlationId),
       connectionLost: () => this.#inbox?.connectionLost(to),
@@ -125,7 +125,7 @@ export class GrpcTransport implements Transport {
     return link;
   }
 
-  #answered(to: NodeId, correlationId: CorrelationId, response: RaftResponse): void {
+  #onResponse(to: NodeId, correlationId: CorrelationId, response: RaftResponse): void {
     if (this.#reported.delete(to)) this.#log('info', 'peer-reachable', { to });
     this.#inbox?.response(to, correlationId, response);
   }

@@ -46,7 +46,7 @@ import {
   wrapped,
 } from '../../schema/fields.ts';
 import { type FieldCodec, joined, type Message, message, type ValueCodec } from '../../schema/message.ts';
-import { readAnswer, refuse } from '../../schema/refuse.ts';
+import { readResponse, refuse } from '../../schema/refuse.ts';
 import { endpoints, position } from '../../schema/shared.ts';
 
 /** In characters. A cluster's own id is far shorter, but ids of refused controllers are logged. */
@@ -281,7 +281,7 @@ export function encodeRaftResponse(response: RaftResponse, batches: readonly Uin
 
 /** Decodes a response. Records in a fetch response become content of kind `batches`, and their checksums are checked. */
 export function decodeRaftResponse(bytes: Uint8Array): RaftResponse {
-  const response = readAnswer('RaftResponse', () => raftResponse.decode(bytes));
+  const response = readResponse('RaftResponse', () => raftResponse.decode(bytes));
   return response.kind === 'Unknown'
     ? refuse('the response has no body that this release knows')
     : (response as RaftResponse);
@@ -328,7 +328,7 @@ export function encodeResponseFrame(
 
 /** Reads a response frame. null: a controller of an earlier release does not know the request. */
 export function decodeResponseFrame(bytes: Uint8Array): Numbered<RaftResponse | null> {
-  return readAnswer('raft response', () => {
+  return readResponse('raft response', () => {
     const { correlationId, message: response } = responseFrame.decode(bytes);
     if (response.kind !== 'Unknown') return { correlationId, message: response as RaftResponse };
     if (response.error !== 'UNSUPPORTED_VERSION') refuse('the response has no body that this release knows');

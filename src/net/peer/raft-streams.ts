@@ -8,8 +8,8 @@
  */
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { LogRate } from '../../base/log-rate.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { RaftInbox } from '../../engine/driver/ports.ts';
@@ -32,15 +32,15 @@ import {
 export type GrpcLog = DriverObserver['log'];
 
 /** The limits of a listener. */
-export interface RaftStreamBounds {
-  readonly streams: Bound;
-  readonly requests: Bound;
+export interface RaftStreamLimiters {
+  readonly streams: Limiter;
+  readonly requests: Limiter;
 }
 
-export function raftStreamBounds({ maxRaftStreams, maxRaftRequestsPerStream }: GrpcLimits): RaftStreamBounds {
+export function raftStreamLimiters({ maxRaftStreams, maxRaftRequestsPerStream }: GrpcLimits): RaftStreamLimiters {
   return {
-    streams: new Bound('raft_streams', maxRaftStreams),
-    requests: new Bound('raft_requests_per_stream', maxRaftRequestsPerStream),
+    streams: new Limiter('raft_streams', maxRaftStreams),
+    requests: new Limiter('raft_requests_per_stream', maxRaftRequestsPerStream),
   };
 }
 
@@ -62,8 +62,8 @@ interface Stream {
   readonly name: RaftStreamName;
   readonly call: RaftCall;
   readonly inbox: RaftInbox;
-  readonly bound: Bound;
-  readonly unanswered: Set<ReplyTo>;
+  readonly limiter: Limiter;
+  readonly inFlight: Set<ReplyTo>;
   /** Number of responses that are being sent. */
   unsent: number;
   lastRequest: RequestHead | null;
@@ -101,20 +101,20 @@ export class RaftStreams {
   }
 
   /** Serves one call of `Fetch` or `Epoch`. */
-  serve(name: RaftStreamName, call: RaftCall, bounds: RaftStreamBounds): void {
+  serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters): void {
     const inbox = this.#inbox;
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
     if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller does not take part in the quorum now'));
     else if (this.#isCutOff) refuse(CUT_OFF);
-    else if (!bounds.streams.admits(this.#open.size))
-      refuse(failure('OVERLOADED', `${bounds.streams.limit} streams of controllers are served already`));
+    else if (!limiters.streams.admits(this.#open.size))
+      refuse(failure('OVERLOADED', `${limiters.streams.limit} streams of controllers are served already`));
     else
       this.#accept({
         name,
         call,
         inbox,
-        bound: bounds.requests,
-        unanswered: new Set(),
+        limiter: limiters.requests,
+        inFlight: new Set(),
         unsent: 0,
         lastRequest: null,
         isClosed: false,
@@ -127,7 +127,7 @@ export class RaftStreams {
     if (isCutOff) for (const stream of this.#open) this.#fail(stream, CUT_OFF);
   }
 
-  use({ streams, requests }: RaftStreamBounds): readonly BoundUse[] {
+  use({ streams, requests }: RaftStreamLimiters): readonly BoundUse[] {
     return [streams.use(this.#open.size), requests.use(Math.max(0, ...[...this.#open].map(requestsOf)))];
   }
 
@@ -137,7 +137,7 @@ export class RaftStreams {
     if (waiting === undefined) return;
     const { stream, correlationId } = waiting;
     this.#waiting.delete(replyTo);
-    stream.unanswered.delete(replyTo);
+    stream.inFlight.delete(replyTo);
     if (!stream.isClosed) write(stream, encodeResponseFrame(correlationId, response, batches));
   }
 
@@ -163,10 +163,10 @@ export class RaftStreams {
     const numbered = this.#decoded(stream, bytes);
     if (numbered === null) return;
     const { correlationId, message } = numbered;
-    if (!stream.bound.admits(requestsOf(stream))) {
+    if (!stream.limiter.admits(requestsOf(stream))) {
       this.#refuse(
         stream,
-        failure('OVERLOADED', `${stream.bound.limit} requests are unanswered on this stream already`),
+        failure('OVERLOADED', `${stream.limiter.limit} requests are unanswered on this stream already`),
       );
     } else if (message === null) {
       write(stream, encodeUnknownRequestFrame(correlationId));
@@ -174,7 +174,7 @@ export class RaftStreams {
       const replyTo = this.#nextReplyTo++ as ReplyTo;
       assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo is given out once');
       this.#waiting.set(replyTo, { stream, correlationId });
-      stream.unanswered.add(replyTo);
+      stream.inFlight.add(replyTo);
       stream.lastRequest = message;
       stream.inbox.request(replyTo, message);
     }
@@ -210,17 +210,17 @@ export class RaftStreams {
     if (stream.isClosed) return;
     stream.isClosed = true;
     this.#open.delete(stream);
-    for (const replyTo of stream.unanswered) {
+    for (const replyTo of stream.inFlight) {
       this.#waiting.delete(replyTo);
       stream.inbox.requestCancelled(replyTo);
     }
-    stream.unanswered.clear();
+    stream.inFlight.clear();
   }
 }
 
 /** Number of requests that count against the limit (3). */
-function requestsOf({ unanswered, unsent }: Stream): number {
-  return unanswered.size + unsent;
+function requestsOf({ inFlight, unsent }: Stream): number {
+  return inFlight.size + unsent;
 }
 
 function write(stream: Stream, frame: Uint8Array): void {

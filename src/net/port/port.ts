@@ -13,8 +13,8 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
+import { detectProtocol } from './detect-protocol.ts';
 import { FailedHandshakes } from './failed-handshakes.ts';
-import { firstWords } from './first-words.ts';
 import { certificateProblemOf, createTlsServer } from './tls-server.ts';
 
 /** A new connection. All bytes that the client has sent are still to be read. */
@@ -29,10 +29,10 @@ export interface Arrival {
 }
 
 /** Serves a connection, and owns its socket from then on. */
-export type Taker = (arrival: Arrival) => void;
+export type ConnectionHandler = (arrival: Arrival) => void;
 
 /** The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client is told why. */
-export type Takers = Partial<Record<'grpc' | 'kafka' | 'http', Taker>>;
+export type ConnectionHandlers = Partial<Record<'grpc' | 'kafka' | 'http', ConnectionHandler>>;
 
 export interface PortOptions {
   /** A name or an address of this machine; '' for every interface. */
@@ -43,21 +43,21 @@ export interface PortOptions {
   readonly tls: TlsSource | null;
   /** Asks clients for a certificate. */
   readonly mutual: boolean;
-  readonly takers: Takers;
+  readonly handlers: ConnectionHandlers;
   /** Limits the connections of all ports together. If left out, there is no limit. */
   readonly budget?: ConnectionBudget;
   readonly log: DriverObserver['log'];
   /** Timeout for the handshake, and then for the first bytes (default 10,000). */
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** Connections that wait to be accepted. The system ignores further ones, and their clients retry only after seconds. */
 const BACKLOG = 4096;
 
 export class Port {
   readonly #options: PortOptions;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   readonly #failures: FailedHandshakes;
   readonly #servers: Server[] = [];
   /** Connections without a handler yet, by the address and port of the client. */
@@ -66,7 +66,7 @@ export class Port {
 
   private constructor(options: PortOptions) {
     this.#options = options;
-    this.#patienceMs = options.patienceMs ?? PATIENCE_MS;
+    this.#timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
     this.#failures = new FailedHandshakes(options.log);
   }
 
@@ -116,8 +116,8 @@ export class Port {
     const { tls, mutual } = this.#options;
     if (tls === null) return createPlainServer((socket) => this.#begin(socket, null));
     // Browsers use the first of their protocols that the port offers. Kafka's clients do not choose one by TLS.
-    const offered = this.#options.takers.http === undefined ? 'h2' : 'http/1.1';
-    const server = createTlsServer(tls, { mutual, offered, handshakeTimeoutMs: this.#patienceMs });
+    const offered = this.#options.handlers.http === undefined ? 'h2' : 'http/1.1';
+    const server = createTlsServer(tls, { mutual, offered, handshakeTimeoutMs: this.#timeoutMs });
     server.on('connection', (socket) => this.#wait(socket));
     server.on('tlsClientError', (error, socket) => this.#failures.note(error, socket));
     server.on('secureConnection', (socket) => this.#begin(socket, mutual ? certificateProblemOf(socket) : null));
@@ -139,9 +139,9 @@ export class Port {
     else accountOf(accepted).attach(socket);
     // The handler notices the end of the connection itself.
     socket.on('error', () => {});
-    firstWords(socket, this.#patienceMs, (protocol) => {
+    detectProtocol(socket, this.#timeoutMs, (protocol) => {
       this.#waiting.delete(client);
-      const take = protocol === 'tls' ? undefined : this.#options.takers[protocol];
+      const take = protocol === 'tls' ? undefined : this.#options.handlers[protocol];
       if (take !== undefined) take({ socket, certificateProblem, user: null });
       else if (protocol === 'tls') this.#failures.noteTlsOnPlainPort(socket);
       else if (protocol === 'http') socket.end(NO_HTTP);

@@ -12,13 +12,13 @@ import { keysOf, SCRAM_HASHES, salted } from './scram-keys.ts';
 export type Ask = (message: Uint8Array) => Promise<Uint8Array>;
 
 /** Resolves after a successful login. Rejects with a QuorateError, also if the server cannot prove that it knows the user. */
-export async function introduce({ mechanism, name, password }: SaslUser, ask: Ask): Promise<void> {
+export async function authenticate({ mechanism, name, password }: SaslUser, ask: Ask): Promise<void> {
   if (mechanism === 'PLAIN') await ask(plainMessage(name, password));
   else await proveByScram(mechanism, name, password, ask);
 }
 
 /** Kafka stores no passwords with more iterations. */
-const MOST_ITERATIONS = 16_384;
+const MAX_ITERATIONS = 16_384;
 const HEADER = 'n,,';
 
 async function proveByScram(mechanism: ScramMechanism, name: string, password: string, ask: Ask): Promise<void> {
@@ -29,16 +29,16 @@ async function proveByScram(mechanism: ScramMechanism, name: string, password: s
   const first = textOf(await ask(Buffer.from(HEADER + bare))) ?? '';
   const [, nonce = '', salt = '', count = ''] = /^r=([^,]+),s=([^,]+),i=(\d{1,9})(?:,|$)/.exec(first) ?? [];
   const iterations = Number(count);
-  if (!nonce.startsWith(clientNonce) || nonce === clientNonce || !(iterations >= 1 && iterations <= MOST_ITERATIONS))
+  if (!nonce.startsWith(clientNonce) || nonce === clientNonce || !(iterations >= 1 && iterations <= MAX_ITERATIONS))
     throw unknownServer(`what it answered is no message of ${mechanism}`);
   const key = await salted(mechanism, password, Buffer.from(salt, 'base64'), iterations);
   const withoutProof = `c=${Buffer.from(HEADER).toString('base64')},r=${nonce}`;
-  const said = `${bare},${first},${withoutProof}`;
+  const authMessage = `${bare},${first},${withoutProof}`;
   const { storedKey, serverKey } = keysOf(mechanism, key);
-  const proof = xor(signed(key, 'Client Key'), signed(storedKey, said));
+  const proof = xor(signed(key, 'Client Key'), signed(storedKey, authMessage));
   const last = textOf(await ask(Buffer.from(`${withoutProof},p=${Buffer.from(proof).toString('base64')}`))) ?? '';
   const shown = Buffer.from(/^v=([^,]+)/.exec(last)?.[1] ?? '', 'base64');
-  const expected = signed(serverKey, said);
+  const expected = signed(serverKey, authMessage);
   if (shown.length !== expected.length || !timingSafeEqual(shown, expected))
     throw unknownServer('it does not know the password itself');
 }

@@ -11,14 +11,14 @@ export interface TokenSource {
   readonly delegationTokens: { get(tokenId: string): DelegationToken | undefined };
 }
 
-const MOST_REMEMBERED = 1_000;
+const MAX_REMEMBERED = 1_000;
 const USER = 'User:';
 
 export class KnownTokens {
   readonly #sign: (tokenId: string) => Uint8Array;
   readonly #source: () => TokenSource;
   readonly #wallMs: () => number;
-  readonly #secrets = new BoundedMap<string, ScramSecret>(MOST_REMEMBERED);
+  readonly #secrets = new BoundedMap<string, ScramSecret>(MAX_REMEMBERED);
 
   constructor(sign: (tokenId: string) => Uint8Array, source: () => TokenSource, wallMs: () => number = Date.now) {
     this.#sign = sign;

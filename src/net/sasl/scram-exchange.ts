@@ -54,7 +54,7 @@ export class ScramExchange implements SaslExchange {
 
   next(message: Uint8Array): SaslStep {
     const text = textOf(message) ?? '';
-    return this.#asked === null ? this.#ask(text) : this.#judge(text, this.#asked);
+    return this.#asked === null ? this.#ask(text) : this.#verify(text, this.#asked);
   }
 
   #ask(text: string): SaslStep {
@@ -66,23 +66,23 @@ export class ScramExchange implements SaslExchange {
     if (authorizedAs !== '' && nameOf(authorizedAs) !== name)
       return { kind: 'refused', user: name, why: 'it wants to act for another user' };
     const isToken = `${extensions},`.includes(`${TOKEN_EXTENSION},`);
-    const secret = this.#find(name, this.#mechanism, isToken)?.secret ?? secretOfNobody(name, this.#mechanism);
+    const secret = this.#find(name, this.#mechanism, isToken)?.secret ?? secretOfUnknownUser(name, this.#mechanism);
     const nonce = clientNonce + this.#serverNonce;
     const first = `r=${nonce},s=${Buffer.from(secret.salt).toString('base64')},i=${secret.iterations}`;
     this.#asked = { name, isToken, secret, nonce, header, messages: `${bare},${first}` };
     return { kind: 'challenge', bytes: Buffer.from(first) };
   }
 
-  #judge(text: string, { name, isToken, secret, nonce, header, messages }: Asked): SaslStep {
+  #verify(text: string, { name, isToken, secret, nonce, header, messages }: Asked): SaslStep {
     const refused = (why: string): SaslStep => ({ kind: 'refused', user: name, why });
     const [, withoutProof = '', binding = '', repeated = '', proofText = ''] = FINAL.exec(text) ?? [];
     if (withoutProof === '') return refused(`what it sent is no last message of ${this.#mechanism}`);
     if (repeated !== nonce || Buffer.from(binding, 'base64').toString() !== header)
       return refused('its proof belongs to another exchange');
     const [hash] = SCRAM_HASHES[this.#mechanism];
-    const said = `${messages},${withoutProof}`;
+    const authMessage = `${messages},${withoutProof}`;
     const proof = Buffer.from(proofText, 'base64');
-    const signature = createHmac(hash, secret.storedKey).update(said).digest();
+    const signature = createHmac(hash, secret.storedKey).update(authMessage).digest();
     const isRight =
       proof.length === signature.length &&
       timingSafeEqual(createHash(hash).update(xor(proof, signature)).digest(), secret.storedKey);
@@ -90,9 +90,9 @@ export class ScramExchange implements SaslExchange {
     const found = this.#find(name, this.#mechanism, isToken);
     if (found === null) return refused(`there is no such user for ${this.#mechanism}`);
     if (!isRight) return refused('the password is wrong');
-    const answer = `v=${createHmac(hash, secret.serverKey).update(said).digest('base64')}`;
+    const serverFinal = `v=${createHmac(hash, secret.serverKey).update(authMessage).digest('base64')}`;
     const { secret: _, ...identity } = found;
-    return { kind: 'accepted', bytes: Buffer.from(answer), identity };
+    return { kind: 'accepted', bytes: Buffer.from(serverFinal), identity };
   }
 }
 
@@ -110,7 +110,7 @@ export function xor(a: Uint8Array, b: Uint8Array): Uint8Array {
   return a.map((byte, at) => byte ^ (b[at] ?? 0));
 }
 
-const OF_NOBODY = randomBytes(32);
+const UNKNOWN_USER_KEY = randomBytes(32);
 const USUAL_ITERATIONS = 4_096;
 
 /** The keys for a password in plain text. Takes some milliseconds. */
@@ -122,10 +122,10 @@ export function secretOf(mechanism: ScramMechanism, password: string): ScramSecr
 }
 
 /** Keys for a user that does not exist, with the same salt each time that name is tried. */
-function secretOfNobody(name: string, mechanism: ScramMechanism): ScramSecret {
+function secretOfUnknownUser(name: string, mechanism: ScramMechanism): ScramSecret {
   const [hash] = SCRAM_HASHES[mechanism];
   const made = (what: string): Uint8Array =>
-    createHmac(hash, OF_NOBODY).update(`${what} ${mechanism} ${name}`).digest();
+    createHmac(hash, UNKNOWN_USER_KEY).update(`${what} ${mechanism} ${name}`).digest();
   const storedKey = made('key');
   return { salt: made('salt').subarray(0, 32), iterations: USUAL_ITERATIONS, storedKey, serverKey: storedKey };
 }

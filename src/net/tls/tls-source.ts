@@ -25,7 +25,7 @@ export interface TlsSourceEvents {
 }
 
 /** How often the files are checked. */
-const LOOK_INTERVAL_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 
 export class TlsSource {
   readonly #files: TlsFiles;
@@ -42,14 +42,14 @@ export class TlsSource {
   #closed = false;
 
   /**
-   * Reads the files. Throws INVALID_ARGUMENT with the name of the file if they cannot be used. `lookIntervalMs`: how
+   * Reads the files. Throws INVALID_ARGUMENT with the name of the file if they cannot be used. `pollIntervalMs`: how
    * often they are checked (default 2000).
    */
-  constructor(files: TlsFiles, events: TlsSourceEvents, lookIntervalMs: number = LOOK_INTERVAL_MS) {
+  constructor(files: TlsFiles, events: TlsSourceEvents, pollIntervalMs: number = POLL_INTERVAL_MS) {
     this.#files = files;
     this.#events = events;
     this.#material = readTlsFiles(files, Date.now());
-    this.#timer = setInterval(() => void this.#look(), lookIntervalMs);
+    this.#timer = setInterval(() => void this.#poll(), pollIntervalMs);
     this.#timer.unref();
   }
 
@@ -80,20 +80,20 @@ export class TlsSource {
     this.#listeners.clear();
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     // Only one check runs at a time, even if the file system hangs.
     if (this.#looking) return;
     this.#looking = true;
     const look = await lookAt(this.#files);
     this.#looking = false;
     if (this.#closed) return;
-    const stoodStill = look === this.#seen;
+    const isUnchanged = look === this.#seen;
     this.#seen = look;
-    if (stoodStill && (look !== this.#read || this.#refusal !== null)) this.#reload(look);
+    if (isUnchanged && (look !== this.#read || this.#refusal !== null)) this.#reload(look);
   }
 
   #reload(look: string): void {
-    const told = look === this.#read ? this.#refusal : null;
+    const reported = look === this.#read ? this.#refusal : null;
     this.#read = look;
     let material: TlsMaterial;
     try {
@@ -101,7 +101,7 @@ export class TlsSource {
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       this.#refusal = thrown.message;
-      if (thrown.message !== told) this.#events.refused(thrown);
+      if (thrown.message !== reported) this.#events.refused(thrown);
       return;
     }
     this.#refusal = null;

@@ -3,7 +3,7 @@ import { sometimes } from '../../base/coverage.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { refusesVoterRequest } from '../gates.ts';
+import { refusesVoterRequest } from '../message-checks.ts';
 import type { BeginQuorumEpochRequest, EndQuorumEpochRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import { learnLeader } from '../transitions.ts';
@@ -27,8 +27,8 @@ export function handleEndQuorumEpoch(core: Core, replyTo: ReplyTo, request: EndQ
   if (role.kind === 'follower' && role.leaderId === leaderId) {
     role.leaderLost = true;
     role.epochEnded = true;
-    role.standAtMs = core.nowMs + turnDelayMs(core, request);
-    role.standReason = because('leader-resigned', `leader ${leaderId} ended its epoch`);
+    role.electionDeadlineMs = core.nowMs + turnDelayMs(core, request);
+    role.campaignReason = because('leader-resigned', `leader ${leaderId} ended its epoch`);
   }
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'EndQuorumEpoch' });
 }

@@ -2,8 +2,8 @@
  * Finds the leader. A node that knows none asks the others, one at a time, with a fetch. Only a leader answers it with more than a hint.
  */
 import type { Core } from '../core.ts';
-import { acceptsHead } from '../gates.ts';
 import { committedVoters } from '../identity/formed-apart.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { FetchRequest, FetchResponse } from '../messages.ts';
 import type { Unattached } from '../roles.ts';
 

@@ -9,20 +9,20 @@
 import { sometimes } from '../../base/coverage.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
-import { acceptsHead } from '../gates.ts';
 import { mayBegin, noteVoter } from '../identity/first-leader.ts';
 import { isForeignLeader } from '../identity/formed-apart.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
 import { beginLeadership } from '../leadership.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { VoteResponse } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Candidate, Prospective, Unattached } from '../roles.ts';
 import { enterCandidate, enterFollower, enterProspective, enterUnattached } from '../transitions.ts';
 import { discover, nextDiscoveryMs } from './discovery.ts';
-import { tellSlowElections, tellStandstill } from './standstill.ts';
+import { reportElectionStall, reportSlowElections } from './election-stall.ts';
 
 /** When to ask a voter again that may not know yet that the leader is gone. By default, this is before the next candidate's turn. */
-const NEWS_ON_ITS_WAY_MS = 5;
+const IN_FLIGHT_GRACE_MS = 5;
 
 export function pollUnattached(core: Core, role: Unattached): void {
   if (role.electionDeadlineMs <= core.nowMs) enterProspective(core, because('no-leader', 'no leader found'));
@@ -47,8 +47,8 @@ export function pollProspective(core: Core, role: Prospective): void {
 
 /** Returns to the previous role, and asks for pre-votes again soon. Only an answer from the leader ends the doubt. */
 function loseProspective(core: Core, role: Prospective, why: string): void {
-  tellStandstill(core, role);
-  const { leaderId } = core.ballot;
+  reportElectionStall(core, role);
+  const { leaderId } = core.quorumState;
   const delayMs = core.randomLostRoundDelayMs();
   const endpoints = leaderId === null ? [] : core.endpointsOf(leaderId);
   const reason = because('pre-vote-lost', why);
@@ -58,10 +58,10 @@ function loseProspective(core: Core, role: Prospective, why: string): void {
     endpoints.length === 0 ||
     isForeignLeader(core, leaderId, core.epoch)
   ) {
-    enterUnattached(core, core.ballot, reason, delayMs);
+    enterUnattached(core, core.quorumState, reason, delayMs);
   } else {
     enterFollower(core, core.epoch, { id: leaderId, endpoints }, reason, {
-      standAtMs: core.nowMs + delayMs,
+      electionDeadlineMs: core.nowMs + delayMs,
       reason: because('pre-vote-lost', 'the leader has not answered since the lost pre-vote'),
     });
   }
@@ -77,7 +77,7 @@ export function pollCandidate(core: Core, role: Candidate): void {
     beginLeadership(core, role);
   } else if (role.deadlineMs <= core.nowMs) {
     sometimes('raft: election lost or timed out');
-    tellSlowElections(core);
+    reportSlowElections(core);
     enterProspective(core, because('election-lost', 'the election was lost or timed out'));
   } else {
     askForVotes(core, role);
@@ -117,7 +117,7 @@ export function onVoteResponse(core: Core, from: NodeId, response: VoteResponse)
     response.error === 'NONE' && response.voteGranted && response.preVote === (role.kind === 'prospective');
   if (!granted && response.error === 'NONE' && role.kind === 'prospective' && core.nowMs < role.asksAgainUntilMs) {
     sometimes('raft: pre-vote asked for again, the leader seems gone');
-    role.tally.askAgain(from, core.nowMs + NEWS_ON_ITS_WAY_MS);
+    role.tally.askAgain(from, core.nowMs + IN_FLIGHT_GRACE_MS);
     return;
   }
   role.tally.settle(from, granted ? 'granted' : 'rejected');

@@ -8,10 +8,10 @@ import type { Epoch } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import { because } from '../role-change-reason.ts';
 import { Streak } from '../streak.ts';
-import { blankBallot, enterUnattached } from '../transitions.ts';
+import { blankQuorumState, enterUnattached } from '../transitions.ts';
 
 /** How long such requests must continue. An unknown node cannot disturb the quorum more often than that. */
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** An isolated node asks one controller after the other. */
 const MAX_GAP_MS = 5_000;
 
@@ -23,7 +23,7 @@ export class IsolatedReplicas {
   /** Notes that a request of a newer epoch was rejected. */
   note(epoch: Epoch, nowMs: number): void {
     this.#lastMs = nowMs;
-    if (this.#streak.note(nowMs) >= PATIENCE_MS) this.#epoch = epoch;
+    if (this.#streak.note(nowMs) >= TIMEOUT_MS) this.#epoch = epoch;
   }
 
   /** Returns the epoch to go beyond, once, but not within the event that brought the request. */
@@ -42,6 +42,6 @@ export function letsIsolatedReturn(core: Core): boolean {
   if (epoch === null || epoch <= core.epoch) return false;
   sometimes('raft: leader goes beyond the epoch of a stranded replica');
   const why = `a replica is in epoch ${epoch} and cannot come back from there`;
-  enterUnattached(core, blankBallot(epoch), because('higher-epoch', why));
+  enterUnattached(core, blankQuorumState(epoch), because('higher-epoch', why));
   return true;
 }

@@ -4,24 +4,24 @@ import { majorityOf } from '../majority.ts';
 import type { VoterSet } from '../membership/voters.ts';
 
 /** `failed`: there is no answer so far, but one may still come. */
-type Stand = 'open' | 'failed' | 'granted' | 'rejected';
+type VoteState = 'open' | 'failed' | 'granted' | 'rejected';
 
 /** Which voters granted their vote, which refused, and when to ask the others. */
 export class VoteTally {
-  readonly #stands = new Map<NodeId, Stand>();
+  readonly #states = new Map<NodeId, VoteState>();
   /** When each open voter is to be asked (again). */
   readonly #askAtMs = new Map<NodeId, number>();
 
   constructor(voters: VoterSet, nowMs: number) {
     for (const { id } of voters) {
-      this.#stands.set(id, 'open');
+      this.#states.set(id, 'open');
       this.#askAtMs.set(id, nowMs);
     }
   }
 
   /** Records a voter's answer. Only the first one counts. */
-  settle(id: NodeId, stand: 'granted' | 'rejected'): void {
-    if (this.#isUndecided(id)) this.#stands.set(id, stand);
+  settle(id: NodeId, state: 'granted' | 'rejected'): void {
+    if (this.#isUndecided(id)) this.#states.set(id, state);
     this.#askAtMs.delete(id);
   }
 
@@ -37,7 +37,7 @@ export class VoteTally {
   /** Notes that a request failed. It may be repeated at `againAtMs` (infinite: never). */
   noteFailed(id: NodeId, againAtMs: number): void {
     if (!this.#isUndecided(id)) return;
-    this.#stands.set(id, 'failed');
+    this.#states.set(id, 'failed');
     this.#askAtMs.set(id, againAtMs);
   }
 
@@ -51,26 +51,26 @@ export class VoteTally {
   }
 
   granted(): NodeId[] {
-    return [...this.#stands].filter(([, stand]) => stand === 'granted').map(([id]) => id);
+    return [...this.#states].filter(([, state]) => state === 'granted').map(([id]) => id);
   }
 
   isWon(): boolean {
-    return this.#count('granted') >= majorityOf(this.#stands.size);
+    return this.#count('granted') >= majorityOf(this.#states.size);
   }
 
   /** No majority is possible any more, except with voters that could not be reached. */
   isLost(): boolean {
-    return this.#count('granted') + this.#count('open') < majorityOf(this.#stands.size);
+    return this.#count('granted') + this.#count('open') < majorityOf(this.#states.size);
   }
 
   #isUndecided(id: NodeId): boolean {
-    const stand = this.#stands.get(id);
-    return stand === 'open' || stand === 'failed';
+    const state = this.#states.get(id);
+    return state === 'open' || state === 'failed';
   }
 
-  #count(stand: Stand): number {
+  #count(state: VoteState): number {
     let count = 0;
-    for (const each of this.#stands.values()) if (each === stand) count++;
+    for (const each of this.#states.values()) if (each === state) count++;
     return count;
   }
 }

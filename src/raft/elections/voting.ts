@@ -12,12 +12,12 @@ import { sometimes } from '../../base/coverage.ts';
 import { compareOffsetAndEpoch, type NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { refusesVoterRequest } from '../gates.ts';
 import { wouldForget } from '../identity/first-leader.ts';
+import { refusesVoterRequest } from '../message-checks.ts';
 import type { VoteRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
-import { blankBallot, enterUnattached } from '../transitions.ts';
+import { blankQuorumState, enterUnattached } from '../transitions.ts';
 
 export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): void {
   const { preVote, replica, epoch, lastOffsetEpoch } = request;
@@ -28,7 +28,11 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
   if (refusesVoterRequest(core, replyTo, request, request.voter)) return;
   if (epoch > core.epoch) {
     sometimes('raft: epoch raised by a vote request');
-    enterUnattached(core, blankBallot(epoch), because('higher-epoch', `node ${replica.id} stands in a newer epoch`));
+    enterUnattached(
+      core,
+      blankQuorumState(epoch),
+      because('higher-epoch', `node ${replica.id} stands in a newer epoch`),
+    );
   }
   if (preVote && isSecondLeader(core, replica.id)) {
     sometimes('raft: second process of the leader refused');
@@ -42,28 +46,29 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
 
 /** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
 function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
-  if (role.standReason?.cause === 'connection-lost' && candidate === onlyRival(core, role)) role.standAtMs = core.nowMs;
+  if (role.campaignReason?.cause === 'connection-lost' && candidate === onlyOtherCandidate(core, role))
+    role.electionDeadlineMs = core.nowMs;
 }
 
 /** The only other voter that could succeed the leader; null: there are several, or none. */
-export function onlyRival(core: Core, role: Follower): NodeId | null {
+export function onlyOtherCandidate(core: Core, role: Follower): NodeId | null {
   const [first, second] = core.otherVoters.filter(({ id }) => id !== role.leaderId);
   return first !== undefined && second === undefined ? first.id : null;
 }
 
 function vote(core: Core, request: VoteRequest): boolean {
-  const { ballot } = core;
+  const { quorumState } = core;
   const { incarnationId } = request;
   const { id, directoryId } = request.replica;
-  if (ballot.votedId !== null) {
-    const isSame = ballot.votedId === id && (ballot.votedDirectoryId ?? directoryId) === directoryId;
+  if (quorumState.votedId !== null) {
+    const isSame = quorumState.votedId === id && (quorumState.votedDirectoryId ?? directoryId) === directoryId;
     // A restarted process begins a new epoch. So in this epoch, a second process must have a copied directory.
     const isRepeated = isSame && (incarnationId ?? core.votedIncarnationId) === core.votedIncarnationId;
     if (isSame && !isRepeated) sometimes('raft: vote denied, given to another process of the same replica');
     sometimes(isRepeated ? 'raft: vote given again' : 'raft: vote denied, given to another');
     return isRepeated;
   }
-  if (ballot.leaderId !== null) {
+  if (quorumState.leaderId !== null) {
     sometimes('raft: vote denied, the epoch has a leader');
     return false;
   }
@@ -72,9 +77,9 @@ function vote(core: Core, request: VoteRequest): boolean {
     return false;
   }
   core.votedIncarnationId = incarnationId;
-  core.changeBallot({ ...ballot, votedId: id, votedDirectoryId: directoryId });
+  core.changeQuorumState({ ...quorumState, votedId: id, votedDirectoryId: directoryId });
   // Give the candidate time to win.
-  enterUnattached(core, core.ballot, because('vote-granted', `voted for ${id}`), core.randomElectionTimeoutMs());
+  enterUnattached(core, core.quorumState, because('vote-granted', `voted for ${id}`), core.randomElectionTimeoutMs());
   return true;
 }
 
@@ -84,7 +89,7 @@ function wouldVote(core: Core, request: VoteRequest): boolean {
     sometimes('raft: pre-vote denied by the leader');
     return false;
   }
-  if (role.kind === 'follower' && hasLivingLeader(core, role)) {
+  if (role.kind === 'follower' && hasLiveLeader(core, role)) {
     sometimes('raft: pre-vote denied, the leader lives');
     return false;
   }
@@ -96,11 +101,11 @@ function wouldVote(core: Core, request: VoteRequest): boolean {
 /** Whether the sender has the id of the living leader. A leader would not ask, so this is another process on a copy of its directory. */
 function isSecondLeader(core: Core, id: NodeId): boolean {
   const role = core.role;
-  return role.kind === 'follower' && role.leaderId === id && hasLivingLeader(core, role);
+  return role.kind === 'follower' && role.leaderId === id && hasLiveLeader(core, role);
 }
 
 /** Whether the leader is alive, as far as this follower can tell. */
-export function hasLivingLeader(core: Core, role: Follower): boolean {
+export function hasLiveLeader(core: Core, role: Follower): boolean {
   return role.hasFetched && !role.leaderLost && core.nowMs < role.fetchDeadlineMs;
 }
 

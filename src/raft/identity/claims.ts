@@ -12,39 +12,39 @@
 import { sometimes } from '../../base/coverage.ts';
 import { type Epoch, MAX_EPOCH, type NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
-import { hasLivingLeader } from '../elections/voting.ts';
+import { hasLiveLeader } from '../elections/voting.ts';
 import type { ReplyTo } from '../events.ts';
-import { acceptsHead } from '../gates.ts';
 import { isVoterIn } from '../membership/voters.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import type { ControlRecord } from '../records.ts';
 
 /** Epochs that are reserved for elections: enough for two years with one per minute. */
 const KEPT_EPOCHS = 2 ** 20;
 /** The most elections that a node can have missed while the last epochs are being used up. */
-const MOST_MISSED = 1_000;
+const MAX_MISSED = 1_000;
 
 /** Whether a node in epoch `own` may take `epoch` from another one (invariant 1). */
-export function isCredibleEpoch(own: Epoch, epoch: Epoch): boolean {
-  return epoch <= MAX_EPOCH - KEPT_EPOCHS || (epoch <= MAX_EPOCH && epoch - own <= MOST_MISSED);
+export function isPlausibleEpoch(own: Epoch, epoch: Epoch): boolean {
+  return epoch <= MAX_EPOCH - KEPT_EPOCHS || (epoch <= MAX_EPOCH && epoch - own <= MAX_MISSED);
 }
 
 /** Rejects a request with an impossible claim, or with a new epoch that its sender may not begin. Returns true if it was rejected and answered. */
 export function refusesClaim(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
   const { epoch, replica } = request;
-  const tell = (why: string): void => core.reportRefused(request, why);
-  if (!isCredibleEpoch(core.epoch, epoch)) {
+  const report = (why: string): void => core.reportRefused(request, why);
+  if (!isPlausibleEpoch(core.epoch, epoch)) {
     sometimes('raft: request of an impossible epoch refused');
     core.refuse(replyTo, request, 'INVALID_REQUEST');
-    tell(`it claims epoch ${epoch}, which no quorum gets to`);
+    report(`it claims epoch ${epoch}, which no quorum gets to`);
     return true;
   }
   if (!raisesEpoch(core, request) || core.voters.length === 0 || isVoterIn(core.voters, replica)) return false;
-  if (core.role.kind !== 'leader' && !(core.role.kind === 'follower' && hasLivingLeader(core, core.role))) return false;
+  if (core.role.kind !== 'leader' && !(core.role.kind === 'follower' && hasLiveLeader(core, core.role))) return false;
   sometimes('raft: epoch of no voter ignored, the leader lives');
   if (core.role.kind === 'leader') core.isolated.note(epoch, core.nowMs);
   core.refuse(replyTo, request, 'VOTER_NOT_FOUND');
-  tell('it begins a newer epoch, and is no voter as far as this node knows: it is not heard while the leader lives');
+  report('it begins a newer epoch, and is no voter as far as this node knows: it is not heard while the leader lives');
   return true;
 }
 
@@ -53,30 +53,30 @@ function raisesEpoch(core: Core, { kind, epoch }: RaftRequest): boolean {
 }
 
 /** Whether an answer can be true. If not, this is reported, and the caller must ignore the answer. */
-export function isCredibleAnswer(core: Core, from: NodeId, response: RaftResponse): boolean {
-  const problem = problemOfAnswer(core, response);
+export function isPlausibleResponse(core: Core, from: NodeId, response: RaftResponse): boolean {
+  const problem = problemOfResponse(core, response);
   if (problem === null) return true;
   sometimes('raft: impossible answer ignored');
-  tellOfAnswer(core, from, problem);
+  reportBadResponse(core, from, problem);
   return false;
 }
 
 /** Adopts a newer epoch from an answer whose request was cancelled or has timed out. The rest of the answer does not count. */
-export function heedLateAnswer(core: Core, from: NodeId, response: RaftResponse): void {
-  if (response.epoch <= core.epoch || !isCredibleAnswer(core, from, response)) return;
+export function handleLateResponse(core: Core, from: NodeId, response: RaftResponse): void {
+  if (response.epoch <= core.epoch || !isPlausibleResponse(core, from, response)) return;
   sometimes('raft: newer epoch in a late answer');
   acceptsHead(core, response);
 }
 
-export function tellOfAnswer(core: Core, from: NodeId, problem: string): void {
+export function reportBadResponse(core: Core, from: NodeId, problem: string): void {
   const { clusterId } = core.options;
   const why = `its answer is ignored: ${problem}`;
   core.outbox.emit({ kind: 'refusedReplica', replica: { id: from, directoryId: null }, clusterId, why });
 }
 
-function problemOfAnswer(core: Core, response: RaftResponse): string | null {
+function problemOfResponse(core: Core, response: RaftResponse): string | null {
   const { epoch } = response;
-  if (!isCredibleEpoch(core.epoch, epoch)) return `it claims epoch ${epoch}, which no quorum gets to`;
+  if (!isPlausibleEpoch(core.epoch, epoch)) return `it claims epoch ${epoch}, which no quorum gets to`;
   if (response.kind !== 'Fetch') return null;
   const { content } = response;
   const named =

@@ -16,12 +16,12 @@ import type { Prospective } from '../roles.ts';
 export function noteLogOf(core: Core, request: RaftRequest): void {
   const { id } = request.replica;
   if (core.log.end > 0 || !core.otherVoters.some((voter) => voter.id === id)) return;
-  const end = endToldBy(request);
+  const end = endReportedBy(request);
   const isCommitted = request.kind === 'Fetch' && request.committedVoters.length > 0;
   if (end !== null) core.otherLogs.noteEnd(id, end, isCommitted, core.nowMs);
 }
 
-function endToldBy(request: RaftRequest): OffsetAndEpoch | null {
+function endReportedBy(request: RaftRequest): OffsetAndEpoch | null {
   if (request.kind === 'Vote') return { offset: request.lastOffset, epoch: request.lastOffsetEpoch };
   return request.kind === 'Fetch' ? { offset: request.fetchOffset, epoch: request.lastFetchedEpoch } : null;
 }

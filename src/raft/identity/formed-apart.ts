@@ -12,7 +12,7 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Epoch, NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { keyOf, MOST_REMOVED, matches, type ReplicaKey, voterWithId } from '../membership/voters.ts';
+import { keyOf, MAX_REMOVED, matches, type ReplicaKey, voterWithId } from '../membership/voters.ts';
 import type { RaftRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
@@ -35,7 +35,7 @@ export function committedVoters(core: Core): readonly ReplicaKey[] {
 export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolean {
   const { voters, removed } = core.log.history;
   // The oldest removed voters are forgotten.
-  if (core.log.end === 0 || directoryId === null || removed.length >= MOST_REMOVED) return false;
+  if (core.log.end === 0 || directoryId === null || removed.length >= MAX_REMOVED) return false;
   const isVoter = voters.some((voter) => voter.id === id && voter.directoryId === directoryId);
   return !isVoter && !removed.some((key) => matches(key, { id, directoryId }));
 }
@@ -74,5 +74,5 @@ export function leaveForeignLeader(core: Core, role: Follower): void {
   sometimes('raft: leader of another log left');
   core.foreignLeader = { id: role.leaderId, epoch: core.epoch };
   const why = `leader ${role.leaderId} has another log under the same cluster id`;
-  enterUnattached(core, core.ballot, because('foreign-leader', why));
+  enterUnattached(core, core.quorumState, because('foreign-leader', why));
 }

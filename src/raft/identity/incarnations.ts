@@ -23,7 +23,7 @@ import type { FetchRequest, FetchSnapshotRequest } from '../messages.ts';
 import type { ReplicaProgress } from '../replication/replica-progress.ts';
 
 /** In fetch timeouts: when a leader reports the second process, and when a refused process stops. */
-const TELL_AFTER = 2;
+const REPORT_AFTER = 2;
 const STOP_AFTER = 4;
 
 /** Whether a request to the leader comes from a second process of this replica (invariants 1 and 2). Earlier releases send no incarnation id. */
@@ -42,11 +42,11 @@ export function isSecondProcess(
   else if (isFree) {
     if (served !== null) sometimes('raft: a process takes the place of a former one');
     replica.incarnation = { id: incarnationId, heardMs: nowMs };
-    replica.rivals.end();
+    replica.duplicates.end();
   } else {
     sometimes('raft: second process of a replica refused');
-    const forMs = replica.rivals.note(nowMs);
-    if (forMs > TELL_AFTER * fetchTimeoutMs) {
+    const forMs = replica.duplicates.note(nowMs);
+    if (forMs > REPORT_AFTER * fetchTimeoutMs) {
       const why = `two processes run as node ${replica.id} with directory ${replica.directoryId}, one of them on a copy: stop it`;
       core.reportRefused(request, why);
     }

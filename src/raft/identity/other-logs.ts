@@ -1,6 +1,6 @@
 /** What the other voters have said about their logs and disks since this process started. Only notes; decisions are made elsewhere. */
 import type { NodeId, OffsetAndEpoch } from '../../base/ids.ts';
-import { MOST_FIRST_RECORDS } from '../records.ts';
+import { MAX_FIRST_RECORDS } from '../records.ts';
 
 export class OtherLogs {
   readonly startedMs: number;
@@ -41,7 +41,7 @@ export class OtherLogs {
   /** A log with committed records: its owner says so, or it is longer than leaders that committed nothing can have made it. */
   committed(): { readonly id: NodeId; readonly end: OffsetAndEpoch } | null {
     for (const [id, end] of this.#ends)
-      if (this.#committed.has(id) || end.offset > MOST_FIRST_RECORDS * end.epoch) return { id, end };
+      if (this.#committed.has(id) || end.offset > MAX_FIRST_RECORDS * end.epoch) return { id, end };
     return null;
   }
 }

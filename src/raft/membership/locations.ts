@@ -18,19 +18,19 @@ interface Search {
   /** Endpoints that have not answered since others did. */
   silent: readonly Place[];
   /** Requests without an answer. One that was given up early means nothing; several in a row do. */
-  readonly unanswered: Streak;
+  readonly failures: Streak;
 }
 
 export class Locations {
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   readonly #longestPauseMs: number;
   readonly #configured: ReadonlyMap<NodeId, Place>;
-  readonly #said = new Map<NodeId, Place>();
+  readonly #reported = new Map<NodeId, Place>();
   readonly #searches = new Map<NodeId, Search>();
 
   constructor(options: RaftOptions) {
     const { bootstrapPeers, requestTimeoutMs, fetchTimeoutMs, electionTimeoutMs, electionJitterMs } = options;
-    this.#patienceMs = requestTimeoutMs;
+    this.#timeoutMs = requestTimeoutMs;
     // The longest pause between two requests of a search: an election round ends, and the next one asks again after a pause.
     this.#longestPauseMs = fetchTimeoutMs + electionTimeoutMs + electionJitterMs;
     this.#configured = new Map(bootstrapPeers.map(({ id, endpoints }: BootstrapPeer) => [id, endpoints]));
@@ -47,23 +47,23 @@ export class Locations {
   ask(id: NodeId, known: readonly Place[], nowMs: number): Place {
     const place = this.find(id, known);
     const search = this.#searchOf(id);
-    if (search.unanswered.note(nowMs) < this.#patienceMs) return place;
+    if (search.failures.note(nowMs) < this.#timeoutMs) return place;
     this.failed(id, place, known);
-    search.unanswered.note(nowMs);
+    search.failures.note(nowMs);
     return this.find(id, known);
   }
 
   /** Notes that the node answered at these endpoints. */
-  answered(id: NodeId, place: Place): void {
+  responded(id: NodeId, place: Place): void {
     const search = this.#searchOf(id);
-    search.unanswered.end();
+    search.failures.end();
     if (search.silent.length > 0) search.silent = search.silent.filter((other) => !sameEndpoints(other, place));
   }
 
   /** Notes that nobody answered there, or another node did. */
   failed(id: NodeId, place: Place, known: readonly Place[]): void {
     const search = this.#searchOf(id);
-    search.unanswered.end();
+    search.failures.end();
     const silent = has(search.silent, place) ? search.silent : [...search.silent, place];
     const places = this.#placesOf(id, known);
     const isLeft = places.some((other) => !has(silent, other));
@@ -71,19 +71,19 @@ export class Locations {
   }
 
   /** Notes the endpoints that the node reports. */
-  says(id: NodeId, place: Place): void {
-    if (!isReachable(place) || sameEndpoints(this.#said.get(id) ?? [], place)) return;
-    this.#said.set(id, place);
+  reports(id: NodeId, place: Place): void {
+    if (!isReachable(place) || sameEndpoints(this.#reported.get(id) ?? [], place)) return;
+    this.#reported.set(id, place);
   }
 
   #placesOf(id: NodeId, known: readonly Place[]): Place[] {
-    return [...known, this.#configured.get(id) ?? [], this.#said.get(id) ?? []].filter((place) => place.length > 0);
+    return [...known, this.#configured.get(id) ?? [], this.#reported.get(id) ?? []].filter((place) => place.length > 0);
   }
 
   #searchOf(id: NodeId): Search {
     const known = this.#searches.get(id);
     if (known !== undefined) return known;
-    const fresh: Search = { silent: [], unanswered: new Streak(this.#longestPauseMs) };
+    const fresh: Search = { silent: [], failures: new Streak(this.#longestPauseMs) };
     this.#searches.set(id, fresh);
     return fresh;
   }

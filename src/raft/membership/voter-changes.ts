@@ -22,7 +22,7 @@ import type { ReplicaProgress } from '../replication/replica-progress.ts';
 import type { Leader } from '../roles.ts';
 import {
   isReachable,
-  MOST_REMOVED,
+  MAX_REMOVED,
   matches,
   type ReplicaKey,
   SUPPORTED_KRAFT_VERSIONS,
@@ -59,7 +59,7 @@ function removedAfter({ voters, log }: Core, change: VoterChange): readonly Repl
   if (change.kind === 'add') return removed.filter((key) => !matches(key, change.voter));
   const key = { id: change.id, directoryId: voterWithId(voters, change.id)?.directoryId ?? null };
   const others = removed.filter((other) => other.id !== key.id || other.directoryId !== key.directoryId);
-  return [...others, key].slice(-MOST_REMOVED);
+  return [...others, key].slice(-MAX_REMOVED);
 }
 
 /** Makes a replica that asks for it a voter, if nothing prevents this now. It will ask again. */

@@ -23,7 +23,7 @@ export interface ReplicaKey {
 }
 
 /** How many removed voters are remembered, newest first: a limit in case voters are changed all the time. */
-export const MOST_REMOVED = 100;
+export const MAX_REMOVED = 100;
 
 /** The levels of kraft.version that a voter supports. */
 export interface VersionRange {

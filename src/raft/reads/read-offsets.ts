@@ -10,20 +10,20 @@
 import { sometimes } from '../../base/coverage.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { acceptsHead } from '../gates.ts';
 import { beginRead } from '../leadership.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { ReadOffsetRequest, ReadOffsetResponse } from '../messages.ts';
 import { leads } from '../replication/fetch-serving.ts';
-import type { ReadOffsetQuestion } from '../replication/parked-requests.ts';
+import type { ParkedReadOffset } from '../replication/parked-requests.ts';
 import { replicaName } from '../replication/replica-progress.ts';
 import type { Leader } from '../roles.ts';
 
-/** At the leader: takes a question, which {@link answerReadOffsets} answers. */
+/** At the leader: takes a question, which {@link respondToReadOffsets} answers. */
 export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffsetRequest): void {
   if (!leads(core, replyTo, request)) return;
   const { readOffsets } = core.role;
   const name = replicaName(request.replica.id, request.replica.directoryId);
-  if (!readOffsets.has(name) && !core.bounds.readOffsets.admits(readOffsets.size)) {
+  if (!readOffsets.has(name) && !core.limiters.readOffsets.admits(readOffsets.size)) {
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
@@ -33,22 +33,22 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
 }
 
 /** At the leader: answers questions that are confirmed by now (invariants 1 and 2), and rejects those whose time is up. */
-export function answerReadOffsets(core: Core, leader: Leader): void {
+export function respondToReadOffsets(core: Core, leader: Leader): void {
   const { highWatermark, readOffsets } = leader;
   if (readOffsets.size === 0) return;
-  const due = readOffsets.takeIf((question) => {
-    if (question.proof === null && highWatermark !== null)
-      question.proof = { offset: highWatermark, round: beginRead(core) };
-    return isProven(leader, question) || question.deadlineMs <= core.nowMs;
+  const due = readOffsets.takeIf((request) => {
+    if (request.proof === null && highWatermark !== null)
+      request.proof = { offset: highWatermark, round: beginRead(core) };
+    return isProven(leader, request) || request.deadlineMs <= core.nowMs;
   });
-  for (const question of due) {
-    const { replyTo, request, proof } = question;
-    if (proof === null || !isProven(leader, question)) core.refuse(replyTo, request, 'REQUEST_TIMED_OUT');
+  for (const parked of due) {
+    const { replyTo, request, proof } = parked;
+    if (proof === null || !isProven(leader, parked)) core.refuse(replyTo, request, 'REQUEST_TIMED_OUT');
     else core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'ReadOffset', readOffset: proof.offset });
   }
 }
 
-function isProven(leader: Leader, { proof }: ReadOffsetQuestion): boolean {
+function isProven(leader: Leader, { proof }: ParkedReadOffset): boolean {
   return proof !== null && proof.round <= leader.reads.confirmed;
 }
 
@@ -62,9 +62,9 @@ export function askReadOffset(core: Core): boolean {
 
 export function onReadOffsetResponse(core: Core, response: ReadOffsetResponse): void {
   const isOfEpoch = acceptsHead(core, response);
-  const isTold = isOfEpoch && response.error === 'NONE' && core.role.kind === 'follower';
-  if (!isTold) sometimes('raft: read offset not told');
-  core.outbox.emit({ kind: 'readOffset', offset: isTold ? response.readOffset : null });
+  const isKnown = isOfEpoch && response.error === 'NONE' && core.role.kind === 'follower';
+  if (!isKnown) sometimes('raft: read offset not told');
+  core.outbox.emit({ kind: 'readOffset', offset: isKnown ? response.readOffset : null });
 }
 
 export function onReadOffsetFailed(core: Core): void {

@@ -65,7 +65,7 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
   const name = replicaName(id, directoryId);
   const isCrowded = leader.parked.size >= core.options.maxParkedFetches && !leader.parked.has(name);
   if (replica === null || (isCrowded && !isVoter)) {
-    core.bounds[replica === null ? 'observers' : 'parkedFetches'].noteRefused();
+    core.limiters[replica === null ? 'observers' : 'parkedFetches'].noteRefused();
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
@@ -78,11 +78,11 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
     noteVoterHeard(core, leader, id);
     if (leader.reads.note(id, request.readRound)) confirmReads(core, leader);
   }
-  const verdict = core.log.judgeFetch(request.fetchOffset, request.lastFetchedEpoch);
+  const verdict = core.log.validateFetch(request.fetchOffset, request.lastFetchedEpoch);
   if (verdict.kind !== 'valid') {
     replica.lastFetchMs = nowMs;
     sometimes(verdict.kind === 'diverging' ? 'raft: fetch answered with a divergence' : 'raft: fetch needs a snapshot');
-    core.respond(replyTo, answer(core, leader, verdict));
+    core.respond(replyTo, fetchResponse(core, leader, verdict));
     return;
   }
   const recordsAtMs = isVoter && isSpare(leader, replica, request) ? nowMs + core.options.lingerMs : nowMs;
@@ -95,7 +95,7 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
   const older = leader.parked.park({ replica: name, replyTo, request, recordsAtMs, deadlineMs });
   if (older !== undefined && older.replyTo !== replyTo) {
     sometimes('raft: parked fetch displaced by a newer one');
-    core.respond(older.replyTo, answer(core, leader, NOTHING));
+    core.respond(older.replyTo, fetchResponse(core, leader, NOTHING));
   }
 }
 
@@ -110,19 +110,19 @@ function isSpare(leader: Leader, replica: ReplicaProgress, { fetchOffset }: Fetc
 }
 
 /** Answers parked fetches: all for which there is something to send, or only those whose time is up. */
-export function answerParked(core: Core, leader: Leader, which: 'all' | 'expired'): void {
+export function respondToParked(core: Core, leader: Leader, which: 'all' | 'expired'): void {
   const due = leader.parked.takeIf((fetch) => {
     if (fetch.deadlineMs <= core.nowMs) return true;
     if (which === 'expired') return false;
     if (leader.reads.isAsking(fetch.request)) return true;
-    fetch.deadlineMs = Math.min(fetch.deadlineMs, newsAtMs(core, leader, fetch));
+    fetch.deadlineMs = Math.min(fetch.deadlineMs, respondAtMs(core, leader, fetch));
     return fetch.deadlineMs <= core.nowMs;
   });
-  for (const { replyTo, request } of due) core.respond(replyTo, answer(core, leader, contentFor(core, request)));
+  for (const { replyTo, request } of due) core.respond(replyTo, fetchResponse(core, leader, contentFor(core, request)));
 }
 
 /** When to send what is new for a parked fetch; infinite: nothing is. */
-function newsAtMs(core: Core, leader: Leader, { request, recordsAtMs }: ParkedFetch): number {
+function respondAtMs(core: Core, leader: Leader, { request, recordsAtMs }: ParkedFetch): number {
   if (core.log.end > request.fetchOffset) return recordsAtMs;
   // The high watermark can wait for the next records. Alone, it would cost each commit a second round to every replica.
   return hasNewHighWatermark(leader, request) ? core.nowMs + core.options.lingerMs : Number.POSITIVE_INFINITY;
@@ -138,14 +138,14 @@ function contentFor(core: Core, request: FetchRequest): FetchContent {
   const { fetchOffset } = request;
   if (core.log.end <= fetchOffset) return NOTHING;
   if (fetchOffset < core.log.start) {
-    const verdict = core.log.judgeFetch(fetchOffset, request.lastFetchedEpoch);
+    const verdict = core.log.validateFetch(fetchOffset, request.lastFetchedEpoch);
     return verdict.kind === 'valid' ? NOTHING : verdict;
   }
   const maxBytes = Math.min(request.maxBytes, core.options.maxFetchBytes);
   return { kind: 'records', fetchOffset, endOffset: core.log.end, maxBytes };
 }
 
-function answer(core: Core, leader: Leader, content: FetchContent): FetchResponse {
+function fetchResponse(core: Core, leader: Leader, content: FetchContent): FetchResponse {
   const { error, epoch, leader: hint } = core.responseHead('NONE');
   return {
     error,

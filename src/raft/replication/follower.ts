@@ -14,11 +14,11 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import { fetchRequest } from '../elections/discovery.ts';
-import { onlyRival } from '../elections/voting.ts';
-import { acceptsHead } from '../gates.ts';
-import { tellOfAnswer } from '../identity/claims.ts';
+import { onlyOtherCandidate } from '../elections/voting.ts';
+import { reportBadResponse } from '../identity/claims.ts';
 import { leaveForeignLeader } from '../identity/formed-apart.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { FetchResponse, ResponseHead, StoredBatch } from '../messages.ts';
 import { because, type RoleChangeReason } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
@@ -28,12 +28,12 @@ import { noteFetched } from './slow-links.ts';
 const FETCH_TIMEOUT: RoleChangeReason = because('fetch-timeout', 'the leader did not answer in time');
 
 export function pollFollower(core: Core, role: Follower): void {
-  if (standsAtMs(role) <= core.nowMs) {
-    const isTold = role.standAtMs <= core.nowMs;
-    const reason = isTold ? must(role.standReason, 'follower: a time to stand has a reason') : FETCH_TIMEOUT;
-    sometimes(isTold ? 'raft: leader seems gone' : 'raft: leader silent for too long');
-    if (core.mayStand) enterProspective(core, reason);
-    else enterUnattached(core, core.ballot, reason);
+  if (campaignsAtMs(role) <= core.nowMs) {
+    const isKnown = role.electionDeadlineMs <= core.nowMs;
+    const reason = isKnown ? must(role.campaignReason, 'follower: a time to stand has a reason') : FETCH_TIMEOUT;
+    sometimes(isKnown ? 'raft: leader seems gone' : 'raft: leader silent for too long');
+    if (core.mayCampaign) enterProspective(core, reason);
+    else enterUnattached(core, core.quorumState, reason);
     return;
   }
   if (isReadyToFetch(core, role) && role.retryAtMs <= core.nowMs) {
@@ -44,14 +44,14 @@ export function pollFollower(core: Core, role: Follower): void {
   }
 }
 
-function standsAtMs(role: Follower): number {
-  return Math.min(role.fetchDeadlineMs + role.standJitterMs, role.standAtMs);
+function campaignsAtMs(role: Follower): number {
+  return Math.min(role.fetchDeadlineMs + role.electionJitterMs, role.electionDeadlineMs);
 }
 
 export function deadlineOfFollower(core: Core, role: Follower): number {
   const asks = isReadyToFetch(core, role) || (!core.pending.isFetching && role.receiving?.nextPosition != null);
   const retryAtMs = asks ? role.retryAtMs : core.pending.earliestDeadlineMs();
-  return Math.min(standsAtMs(role), retryAtMs);
+  return Math.min(campaignsAtMs(role), retryAtMs);
 }
 
 /** One fetch at a time, and none while a part of the log is not on disk yet. */
@@ -63,37 +63,37 @@ function isReadyToFetch(core: Core, role: Follower): boolean {
 export function onConnectionLost(core: Core, role: Follower): void {
   core.voidRequests();
   const { self, lostLeaderDelayMs } = core.options;
-  const rival = onlyRival(core, role);
+  const other = onlyOtherCandidate(core, role);
   // Two candidates need no luck to stay apart. The first one only leaves the other time to notice the loss as well.
-  const share = rival !== null && self.id < rival ? 0.1 : 1;
-  const delayMs = rival === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
+  const share = other !== null && self.id < other ? 0.1 : 1;
+  const delayMs = other === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
   doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
 }
 
 /** Notes a sign that the leader is gone. A second sign does not postpone the election. */
 function doubtLeader(core: Core, role: Follower, reason: RoleChangeReason, delayMs: number): void {
   role.leaderLost = true;
-  if (role.standAtMs === Number.POSITIVE_INFINITY) {
-    role.standAtMs = core.nowMs + delayMs;
-    role.standReason = reason;
+  if (role.electionDeadlineMs === Number.POSITIVE_INFINITY) {
+    role.electionDeadlineMs = core.nowMs + delayMs;
+    role.campaignReason = reason;
   }
 }
 
 /** Notes that the leader is alive, and accepts this process as the replica. */
 export function noteServed(core: Core, role: Follower): void {
   core.refusals.end();
-  noteLeaderAnswered(core, role);
+  noteLeaderResponded(core, role);
 }
 
-function noteLeaderAnswered(core: Core, role: Follower): void {
-  core.leaderAnsweredMs = core.nowMs;
-  core.patience.noteLeader();
+function noteLeaderResponded(core: Core, role: Follower): void {
+  core.leaderRespondedMs = core.nowMs;
+  core.backoff.noteLeader();
   role.fetchDeadlineMs = core.nowMs + core.options.fetchTimeoutMs;
   role.hasFetched = true;
   if (role.epochEnded) return;
   role.leaderLost = false;
-  role.standAtMs = Number.POSITIVE_INFINITY;
-  role.standReason = null;
+  role.electionDeadlineMs = Number.POSITIVE_INFINITY;
+  role.campaignReason = null;
 }
 
 export function onFetchFailed(core: Core, role: Follower): void {
@@ -108,7 +108,7 @@ export function onFetchResponse(core: Core, role: Follower, response: FetchRespo
     return;
   }
   if (!takeContent(core, role, response)) {
-    if (core.role === role) tellOfAnswer(core, role.leaderId, 'what it holds does not follow what is here');
+    if (core.role === role) reportBadResponse(core, role.leaderId, 'what it holds does not follow what is here');
     onFetchFailed(core, role);
     return;
   }
@@ -138,7 +138,7 @@ export function refusedByLeader(core: Core, role: Follower, response: ResponseHe
   if (response.epoch !== core.epoch) return;
   if (response.error === 'DUPLICATE_INCARNATION') {
     // It leads, so there is no need for an election. Most likely it has not noticed yet that our previous process is gone.
-    noteLeaderAnswered(core, role);
+    noteLeaderResponded(core, role);
     noteServedAnother(core, role.leaderId);
   }
   if (response.error !== 'NOT_LEADER_OR_FOLLOWER') return;

@@ -24,7 +24,7 @@ export interface ParkedFetch extends Parked {
 }
 
 /** A follower's question from which offset on it may answer reads. */
-export interface ReadOffsetQuestion extends Parked {
+export interface ParkedReadOffset extends Parked {
   readonly request: ReadOffsetRequest;
   /** The answer, to be sent once its round is confirmed; null: the high watermark is not known yet in this epoch. */
   proof: { readonly offset: Offset; readonly round: number } | null;

@@ -33,7 +33,7 @@ export interface ReplicaProgress {
   /** The process that is served as this replica; null: a former release, which sends no incarnation id. */
   incarnation: Incarnation | null;
   /** How long other processes have been rejected. */
-  readonly rivals: Streak;
+  readonly duplicates: Streak;
 }
 
 /** The key of a replica in maps. */
@@ -79,7 +79,7 @@ export class ReplicaTable {
       leaderEndAtLastFetch: null,
       endpoints: [],
       incarnation: null,
-      rivals: new Streak(this.#fetchTimeoutMs),
+      duplicates: new Streak(this.#fetchTimeoutMs),
     };
     this.#replicas.set(name, fresh);
     return fresh;

@@ -22,8 +22,8 @@ export function onResponseArriving(core: Core, from: NodeId): void {
   role.fetchDeadlineMs = nowMs + options.fetchTimeoutMs;
   if (role.epochEnded) return;
   role.leaderLost = false;
-  role.standAtMs = Number.POSITIVE_INFINITY;
-  role.standReason = null;
+  role.electionDeadlineMs = Number.POSITIVE_INFINITY;
+  role.campaignReason = null;
 }
 
 /** At the leader: the sender of this fetch is still receiving the response, and cannot fetch again before it ends. */

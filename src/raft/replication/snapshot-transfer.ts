@@ -12,10 +12,10 @@ import { sometimes } from '../../base/coverage.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { acceptsHead } from '../gates.ts';
 import { isSecondProcess } from '../identity/incarnations.ts';
 import { noteVoterHeard } from '../leadership.ts';
 import type { PlacedControlRecord } from '../membership/voter-history.ts';
+import { acceptsHead } from '../message-checks.ts';
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from '../messages.ts';
 import type { Follower, Leader } from '../roles.ts';
 import { leads } from './fetch-serving.ts';
@@ -35,7 +35,7 @@ function serveSnapshot(core: Core, leader: Leader, replyTo: ReplyTo, request: Fe
   const isVoter = leader.replicas.claimVoter(voters, id, directoryId);
   const replica = leader.replicas.contact(voters, id, directoryId, nowMs);
   if (replica === null) {
-    core.bounds.observers.noteRefused();
+    core.limiters.observers.noteRefused();
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }

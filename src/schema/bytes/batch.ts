@@ -196,7 +196,7 @@ export function chains(bodyCrc: number, next: BatchHeader): boolean {
 }
 
 /** Why a batch cannot follow `before`; null: it can. */
-export function misfit(header: BatchHeader, before: Predecessor): string | null {
+export function mismatch(header: BatchHeader, before: Predecessor): string | null {
   if (header.baseOffset !== before.endOffset)
     return `a batch of offset ${header.baseOffset} where ${before.endOffset} belongs`;
   if (header.epoch < before.epoch) return `epoch ${header.epoch} follows a later one`;
@@ -213,7 +213,7 @@ export function splitBatches(bytes: Uint8Array): StoredBatch[] {
   let before: BatchHeader | null = null;
   for (let at = 0; at < bytes.length; ) {
     const header = checkBatch(bytes, at);
-    const problem = before === null ? null : misfit(header, before);
+    const problem = before === null ? null : mismatch(header, before);
     if (problem !== null) throw malformed(problem, at, bytes);
     const whole = bytes.subarray(at, at + header.length);
     batches.push({

@@ -1,5 +1,5 @@
 /** Formats metadata and control records as plain data and as text. */
-import { HIDDEN } from '../../base/secret-settings.ts';
+import { HIDDEN } from '../../base/secret-configs.ts';
 import { mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';
 
 /** A record's type, and its other fields without secrets. */

@@ -9,9 +9,9 @@ import {
 import { absentAs, bool, enumOf, enumOrAny, failed, optional, repeated, repeatedMessage, string } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
-import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, done, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 const acl = message<Acl>({
   resourceType: [1, enumOf(ACL_RESOURCE_TYPES)],
@@ -90,7 +90,7 @@ export const deleteAcls = change('DeleteAcls', {
 export type DeleteAclsCommand = CommandOf<typeof deleteAcls>;
 export type DeleteAclsReply = ReplyOf<typeof deleteAcls>;
 
-export const describeAcls = question('DescribeAcls', {
+export const describeAcls = query('DescribeAcls', {
   field: 20,
   request: { filter: [1, absentAs<AclFilter, AclFilter>(ANYTHING, aclFilter)], consistency: [2, consistency] },
   reply: {

@@ -19,9 +19,9 @@ import {
 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
-import { type CommandOf, change, done, ofBroker, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, done, ofBroker, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 /** The protocol of a broker. The first registration decides for the cluster (decision D14). */
 export type BrokerKind = 'native' | 'kafka';
@@ -159,7 +159,7 @@ const brokerDescription = message({
 });
 export interface BrokerDescription extends ValueOf<typeof brokerDescription> {}
 
-export const describeBrokers = question('DescribeBrokers', {
+export const describeBrokers = query('DescribeBrokers', {
   field: 9,
   request: {
     /** null: all. */

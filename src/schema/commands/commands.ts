@@ -21,7 +21,7 @@ export type * from './configs.ts';
 export type * from './explanations.ts';
 export type * from './features.ts';
 export type * from './partitions.ts';
-export type * from './question.ts';
+export type * from './query.ts';
 export type * from './quotas.ts';
 export type * from './tokens.ts';
 export type * from './topics.ts';
@@ -47,7 +47,7 @@ type Kinds<Sort = unknown> = {
     ReplyOf<Subjects[Name]>,
   ];
 };
-type Reads = Kinds<{ readonly isQuestion: true }>;
+type Reads = Kinds<{ readonly isQuery: true }>;
 type OfBrokers = Kinds<{ readonly stream: 'session' }>;
 
 /** Questions. The active controller answers from its newest state, once the log that the answer is based on is stable. */
@@ -82,7 +82,7 @@ export function declarationOf(kind: Command['kind']): Declaration<Command, Reply
 export function isRead<T extends { readonly kind: Command['kind'] }>(
   message: T,
 ): message is Extract<T, { readonly kind: ReadKind }> {
-  return COMMANDS[message.kind].isQuestion;
+  return COMMANDS[message.kind].isQuery;
 }
 
 export function isBrokerCommand(command: Command): command is BrokerCommand {

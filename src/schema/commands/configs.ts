@@ -17,9 +17,9 @@ import {
 } from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
 import type { AnyFields, Shape, ValueOf } from '../shape.ts';
-import { type Changes, type CommandOf, change, question, type ReplyOf } from './declared.ts';
+import { type Changes, type CommandOf, change, query, type ReplyOf } from './declared.ts';
 import { type Need, onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 const resourceType = enumOf<ConfigResourceType>(CONFIG_RESOURCE_TYPES);
 
@@ -155,7 +155,7 @@ const configDescription = mapped(
   (config) => config,
 );
 
-export const describeConfigs = question('DescribeConfigs', {
+export const describeConfigs = query('DescribeConfigs', {
   field: 13,
   request: {
     /** `names`: only these settings; null: all. */
@@ -175,7 +175,7 @@ export type DescribeConfigsCommand = CommandOf<typeof describeConfigs>;
 export type DescribeConfigsReply = ReplyOf<typeof describeConfigs>;
 
 /** Lists the resources with settings of their own. */
-export const listConfigResources = question('ListConfigResources', {
+export const listConfigResources = query('ListConfigResources', {
   field: 31,
   request: {
     /** Only resources of these types; empty: of every type. */

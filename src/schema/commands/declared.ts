@@ -7,7 +7,7 @@ import type { Role } from '../../base/roles.ts';
 import { constant, type Message, message } from '../message.ts';
 import type { AnyFields, Plain, Shape } from '../shape.ts';
 import { type KnownTopics, type Need, onCluster } from './needs.ts';
-import type { Question, QuestionReply } from './question.ts';
+import type { Query, QueryReply } from './query.ts';
 
 interface Named {
   readonly kind: string;
@@ -20,7 +20,7 @@ export interface Declaration<Command extends Named, Reply extends Named> {
   readonly stream: 'commands' | 'session';
   readonly request: Message<Command>;
   readonly reply: Message<Reply>;
-  readonly isQuestion: boolean;
+  readonly isQuery: boolean;
   /** The role that a client needs if ACLs do not decide. */
   readonly role: Role;
   /** The operations that ACLs must allow. */
@@ -75,11 +75,10 @@ export type OfKind<K extends string, F> = { readonly kind: K } & Shape<F>;
 /** The declaration of the command `K`, whose request has the fields `C`, and whose reply has the fields `R`. */
 export type Declared<K extends string, C, R> = Declaration<OfKind<K, C>, OfKind<K, R>>;
 
-/** The same for a question. `Question` and `QuestionReply` add the doc comments of the common fields. */
-export type DeclaredQuestion<K extends string, C, R> = Declaration<
-  OfKind<K, C> & Question,
-  OfKind<K, R> & QuestionReply
-> & { readonly isQuestion: true };
+/** The same for a question. `Query` and `QueryReply` add the doc comments of the common fields. */
+export type DeclaredQuery<K extends string, C, R> = Declaration<OfKind<K, C> & Query, OfKind<K, R> & QueryReply> & {
+  readonly isQuery: true;
+};
 
 interface Body<C, R> {
   readonly field: number;
@@ -97,11 +96,11 @@ function messagesOf<K extends string, C extends AnyFields, R extends AnyFields>(
 }
 
 /** Declares a question, which changes nothing. Every client that may read may send it. */
-export function question<K extends string, C extends AnyFields, R extends AnyFields>(
+export function query<K extends string, C extends AnyFields, R extends AnyFields>(
   kind: K,
   body: Body<C, R> & Pick<Declared<K, C, R>, 'needs'>,
-): DeclaredQuestion<K, C, R> {
-  return { ...change(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuestion: true };
+): DeclaredQuery<K, C, R> {
+  return { ...change(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuery: true };
 }
 
 /** Declares a command with which a client changes something. */
@@ -111,7 +110,7 @@ export function change<K extends string, C extends AnyFields, R extends AnyField
     Pick<Declared<K, C, R>, 'needs' | 'changes'> & { readonly role?: Role; readonly isRepeatable?: boolean },
 ): Declared<K, C, R> {
   const { needs, changes, role = 'admin', isRepeatable = false } = body;
-  return { ...messagesOf(kind, body), stream: 'commands', isQuestion: false, role, needs, isRepeatable, changes };
+  return { ...messagesOf(kind, body), stream: 'commands', isQuery: false, role, needs, isRepeatable, changes };
 }
 
 /** Declares a command that a broker sends by itself. */

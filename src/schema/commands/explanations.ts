@@ -15,9 +15,9 @@ import {
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
-import { type CommandOf, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, query, type ReplyOf } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 export interface Explanation<State extends string> {
   readonly state: State;
@@ -91,7 +91,7 @@ const explainedPartition = message<Omit<PartitionExplanation, 'topic' | 'partiti
 });
 const PARTITION = { topic: [1, string], partition: [2, int32] } as const;
 
-export const explain = question('Explain', {
+export const explain = query('Explain', {
   field: 21,
   request: {
     /** At most 500 brokers and partitions in total. */

@@ -2,9 +2,9 @@
 import { bool, enumOf, int32, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
-import { type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, done, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 /** Kafka's values 1, 2 and 3. A safe downgrade is refused if it might lose metadata; an unsafe one removes that metadata. */
 export type FeatureUpgradeType = 'UPGRADE' | 'SAFE_DOWNGRADE' | 'UNSAFE_DOWNGRADE';
@@ -41,7 +41,7 @@ const featureDescription = message({
 export interface FeatureDescription extends ValueOf<typeof featureDescription> {}
 
 /** Lists all features and their levels. */
-export const describeFeatures = question('DescribeFeatures', {
+export const describeFeatures = query('DescribeFeatures', {
   field: 22,
   request: { consistency: [1, consistency] },
   reply: {

@@ -16,9 +16,9 @@ import {
 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
-import { type Change, type CommandOf, change, ofBroker, question, type ReplyOf } from './declared.ts';
+import { type Change, type CommandOf, change, ofBroker, query, type ReplyOf } from './declared.ts';
 import { onCluster, onTopics, onTopicsOf } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 import { recovery } from './topics.ts';
 
 const isrChange = message({
@@ -146,7 +146,7 @@ const runningReassignment = message({
   removingReplicas: [4, repeated(int32)],
 });
 
-export const listPartitionReassignments = question('ListPartitionReassignments', {
+export const listPartitionReassignments = query('ListPartitionReassignments', {
   field: 16,
   request: {
     /** null: all. Unknown names and numbers are ignored. */

@@ -14,9 +14,9 @@ import {
   string,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 const entityType = enumOf<QuotaEntityType>({ user: 1, 'client-id': 2, ip: 3 });
 const entity = repeated(message<QuotaEntity[number]>({ type: [1, entityType], name: [2, optional(string)] }));
@@ -79,7 +79,7 @@ const quotasOfEntity = message({
   values: [2, repeatedMessage({ key: [1, string], value: [2, double] })],
 });
 
-export const describeClientQuotas = question('DescribeClientQuotas', {
+export const describeClientQuotas = query('DescribeClientQuotas', {
   field: 24,
   request: {
     filter: inline<QuotaFilter>({ parts: [1, repeated(filterPart)], strict: [2, bool] }),

@@ -15,9 +15,9 @@ import {
 } from '../fields.ts';
 import { message } from '../message.ts';
 import type { Shape } from '../shape.ts';
-import { type Changes, type CommandOf, change, done, question, type ReplyOf } from './declared.ts';
+import { type Changes, type CommandOf, change, done, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 /** The principal of clients that have not authenticated. */
 export const ANONYMOUS = 'User:ANONYMOUS';
@@ -31,7 +31,7 @@ export interface Requester {
 }
 
 /** A command that depends on its requester. */
-export interface RequestOfSomebody {
+export interface WithRequester {
   /** Left out: {@link ANONYMOUS}, who may do nothing. */
   readonly requester?: Requester;
 }
@@ -128,7 +128,7 @@ export const expireDelegationToken = change('ExpireDelegationToken', {
 export type ExpireDelegationTokenCommand = CommandOf<typeof expireDelegationToken>;
 export type ExpireDelegationTokenReply = ReplyOf<typeof expireDelegationToken>;
 
-export const describeDelegationToken = question('DescribeDelegationToken', {
+export const describeDelegationToken = query('DescribeDelegationToken', {
   field: 30,
   request: {
     /** Tokens that one of these principals owns or may renew; null: all. */

@@ -22,9 +22,9 @@ import {
 import { message } from '../message.ts';
 import type { ValueOf } from '../shape.ts';
 import { type ConfigDescription, sentConfig } from './configs.ts';
-import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
 import { onTopic, onTopics } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 /** The client that creates or deletes partitions, for quotas. Left out of a command if no quota can apply. */
 export interface MutationClient {
@@ -134,7 +134,7 @@ export const createPartitions = change('CreatePartitions', {
 export type CreatePartitionsCommand = CommandOf<typeof createPartitions>;
 export type CreatePartitionsReply = ReplyOf<typeof createPartitions>;
 
-export const listTopics = question('ListTopics', {
+export const listTopics = query('ListTopics', {
   field: 7,
   request: { consistency: [2, consistency] },
   reply: {
@@ -178,7 +178,7 @@ const topicDescription = message({
 });
 export interface TopicDescription extends ValueOf<typeof topicDescription> {}
 
-export const describeTopics = question('DescribeTopics', {
+export const describeTopics = query('DescribeTopics', {
   field: 8,
   request: {
     /** null: all topics. */

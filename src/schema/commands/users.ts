@@ -18,9 +18,9 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import { type CommandOf, change, question, type ReplyOf } from './declared.ts';
+import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './question.ts';
+import { consistency, readFrom } from './query.ts';
 
 const mechanism = enumOf<ScramMechanism>(SCRAM_MECHANISMS);
 
@@ -55,7 +55,7 @@ export type AlterUserScramCredentialsReply = ReplyOf<typeof alterUserScramCreden
 
 const credentialWithoutKeys = message({ mechanism: [1, mechanism], iterations: [2, uint32] });
 
-export const describeUserScramCredentials = question('DescribeUserScramCredentials', {
+export const describeUserScramCredentials = query('DescribeUserScramCredentials', {
   field: 26,
   request: {
     /** null: all. */

@@ -5,7 +5,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { isContinued } from '../../controller/answer-steps.ts';
+import { isContinued } from '../../controller/query-steps.ts';
 import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema/commands/commands.ts';
 
 export interface AllowedPart {

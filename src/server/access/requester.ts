@@ -1,12 +1,12 @@
 /** Adds the requester to commands that depend on it. It is known from the connection and not part of the message. */
 import type { Command } from '../../schema/commands/commands.ts';
 import { ANONYMOUS } from '../../schema/commands/tokens.ts';
-import type { Caller } from './gate.ts';
+import type { Caller } from './authorizer.ts';
 
-export type Asker = Pick<Caller, 'name' | 'isAnonymous' | 'isSuper'>;
+export type CallerIdentity = Pick<Caller, 'name' | 'isAnonymous' | 'isSuper'>;
 
 /** The command with its requester. `caller` null: clients do not authenticate, and everybody may do everything. */
-export function askedBy(caller: Asker | null, command: Command): Command {
+export function askedBy(caller: CallerIdentity | null, command: Command): Command {
   switch (command.kind) {
     case 'CreateDelegationToken':
     case 'RenewDelegationToken':
@@ -21,7 +21,7 @@ export function askedBy(caller: Asker | null, command: Command): Command {
 }
 
 /** Whether a user manages only its own tokens, which requires no role. The controller checks the owner. */
-export function isOwnAffair(command: Command): boolean {
+export function managesOwnTokens(command: Command): boolean {
   switch (command.kind) {
     case 'CreateDelegationToken':
       return command.owner === null || command.owner === command.requester?.principal;

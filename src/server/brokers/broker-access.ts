@@ -8,7 +8,7 @@ import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { BrokerThread } from './broker-thread.ts';
 import { controllerLogin } from './choose-login.ts';
 import { requestLogEnds } from './request-log-ends.ts';
-import { RestoreGate } from './restore-gate.ts';
+import { RestoreGuard } from './restore-guard.ts';
 
 export interface BrokerAccessOptions {
   readonly config: NodeConfig;
@@ -22,7 +22,7 @@ export interface BrokerAccessOptions {
 
 export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
-  readonly gate: RestoreGate | null;
+  readonly restoreGuard: RestoreGuard | null;
   readonly #options: BrokerAccessOptions;
   readonly #thread: BrokerThread;
   /** The last failure that was logged for each broker. */
@@ -32,9 +32,9 @@ export class BrokerAccess implements ReplicaLogs {
     const { config, restorePoint: point, state, log, stopped } = options;
     this.#options = options;
     this.#thread = new BrokerThread(stopped);
-    this.gate =
+    this.restoreGuard =
       point &&
-      new RestoreGate({
+      new RestoreGuard({
         point,
         state,
         log,
@@ -44,7 +44,7 @@ export class BrokerAccess implements ReplicaLogs {
   }
 
   requestLogEnds({ broker, partitions }: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void {
-    const reason = this.gate?.reasonFor(broker) ?? null;
+    const reason = this.restoreGuard?.reasonFor(broker) ?? null;
     const results =
       reason === null
         ? requestLogEnds(this.#thread, () => controllerLogin(broker, this.#options.config), partitions)
@@ -53,7 +53,7 @@ export class BrokerAccess implements ReplicaLogs {
           );
     void results.then((received) => {
       this.#logFailure(broker.brokerId, received);
-      const knowsNothingNewer = this.gate?.knowsNothingNewer(broker.brokerId) === true;
+      const knowsNothingNewer = this.restoreGuard?.knowsNothingNewer(broker.brokerId) === true;
       done(
         received.map((result) =>
           knowsNothingNewer && 'reason' in result && result.isPermanent ? { ...result, knowsNothingNewer } : result,

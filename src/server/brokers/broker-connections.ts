@@ -3,7 +3,7 @@
  * leaders fails if any partition is offline.
  */
 import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
-import type { BrokerAddress } from './broker-questions.ts';
+import type { BrokerAddress } from './broker-queries.ts';
 
 const CLIENT_ID = 'quorate';
 const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };

@@ -6,17 +6,17 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { ERROR_NUMBERS, type ErrorCode, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
-import type { Answered, Asked, BrokerLogin, BrokerQuestion, Readers } from './broker-questions.ts';
+import type { Asked, BrokerLogin, BrokerQuery, Readers, WorkerResult } from './broker-queries.ts';
 
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/broker-worker.js'));
 const IDLE_MS = 60_000;
-const PATIENCE_MS = 8_000;
-const MAX_QUESTIONS = 20;
+const TIMEOUT_MS = 8_000;
+const MAX_QUERIES = 20;
 const MAX_HEAP_MB = 256;
 
 interface Waiting {
-  readonly resolve: (answer: unknown) => void;
+  readonly resolve: (result: unknown) => void;
   readonly reject: (why: QuorateError) => void;
   readonly timer: NodeJS.Timeout;
 }
@@ -26,7 +26,7 @@ export class BrokerThread {
   #worker: Worker | null = null;
   #idle: NodeJS.Timeout | undefined;
   #last = 0;
-  #answeredMs = 0;
+  #lastResponseMs = 0;
 
   /** `stopped`: settles when the controller stops. The thread then ends, too. */
   constructor(stopped: Promise<unknown>) {
@@ -34,21 +34,17 @@ export class BrokerThread {
   }
 
   /** Rejects with errors of the brokers, by Kafka's name if Quorate has it too, and with REQUEST_TIMED_OUT, OVERLOADED or UNREACHABLE. */
-  ask<K extends BrokerQuestion>(
-    login: BrokerLogin,
-    question: K,
-    asked: Parameters<Readers[K]>[0],
-  ): ReturnType<Readers[K]> {
-    const answer = new Promise<unknown>((resolve, reject) => {
-      if (this.#waiting.size >= MAX_QUESTIONS)
-        throw new QuorateError('OVERLOADED', `the brokers are being asked ${MAX_QUESTIONS} questions; try again`);
+  ask<K extends BrokerQuery>(login: BrokerLogin, query: K, asked: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
+    const result = new Promise<unknown>((resolve, reject) => {
+      if (this.#waiting.size >= MAX_QUERIES)
+        throw new QuorateError('OVERLOADED', `the brokers are being asked ${MAX_QUERIES} questions; try again`);
       const id = ++this.#last;
       const askedMs = performance.now();
-      const timer = setTimeout(() => this.#giveUp(id, askedMs), PATIENCE_MS);
+      const timer = setTimeout(() => this.#giveUp(id, askedMs), TIMEOUT_MS);
       this.#waiting.set(id, { resolve, reject, timer });
-      this.#started().postMessage({ id, login, question, asked } satisfies Asked<K>);
+      this.#started().postMessage({ id, login, query, asked } satisfies Asked<K>);
     });
-    return answer as ReturnType<Readers[K]>;
+    return result as ReturnType<Readers[K]>;
   }
 
   #started(): Worker {
@@ -56,7 +52,7 @@ export class BrokerThread {
     this.#idle = setTimeout(() => this.#end('nobody asks'), IDLE_MS).unref();
     if (this.#worker !== null) return this.#worker;
     const worker = new Worker(PROGRAM, { resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB }, execArgv: [] });
-    worker.on('message', (answered: Answered) => this.#hear(answered));
+    worker.on('message', (result: WorkerResult) => this.#onResult(result));
     worker.on('error', (error) => this.#end(error.message, worker));
     // A listener for messages keeps the process alive again, so this comes last.
     worker.unref();
@@ -64,18 +60,18 @@ export class BrokerThread {
     return worker;
   }
 
-  #hear(answered: Answered): void {
-    this.#answeredMs = performance.now();
-    const waiting = this.#taken(answered.id);
-    if ('answer' in answered) waiting?.resolve(answered.answer);
-    else waiting?.reject(errorOf(answered.failure));
+  #onResult(result: WorkerResult): void {
+    this.#lastResponseMs = performance.now();
+    const waiting = this.#taken(result.id);
+    if ('result' in result) waiting?.resolve(result.result);
+    else waiting?.reject(errorOf(result.failure));
   }
 
   /** Ends the thread if it has not answered anything since: it may be stuck. */
   #giveUp(id: number, askedMs: number): void {
-    const why = `the brokers did not answer within ${PATIENCE_MS / 1_000} s: see the page Brokers`;
+    const why = `the brokers did not answer within ${TIMEOUT_MS / 1_000} s: see the page Brokers`;
     this.#taken(id)?.reject(new QuorateError('REQUEST_TIMED_OUT', why));
-    if (this.#answeredMs < askedMs) this.#end('it has answered nothing for too long');
+    if (this.#lastResponseMs < askedMs) this.#end('it has answered nothing for too long');
   }
 
   #taken(id: number): Waiting | undefined {

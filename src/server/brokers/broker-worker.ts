@@ -5,28 +5,28 @@ import { QuorateError } from '../../base/error.ts';
 import { BrokerReader } from '../console/kafka/broker-reader.ts';
 import { improveDecompression } from '../console/kafka/decompression.ts';
 import { BrokerConnections } from './broker-connections.ts';
-import type { Answered, Asked, BrokerLogin, BrokerQuestion } from './broker-questions.ts';
+import type { Asked, BrokerLogin, BrokerQuery, WorkerResult } from './broker-queries.ts';
 import { ConfigReader } from './config-reader.ts';
 import { ReplicaReader } from './replica-reader.ts';
 
 improveDecompression();
 parentPort?.on('message', (asked: Asked) => {
-  void answered(asked).then((answer) => parentPort?.postMessage(answer));
+  void execute(asked).then((result) => parentPort?.postMessage(result));
 });
 
-async function answered({ id, login, question, asked }: Asked): Promise<Answered> {
+async function execute({ id, login, query, asked }: Asked): Promise<WorkerResult> {
   try {
-    return { id, answer: await withConnections(login, (connections) => read(connections, question, asked as never)) };
+    return { id, result: await withConnections(login, (connections) => read(connections, query, asked as never)) };
   } catch (thrown) {
     return { id, failure: failureOf(thrown) };
   }
 }
 
-function read(connections: BrokerConnections, question: BrokerQuestion, asked: never): Promise<unknown> {
-  if (question === 'configs') return new ConfigReader(connections).configs(asked);
-  return question === 'logEnds' || question === 'hostedReplicas'
-    ? new ReplicaReader(connections)[question](asked)
-    : new BrokerReader(connections)[question](asked);
+function read(connections: BrokerConnections, query: BrokerQuery, asked: never): Promise<unknown> {
+  if (query === 'configs') return new ConfigReader(connections).configs(asked);
+  return query === 'logEnds' || query === 'hostedReplicas'
+    ? new ReplicaReader(connections)[query](asked)
+    : new BrokerReader(connections)[query](asked);
 }
 
 function tlsOptions({ context, checksHostName }: NonNullable<BrokerLogin['tls']>): ConnectionOptions {

@@ -1,14 +1,14 @@
 /** Chooses the listener of a Kafka broker at which to ask it, and the login for that listener. */
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadInterBrokerLogin } from '../../config/kafka/kafka-broker-login.ts';
 import type { KafkaClient } from '../../config/kafka/kafka-client.ts';
 import { ownUser } from '../../config/node-config.ts';
-import { surroundingsOf } from '../../config/surroundings.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { SecurityProtocol } from '../../metadata/records.ts';
 import { readTlsFiles } from '../../net/tls/tls-files.ts';
-import type { BrokerLogin } from './broker-questions.ts';
+import type { BrokerLogin } from './broker-queries.ts';
 
 type Broker = Pick<BrokerRegistration, 'brokerId' | 'listeners'>;
 
@@ -49,7 +49,7 @@ export function controllerLogin(
 ): BrokerLogin {
   let problem = `${config.file} has no login for a listener of this broker`;
   try {
-    const ofBrokers = loadInterBrokerLogin(config.file, surroundingsOf({ override: config.overrides }));
+    const ofBrokers = loadInterBrokerLogin(config.file, hostEnvironmentOf({ override: config.overrides }));
     const login = ofBrokers === null ? null : loginWith(broker, ofBrokers);
     if (login !== null) return login;
   } catch (thrown) {

@@ -13,7 +13,7 @@ import {
 import { type Uuid, uuidFromBytes, uuidToBytes } from '../../base/uuid.ts';
 import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import type { HostedReplica } from './broker-questions.ts';
+import type { HostedReplica } from './broker-queries.ts';
 import { epochProbe } from './epoch-probe.ts';
 
 /** With this replica id, ListOffsets returns the end of the log from any replica. */

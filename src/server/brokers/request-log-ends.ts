@@ -1,7 +1,7 @@
 /** Requests log ends from one broker, for the controller and for the command line. */
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
-import type { BrokerLogin } from './broker-questions.ts';
+import type { BrokerLogin } from './broker-queries.ts';
 import type { BrokerThread } from './broker-thread.ts';
 
 /** One result for each partition. If the broker cannot be asked, each result says why. `login` may throw. */

@@ -20,8 +20,8 @@ import type {
   SnapshotState,
   UserRow,
 } from './api.ts';
-import { type Asker, unlessFailed } from './asker.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
+import { type ConsoleClient, unlessFailed } from './console-client.ts';
 import type { Query } from './query.ts';
 import { partitionRow } from './topic-rows.ts';
 
@@ -40,10 +40,10 @@ const SOURCES: Readonly<Partial<Record<ConfigSource, string>>> = {
 };
 const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 
-export async function moves(asker: Asker, query: Query): Promise<Page<Move>> {
-  const { topics } = await asker.execute({ kind: 'ListPartitionReassignments', topics: null });
-  const { state } = asker.node.driver.inspect();
-  const { defaults } = asker.node.config;
+export async function moves(client: ConsoleClient, query: Query): Promise<Page<Move>> {
+  const { topics } = await client.execute({ kind: 'ListPartitionReassignments', topics: null });
+  const { state } = client.node.driver.inspect();
+  const { defaults } = client.node.config;
   const moves = topics.flatMap(({ name, partitions }) => {
     const topic = state.topics.byName(name);
     // This controller may not know a new topic or partition yet.
@@ -51,11 +51,11 @@ export async function moves(asker: Asker, query: Query): Promise<Page<Move>> {
     const known = partitions.filter(({ partition }) => partition < topic.partitionCount);
     return known.map(({ partition }) => ({ topic: name, ...partitionRow(state, defaults, topic, partition) }));
   });
-  return page(asker, moves, query, 'partitions', 'reassign', 'list');
+  return page(client, moves, query, 'partitions', 'reassign', 'list');
 }
 
-export async function features(asker: Asker): Promise<FeatureList> {
-  const { features } = await asker.execute({ kind: 'DescribeFeatures' });
+export async function features(client: ConsoleClient): Promise<FeatureList> {
+  const { features } = await client.execute({ kind: 'DescribeFeatures' });
   const items = features.map(({ name, level, minVersion, maxVersion }) => ({
     name,
     level,
@@ -64,11 +64,11 @@ export async function features(asker: Asker): Promise<FeatureList> {
       return { level: each, name: name === METADATA_VERSION ? metadataVersionName(each) : String(each) };
     }),
   }));
-  return { items, ...told(asker.node, 'features', 'describe') };
+  return { items, ...withCommandLine(client.node, 'features', 'describe') };
 }
 
-export function snapshot(asker: Asker): SnapshotState {
-  const { driver, metrics } = asker.node;
+export function snapshot(client: ConsoleClient): SnapshotState {
+  const { driver, metrics } = client.node;
   const { snapshot, log } = driver.inspect();
   return {
     snapshot: snapshot && {
@@ -79,38 +79,38 @@ export function snapshot(asker: Asker): SnapshotState {
     },
     logStartOffset: log.startOffset,
     logEndOffset: log.endOffset,
-    ...told(asker.node, 'snapshot', 'save', 'metadata.checkpoint'),
+    ...withCommandLine(client.node, 'snapshot', 'save', 'metadata.checkpoint'),
   };
 }
 
 /** Parameters `text`, `offset`, `limit`. */
-export async function users(asker: Asker, query: Query): Promise<Page<UserRow>> {
-  const { users } = await asker.execute({ kind: 'DescribeUserScramCredentials', users: null });
+export async function users(client: ConsoleClient, query: Query): Promise<Page<UserRow>> {
+  const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: null });
   const rows = users.map(({ user, result }): UserRow => {
     return { name: user, mechanisms: 'code' in result ? [] : result.credentials.map(({ mechanism }) => mechanism) };
   });
   rows.sort((a, b) => naturalOrder(a.name, b.name));
   const found = rows.filter(({ name }) => fits(query, name));
-  return page(asker, found, query, 'users', 'list');
+  return page(client, found, query, 'users', 'list');
 }
 
 /** Parameters `text`, `offset`, `limit`. */
-export async function acls(asker: Asker, query: Query): Promise<Page<Acl>> {
-  const { acls } = await asker.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
+export async function acls(client: ConsoleClient, query: Query): Promise<Page<Acl>> {
+  const { acls } = await client.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
   const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
-  return page(asker, found, query, 'acls', 'list');
+  return page(client, found, query, 'acls', 'list');
 }
 
 /** Throws the controllers' errors, such as UNKNOWN_TOPIC_OR_PARTITION. */
 export async function settings(
-  asker: Asker,
+  client: ConsoleClient,
   resourceType: keyof typeof FLAGS,
   resourceName: string,
   askBrokers: (resource: ConfigResource) => Promise<readonly ConfigReport[] | string | null>,
 ): Promise<SettingList> {
   const resource = { resourceType, resourceName };
   const resources = [{ ...resource, names: null }];
-  const reply = await asker.execute({ kind: 'DescribeConfigs', resources, includeDocumentation: true });
+  const reply = await client.execute({ kind: 'DescribeConfigs', resources, includeDocumentation: true });
   const { configs } = unlessFailed(reply.resources[0]?.result);
   const reports = await askBrokers(resource);
   const effective = effectiveConfigs(configs, typeof reports === 'string' ? [] : (reports ?? []), 0);
@@ -129,7 +129,11 @@ export async function settings(
   });
   const problem =
     typeof reports === 'string' ? `the settings in the brokers' own files are not known (${reports})` : null;
-  return { items, problem, ...told(asker.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all') };
+  return {
+    items,
+    problem,
+    ...withCommandLine(client.node, 'configs', 'describe', FLAGS[resourceType], resourceName, '--all'),
+  };
 }
 
 function sourceText(resourceType: keyof typeof FLAGS, source: ConfigSource, isFromBroker: boolean): string {
@@ -139,21 +143,28 @@ function sourceText(resourceType: keyof typeof FLAGS, source: ConfigSource, isFr
 }
 
 /** Throws BROKER_ID_NOT_REGISTERED. */
-export async function explainBroker(asker: Asker, id: number): Promise<ExplainedBroker> {
-  const { brokers } = await asker.execute({ kind: 'Explain', brokerIds: [id], partitions: [] });
-  return { ...unlessFailed(brokers[0]), ...told(asker.node, 'brokers', 'explain', `${id}`) };
+export async function explainBroker(client: ConsoleClient, id: number): Promise<ExplainedBroker> {
+  const { brokers } = await client.execute({ kind: 'Explain', brokerIds: [id], partitions: [] });
+  return { ...unlessFailed(brokers[0]), ...withCommandLine(client.node, 'brokers', 'explain', `${id}`) };
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-export async function explainPartition(asker: Asker, topic: string, partition: number): Promise<ExplainedPartition> {
+export async function explainPartition(
+  client: ConsoleClient,
+  topic: string,
+  partition: number,
+): Promise<ExplainedPartition> {
   const asked = [{ topic, partition }];
-  const { partitions } = await asker.execute({ kind: 'Explain', brokerIds: [], partitions: asked });
-  return { ...unlessFailed(partitions[0]), ...told(asker.node, 'partitions', 'explain', `${topic}-${partition}`) };
+  const { partitions } = await client.execute({ kind: 'Explain', brokerIds: [], partitions: asked });
+  return {
+    ...unlessFailed(partitions[0]),
+    ...withCommandLine(client.node, 'partitions', 'explain', `${topic}-${partition}`),
+  };
 }
 
-function page<T>(asker: Asker, all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
+function page<T>(client: ConsoleClient, all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
   const { offset, limit } = query.page();
-  return { total: all.length, items: all.slice(offset, offset + limit), ...told(asker.node, ...command) };
+  return { total: all.length, items: all.slice(offset, offset + limit), ...withCommandLine(client.node, ...command) };
 }
 
 function fits(query: Query, text: string): boolean {

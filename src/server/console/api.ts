@@ -27,14 +27,14 @@ export interface AsOf {
   readonly msSinceLeader: number | null;
 }
 
-export interface Told {
+export interface WithCommandLine {
   readonly asOf: AsOf;
   /** The command that prints the same. */
   readonly command: string;
 }
 
 /** A page of a longer list. */
-export interface Page<T> extends Told {
+export interface Page<T> extends WithCommandLine {
   /** Number of items that match the filters. */
   readonly total: number;
   readonly items: readonly T[];
@@ -71,7 +71,7 @@ export interface Verdict {
   readonly canLose: number | null;
 }
 
-export interface Overview extends Told {
+export interface Overview extends WithCommandLine {
   readonly clusterId: string;
   /** null: the first check, or the first since leader or epoch changed, is still running. */
   readonly verdict: Verdict | null;
@@ -106,7 +106,7 @@ export interface Samples {
 
 // --- GET /api/quorum ----------------------------------------------------------------------------------------------------
 
-export interface Quorum extends Told {
+export interface Quorum extends WithCommandLine {
   readonly leaderId: number | null;
   readonly epoch: number;
   readonly logEndOffset: number;
@@ -138,7 +138,7 @@ export interface QuorumReplica {
 
 // --- GET /api/elections?from=MS&to=MS -----------------------------------------------------------------------------------
 
-export interface Elections extends Told {
+export interface Elections extends WithCommandLine {
   readonly lanes: readonly ElectionLane[];
 }
 
@@ -188,7 +188,7 @@ export interface BrokerRow {
   readonly inIsrs: number;
 }
 
-export interface BrokerDetail extends Told {
+export interface BrokerDetail extends WithCommandLine {
   readonly broker: BrokerRow;
   readonly incarnationId: string;
   readonly features: readonly { readonly name: string; readonly min: number; readonly max: number }[];
@@ -200,9 +200,9 @@ export interface BrokerDetail extends Told {
 // --- GET /api/explain/brokers/:id; GET /api/explain/partitions/:topic/:partition -------------------------------------------
 
 /** Full sentences, the same as in `quorate brokers explain`. */
-export type Explained = Told & Explanation<string>;
-export type ExplainedBroker = Told & BrokerExplanation;
-export type ExplainedPartition = Told & PartitionExplanation;
+export type Explained = WithCommandLine & Explanation<string>;
+export type ExplainedBroker = WithCommandLine & BrokerExplanation;
+export type ExplainedPartition = WithCommandLine & PartitionExplanation;
 
 // --- GET /api/topics?text=…&only=offline|under-replicated|under-min-isr|not-preferred|with-overrides&order=name|trouble&offset=0&limit=100
 
@@ -239,7 +239,7 @@ export interface PartitionRow {
 }
 
 /** GET /api/partitions/map: a heat map of any number of partitions. */
-export interface PartitionMap extends Told {
+export interface PartitionMap extends WithCommandLine {
   readonly total: number;
   /** At most 2,000, in the order of topic names. */
   readonly cells: readonly {
@@ -262,7 +262,7 @@ export interface Move extends PartitionRow {
 
 // --- GET /api/features ------------------------------------------------------------------------------------------------
 
-export interface FeatureList extends Told {
+export interface FeatureList extends WithCommandLine {
   readonly items: readonly {
     readonly name: string;
     readonly level: number;
@@ -274,7 +274,7 @@ export interface FeatureList extends Told {
 // --- GET /api/snapshot ------------------------------------------------------------------------------------------------
 
 /** The newest snapshot on the disk of the controller that answers, and the range of its log. `command` saves all metadata to a file. */
-export interface SnapshotState extends Told {
+export interface SnapshotState extends WithCommandLine {
   /** null: there is no snapshot yet. */
   readonly snapshot: {
     readonly endOffset: number;
@@ -296,7 +296,7 @@ export interface UserRow {
 
 // --- GET /api/settings/topics/:name; GET /api/settings/brokers/:id --------------------------------------------------------
 
-export interface SettingList extends Told {
+export interface SettingList extends WithCommandLine {
   readonly items: readonly Setting[];
   /** Why Kafka's brokers could not be asked; null: they have answered, or are not Kafka's. */
   readonly problem: string | null;
@@ -326,7 +326,7 @@ export interface Setting {
  * Committed records from `after` up to, but not including, `before`, newest first. A search that finds little stops after a time limit:
  * `startOffset` says how far it got.
  */
-export interface LogPage extends Told {
+export interface LogPage extends WithCommandLine {
   readonly records: readonly LogRecord[];
   /** The range of offsets that was searched. Continue with before=startOffset. */
   readonly startOffset: number;
@@ -352,7 +352,7 @@ export interface LogRecord {
 
 export type { ChangeRequest } from './change-request.ts';
 
-export interface ChangeAnswer {
+export interface ChangeResult {
   /** The command line that does the same. */
   readonly command: string;
   /** What will happen or has happened, as text. */

@@ -12,10 +12,10 @@ import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { brokerStateOf } from '../metrics/row-counts.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
-import type { Asker } from './asker.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
+import type { ConsoleClient } from './console-client.ts';
 import type { Query } from './query.ts';
-import { shared } from './shared-answer.ts';
+import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
 
@@ -26,12 +26,12 @@ interface Sessions {
 }
 
 export class BrokersView {
-  readonly #asker: Asker;
+  readonly #client: ConsoleClient;
   readonly #sessions: () => Promise<Sessions>;
 
-  constructor(asker: Asker) {
-    this.#asker = asker;
-    this.#sessions = shared(FRESH_MS, () => this.#ask(), asker.node.history);
+  constructor(client: ConsoleClient) {
+    this.#client = client;
+    this.#sessions = shared(FRESH_MS, () => this.#ask(), client.node.history);
   }
 
   /** Parameters `state`, `text`, `offset`, `limit`. */
@@ -40,7 +40,7 @@ export class BrokersView {
     const text = query.text('text').toLowerCase();
     const { offset, limit } = query.page();
     const { brokers, problem } = await this.#sessions();
-    const fitting = this.#asker.node.driver
+    const fitting = this.#client.node.driver
       .inspect()
       .state.brokers.all()
       .filter((broker) => (wanted === null || brokerStateOf(broker) === wanted) && isFound(broker, text));
@@ -48,14 +48,14 @@ export class BrokersView {
       total: fitting.length,
       items: fitting.slice(offset, offset + limit).map((broker) => this.#row(broker, brokers)),
       problem,
-      ...told(this.#asker.node, 'brokers', 'list'),
+      ...withCommandLine(this.#client.node, 'brokers', 'list'),
     };
   }
 
   /** Throws BROKER_ID_NOT_REGISTERED. */
   async describe(id: number): Promise<BrokerDetail> {
     const { brokers, problem } = await this.#sessions();
-    const broker = this.#asker.node.driver.inspect().state.brokers.get(id);
+    const broker = this.#client.node.driver.inspect().state.brokers.get(id);
     if (broker === undefined) throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${id} is not registered`);
     return {
       broker: this.#row(broker, brokers),
@@ -63,12 +63,12 @@ export class BrokersView {
       features: broker.features.map(({ name, minVersion, maxVersion }) => ({ name, min: minVersion, max: maxVersion })),
       directories: broker.logDirs,
       problem,
-      ...told(this.#asker.node, 'brokers', 'describe', '--id', String(id)),
+      ...withCommandLine(this.#client.node, 'brokers', 'describe', '--id', String(id)),
     };
   }
 
   async #ask(): Promise<Sessions> {
-    const reply = await orWhy(() => this.#asker.execute({ kind: 'DescribeBrokers', brokerIds: null }));
+    const reply = await orWhy(() => this.#client.execute({ kind: 'DescribeBrokers', brokerIds: null }));
     if (typeof reply === 'string') {
       const problem = `The active controller does not answer, so the last contact of brokers and the reasons for fencing are missing (${reply}).`;
       return { brokers: new Map(), problem };
@@ -77,18 +77,18 @@ export class BrokersView {
     return { brokers: new Map(known), problem: null };
   }
 
-  #row(broker: BrokerRegistration, told: Sessions['brokers']): BrokerRow {
+  #row(broker: BrokerRegistration, sessions: Sessions['brokers']): BrokerRow {
     const { brokerId: id, brokerEpoch, listeners, logDirs, rack } = broker;
-    const { partitions } = this.#asker.node.driver.inspect().state;
-    const { brokerSessionTimeoutMs: sessionTimeoutMs } = this.#asker.node.config.timers;
-    const its = told.get(id);
+    const { partitions } = this.#client.node.driver.inspect().state;
+    const { brokerSessionTimeoutMs: sessionTimeoutMs } = this.#client.node.config.timers;
+    const its = sessions.get(id);
     // The broker may have registered again since then.
     const session = its?.brokerEpoch === brokerEpoch ? its : null;
     const leads = partitions.leadsOf(id);
     return {
       id,
       state: brokerStateOf(broker),
-      reason: reasonOf(broker, session, leads, this.#asker.node.metrics.survey.failedDirectories()),
+      reason: reasonOf(broker, session, leads, this.#client.node.metrics.survey.failedDirectories()),
       msSinceLastContact: session?.msSinceLastContact ?? null,
       sessionTimeoutMs,
       rack,

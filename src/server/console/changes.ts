@@ -5,12 +5,12 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { QuorateError, throwFailure } from '../../base/error.ts';
-import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
+import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import { counted, sentence } from '../../base/sentences.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/topic-settings.ts';
+import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/replication-rules.ts';
 import { partitionAt } from '../../controller/lookups.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -33,10 +33,10 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { Origin } from '../../schema/descriptions.ts';
 import type { HttpRequest } from '../http/http-route.ts';
-import type { ChangeAnswer, ChangeRequest } from './api.ts';
-import { type Asker, unlessFailed } from './asker.ts';
+import type { ChangeRequest, ChangeResult } from './api.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
+import { type ConsoleClient, unlessFailed } from './console-client.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
 
@@ -46,8 +46,8 @@ const MAX_NAMES = 10;
 type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
 
 /** What is needed to make one change. */
-interface Maker {
-  readonly asker: Asker;
+interface ChangeContext {
+  readonly client: ConsoleClient;
   readonly slices: Slices;
   /** Who has requested the change. */
   readonly origin: Origin;
@@ -57,51 +57,51 @@ interface Maker {
   readonly line: (...words: readonly string[]) => string;
 }
 
-export async function makeChange(asker: Asker, slices: Slices, request: HttpRequest): Promise<ChangeAnswer> {
+export async function makeChange(client: ConsoleClient, slices: Slices, request: HttpRequest): Promise<ChangeResult> {
   const change = readChange(request.body);
   const origin = { principal: request.principal, address: request.address };
-  const execute: Maker['execute'] = (command) => asker.execute(command, origin);
-  const line: Maker['line'] = (...words) => commandLine(asker.node.config, ...words);
-  const isPassedOn = !asker.leads;
+  const execute: ChangeContext['execute'] = (command) => client.execute(command, origin);
+  const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
+  const isPassedOn = !client.leads;
   try {
-    const answer = await carryOut(change, { asker, slices, origin, execute, line });
+    const result = await carryOut(change, { client, slices, origin, execute, line });
     // The active controller logs the change, but sees only this controller as the client.
     if (isPassedOn && !change.dryRun)
-      asker.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
-    return answer;
+      client.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
+    return result;
   } catch (thrown) {
     if (!isPassedOn || !(thrown instanceof QuorateError) || !refusedCaller(thrown)) throw thrown;
-    throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', whereElse(asker), { cause: thrown });
+    throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', whereElse(client), { cause: thrown });
   }
 }
 
-function carryOut(change: ChangeRequest, maker: Maker): Promise<ChangeAnswer> {
+function carryOut(change: ChangeRequest, context: ChangeContext): Promise<ChangeResult> {
   switch (change.kind) {
     case 'create-topic':
-      return createTopic(change, maker);
+      return createTopic(change, context);
     case 'elect-leaders':
-      return electLeaders(change, maker);
+      return electLeaders(change, context);
     case 'transfer-leadership':
-      return transferLeadership(change, maker);
+      return transferLeadership(change, context);
     case 'move-partition':
-      return movePartition(change, maker);
+      return movePartition(change, context);
     case 'set-feature':
-      return setFeature(change, maker);
+      return setFeature(change, context);
     case 'set-setting':
-      return setSetting(change, maker);
+      return setSetting(change, context);
     case 'set-password':
-      return setPassword(change, maker);
+      return setPassword(change, context);
     case 'remove-user':
-      return removeUser(change, maker);
+      return removeUser(change, context);
     case 'add-acl':
     case 'remove-acl':
-      return changeAcl(change, maker);
+      return changeAcl(change, context);
     default:
       return assertNever(change);
   }
 }
 
-async function createTopic(change: Change<'create-topic'>, { execute, line }: Maker): Promise<ChangeAnswer> {
+async function createTopic(change: Change<'create-topic'>, { execute, line }: ChangeContext): Promise<ChangeResult> {
   const { name, partitions, replicationFactor, dryRun } = change;
   const topic: NewTopic = { name, partitions, replicationFactor, assignments: null, configs: [] };
   const command = { kind: 'CreateTopics', topics: [topic], validateOnly: dryRun } as const;
@@ -116,13 +116,13 @@ async function createTopic(change: Change<'create-topic'>, { execute, line }: Ma
   };
 }
 
-async function electLeaders(change: Change<'elect-leaders'>, maker: Maker): Promise<ChangeAnswer> {
-  const { execute, line } = maker;
+async function electLeaders(change: Change<'elect-leaders'>, context: ChangeContext): Promise<ChangeResult> {
+  const { execute, line } = context;
   const { topic, partition, dryRun } = change;
   const which =
     topic === null ? ['--all'] : ['--topic', topic, ...(partition === null ? [] : ['--partition', String(partition)])];
   const command = line('partitions', 'elect', '--type', 'preferred', ...which);
-  const { electable, others } = await notPreferred(maker, change);
+  const { electable, others } = await notPreferred(context, change);
   if (dryRun || electable.length === 0) {
     const will = `${counted(electable.length, 'partition')} ${electable.length === 1 ? 'goes' : 'go'} back to the preferred leader`;
     return {
@@ -140,10 +140,10 @@ async function electLeaders(change: Change<'elect-leaders'>, maker: Maker): Prom
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
 function notPreferred(
-  { asker, slices }: Maker,
+  { client, slices }: ChangeContext,
   { topic: name, partition }: Change<'elect-leaders'>,
 ): Promise<LedByOthers> {
-  const { state } = asker.node.driver.inspect();
+  const { state } = client.node.driver.inspect();
   if (name === null) return slices.run(ledByOthers(state, [{ firstRow: 0, count: state.partitions.rowEnd }]));
   const topic = state.topics.byName(name);
   const row = partition === null ? null : (topic?.rowOf(partition) ?? -1);
@@ -154,11 +154,14 @@ function notPreferred(
   return slices.run(ledByOthers(state, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
 }
 
-async function transferLeadership(change: Change<'transfer-leadership'>, maker: Maker): Promise<ChangeAnswer> {
-  const { asker, origin, line } = maker;
+async function transferLeadership(
+  change: Change<'transfer-leadership'>,
+  context: ChangeContext,
+): Promise<ChangeResult> {
+  const { client, origin, line } = context;
   const { to, dryRun } = change;
-  const leader = asker.node.driver.inspect().raft.leader?.id;
-  const transfer = await asker.transferLeadership(to, dryRun, origin);
+  const leader = client.node.driver.inspect().raft.leader?.id;
+  const transfer = await client.transferLeadership(to, dryRun, origin);
   const flags = to === null ? [] : ['--to', String(to)];
   return {
     command: line('quorum', 'transfer-leader', ...flags),
@@ -166,8 +169,8 @@ async function transferLeadership(change: Change<'transfer-leadership'>, maker: 
   };
 }
 
-function whereElse(asker: Asker): string {
-  const { leader } = asker.node.driver.inspect().raft;
+function whereElse(client: ConsoleClient): string {
+  const { leader } = client.node.driver.inspect().raft;
   const [address] = quorateAddresses(leader?.endpoints ?? []);
   const where =
     leader === null
@@ -179,7 +182,7 @@ function whereElse(asker: Asker): string {
 /** Replacements for the fields that must not be logged. */
 function withoutSecrets(change: ChangeRequest): object {
   if (change.kind === 'set-password') return { password: HIDDEN };
-  return change.kind === 'set-setting' && isSecretSetting(change.name) ? { value: HIDDEN } : {};
+  return change.kind === 'set-setting' && isSecretConfig(change.name) ? { value: HIDDEN } : {};
 }
 
 function sizeOf({ partitions, replicationFactor }: CreatedTopic): string {
@@ -206,11 +209,14 @@ const ACL_FLAGS: Readonly<Record<AclResourceType, string>> = {
   USER: '--user-principal',
 };
 
-async function movePartition(change: Change<'move-partition'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+async function movePartition(
+  change: Change<'move-partition'>,
+  { client, execute, line }: ChangeContext,
+): Promise<ChangeResult> {
   const { topic, partition, replicas, dryRun } = change;
   const name = `${topic}-${partition}`;
-  const { state } = asker.node.driver.inspect();
-  const settings = { state, options: asker.node.config.defaults };
+  const { state } = client.node.driver.inspect();
+  const settings = { state, options: client.node.config.defaults };
   const before = partitionNamed(state, topic, partition);
   throwFailure(
     replicas === null
@@ -253,9 +259,12 @@ function partitionNamed(state: MetadataState, name: string, partition: number): 
   return partitionAt(state, topic, topic.rowOf(partition));
 }
 
-async function setFeature(change: Change<'set-feature'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+async function setFeature(
+  change: Change<'set-feature'>,
+  { client, execute, line }: ChangeContext,
+): Promise<ChangeResult> {
   const { feature, level, dryRun } = change;
-  const { features } = await asker.execute({ kind: 'DescribeFeatures' });
+  const { features } = await client.execute({ kind: 'DescribeFeatures' });
   const isUp = level >= (features.find(({ name }) => name === feature)?.level ?? 0);
   const upgradeType = isUp ? 'UPGRADE' : 'SAFE_DOWNGRADE';
   const updates = [{ feature, maxVersionLevel: level, upgradeType }] as const;
@@ -271,7 +280,7 @@ async function setFeature(change: Change<'set-feature'>, { asker, execute, line 
   };
 }
 
-async function setSetting(change: Change<'set-setting'>, { execute, line }: Maker): Promise<ChangeAnswer> {
+async function setSetting(change: Change<'set-setting'>, { execute, line }: ChangeContext): Promise<ChangeResult> {
   const { resourceType, resourceName, name, value, dryRun } = change;
   const configs = [{ name, operation: value === null ? 'DELETE' : 'SET', value }] as const;
   const resources = [{ resourceType, resourceName, configs }];
@@ -286,9 +295,12 @@ async function setSetting(change: Change<'set-setting'>, { execute, line }: Make
   };
 }
 
-async function setPassword(change: Change<'set-password'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+async function setPassword(
+  change: Change<'set-password'>,
+  { client, execute, line }: ChangeContext,
+): Promise<ChangeResult> {
   const { user, password, dryRun } = change;
-  const isKnown = await hasPassword(asker, user);
+  const isKnown = await hasPassword(client, user);
   const credential = await newCredential({ name: user, mechanism: MECHANISM } as const, password);
   if (!dryRun) await alterUsers(execute, { deletions: [], upsertions: [credential] });
   const replaced = isKnown ? ', in place of the old one' : '';
@@ -298,9 +310,12 @@ async function setPassword(change: Change<'set-password'>, { asker, execute, lin
   };
 }
 
-async function removeUser(change: Change<'remove-user'>, { asker, execute, line }: Maker): Promise<ChangeAnswer> {
+async function removeUser(
+  change: Change<'remove-user'>,
+  { client, execute, line }: ChangeContext,
+): Promise<ChangeResult> {
   const { user, dryRun } = change;
-  if (!(await hasPassword(asker, user)))
+  if (!(await hasPassword(client, user)))
     throw new QuorateError('RESOURCE_NOT_FOUND', `${user} has no password for ${MECHANISM}`);
   if (!dryRun) await alterUsers(execute, { deletions: [{ name: user, mechanism: MECHANISM }], upsertions: [] });
   return {
@@ -309,21 +324,24 @@ async function removeUser(change: Change<'remove-user'>, { asker, execute, line 
   };
 }
 
-async function hasPassword(asker: Asker, user: string): Promise<boolean> {
-  const { users } = await asker.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
+async function hasPassword(client: ConsoleClient, user: string): Promise<boolean> {
+  const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
   return users.some(
     ({ result }) => !('code' in result) && result.credentials.some(({ mechanism }) => mechanism === MECHANISM),
   );
 }
 
 async function alterUsers(
-  execute: Maker['execute'],
+  execute: ChangeContext['execute'],
   users: Omit<AlterUserScramCredentialsCommand, 'kind'>,
 ): Promise<void> {
   throwFailure((await execute({ kind: 'AlterUserScramCredentials', ...users })).results[0]?.failure);
 }
 
-async function changeAcl(change: Change<'add-acl' | 'remove-acl'>, { execute, line }: Maker): Promise<ChangeAnswer> {
+async function changeAcl(
+  change: Change<'add-acl' | 'remove-acl'>,
+  { execute, line }: ChangeContext,
+): Promise<ChangeResult> {
   const { kind, acl, dryRun } = change;
   const isNew = kind === 'add-acl';
   if (isNew) {

@@ -2,7 +2,7 @@
 import { shellWord } from '../../base/shell-word.ts';
 import { addressText } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
-import type { Told } from './api.ts';
+import type { WithCommandLine } from './api.ts';
 import { asOf, type ConsoleNode } from './console-node.ts';
 
 /** `words` may contain text from users. With TLS, the command line names the configuration file, because that has the certificates. */
@@ -16,7 +16,10 @@ export function commandLine(config: NodeConfig, ...words: readonly string[]): st
 }
 
 /** Which controller answers, and the command that prints the same. */
-export function told(node: Pick<ConsoleNode, 'config' | 'driver'>, ...command: readonly string[]): Told {
+export function withCommandLine(
+  node: Pick<ConsoleNode, 'config' | 'driver'>,
+  ...command: readonly string[]
+): WithCommandLine {
   return { asOf: asOf(node), command: commandLine(node.config, ...command) };
 }
 

@@ -1,12 +1,12 @@
 /** The paths of the console's API. `api.ts` describes the answers. */
 
 import { QuorateError } from '../../base/error.ts';
-import type { HttpAnswer, HttpEvents, HttpRequest, Route } from '../http/http-route.ts';
-import { json } from '../http/json-answer.ts';
+import type { HttpEvents, HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
+import { json } from '../http/json-response.ts';
 import * as admin from './admin-views.ts';
-import { Asker } from './asker.ts';
 import { BrokersView } from './brokers-view.ts';
 import { makeChange } from './changes.ts';
+import { ConsoleClient } from './console-client.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
@@ -26,41 +26,41 @@ const PAGE = ['offset', 'limit'] as const;
 const TOPICS = ['text', 'only', 'order', ...PAGE] as const;
 
 export function consoleRoutes(node: ConsoleNode): readonly Route[] {
-  const asker = new Asker(node, new OwnClient(node));
+  const client = new ConsoleClient(node, new OwnClient(node));
   const slices = new Slices();
   const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
-  const verdicts = new Verdicts(asker, () => ticks.tellSoon());
-  const brokers = new BrokersView(asker);
+  const verdicts = new Verdicts(client, () => ticks.notifySoon());
+  const brokers = new BrokersView(client);
   const topics = new TopicsView(node, slices, order);
   const kafka = new KafkaViews(node);
   return [
     { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
     reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
-    reading('/api/quorum', [], quorumView(asker)),
-    reading('/api/elections', ['from', 'to'], electionsView(asker)),
+    reading('/api/quorum', [], quorumView(client)),
+    reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
     reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
     reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
-      admin.explainBroker(asker, wholeNumber(id, "a broker's id")),
+      admin.explainBroker(client, wholeNumber(id, "a broker's id")),
     ),
     reading('/api/explain/partitions/:topic/:partition', [], (_, { topic = '', partition = '' }) =>
-      admin.explainPartition(asker, topic, wholeNumber(partition, 'a partition')),
+      admin.explainPartition(client, topic, wholeNumber(partition, 'a partition')),
     ),
     reading('/api/topics', TOPICS, (query) => topics.list(query)),
     reading('/api/topics/:name', ['only', ...PAGE], (query, { name = '' }) => topics.describe(name, query)),
     reading('/api/partitions/map', [], partitionMap(node, slices, order)),
     reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
-    reading('/api/moves', PAGE, (query) => admin.moves(asker, query)),
-    reading('/api/features', [], () => admin.features(asker)),
-    reading('/api/snapshot', [], () => admin.snapshot(asker)),
-    reading('/api/users', ['text', ...PAGE], (query) => admin.users(asker, query)),
-    reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(asker, query)),
+    reading('/api/moves', PAGE, (query) => admin.moves(client, query)),
+    reading('/api/features', [], () => admin.features(client)),
+    reading('/api/snapshot', [], () => admin.snapshot(client)),
+    reading('/api/users', ['text', ...PAGE], (query) => admin.users(client, query)),
+    reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(client, query)),
     reading('/api/settings/topics/:name', [], (_, { name = '' }, request) =>
-      admin.settings(asker, 'TOPIC', name, (resource) => kafka.configs(resource, request)),
+      admin.settings(client, 'TOPIC', name, (resource) => kafka.configs(resource, request)),
     ),
     reading('/api/settings/brokers/:id', [], (_, { id = '' }, request) =>
-      admin.settings(asker, 'BROKER', id, (resource) => kafka.configs(resource, request)),
+      admin.settings(client, 'BROKER', id, (resource) => kafka.configs(resource, request)),
     ),
     reading('/api/kafka/groups', ['text', ...PAGE], (query, _, request) => kafka.groups(query, request)),
     reading('/api/kafka/groups/:id', [], (_, { id = '' }, request) => kafka.group(id, request)),
@@ -79,7 +79,7 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
       method: 'POST',
       path: '/api/changes',
       role: 'admin',
-      handle: async (request) => json(await makeChange(asker, slices, request)),
+      handle: async (request) => json(await makeChange(client, slices, request)),
     },
   ];
 }
@@ -88,10 +88,10 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
 function reading(
   path: string,
   parameters: readonly string[],
-  answer: (query: Query, named: HttpRequest['parameters'], request: HttpRequest) => unknown,
+  handler: (query: Query, named: HttpRequest['parameters'], request: HttpRequest) => unknown,
 ): Route {
-  const handle = async (request: HttpRequest): Promise<HttpAnswer | HttpEvents> =>
-    json(await answer(new Query(request.query, parameters), request.parameters, request));
+  const handle = async (request: HttpRequest): Promise<HttpResponse | HttpEvents> =>
+    json(await handler(new Query(request.query, parameters), request.parameters, request));
   return { method: 'GET', path, role: 'readOnly', handle };
 }
 

@@ -5,41 +5,41 @@
 
 import { orWhy } from '../../client/health/survey.ts';
 import type { ElectionLane, Elections } from './api.ts';
-import type { Asker } from './asker.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
+import type { ConsoleClient } from './console-client.ts';
 import type { Query } from './query.ts';
-import { shared } from './shared-answer.ts';
+import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
 /** Smaller differences between clocks cannot be measured with a request and its answer. */
 const CLOCK_ERROR_MS = 50;
 
 /** Parameters `from`, `to`: times by this node's clock. */
-export function electionsView(asker: Asker): (query: Query) => Promise<Elections> {
+export function electionsView(client: ConsoleClient): (query: Query) => Promise<Elections> {
   const lanes = new Map<number, ElectionLane>();
-  const update = shared(FRESH_MS, () => updateLanes(asker, lanes), asker.node.history);
+  const update = shared(FRESH_MS, () => updateLanes(client, lanes), client.node.history);
   return async (query) => {
     const from = query.number('from') ?? 0;
     const to = query.number('to') ?? Number.POSITIVE_INFINITY;
     await update();
     const all = [...lanes.values()].sort((a, b) => a.nodeId - b.nodeId);
-    return { lanes: all.map((lane) => between(lane, from, to)), ...told(asker.node, 'quorum', 'history') };
+    return { lanes: all.map((lane) => between(lane, from, to)), ...withCommandLine(client.node, 'quorum', 'history') };
   };
 }
 
 /** Asks all controllers. Those that do not answer keep their last changes. */
-async function updateLanes(asker: Asker, lanes: Map<number, ElectionLane>): Promise<void> {
-  const found = await Promise.all(asker.client.addresses().map((address) => laneAt(asker, address)));
-  const { voters } = asker.node.driver.inspect().raft;
+async function updateLanes(client: ConsoleClient, lanes: Map<number, ElectionLane>): Promise<void> {
+  const found = await Promise.all(client.client.addresses().map((address) => laneAt(client, address)));
+  const { voters } = client.node.driver.inspect().raft;
   for (const nodeId of [...voters.map(({ id }) => id), ...lanes.keys()])
     lanes.set(nodeId, { nodeId, clockAheadMs: 0, changes: [], ...lanes.get(nodeId), isSilent: true });
   for (const lane of found) if (lane !== null) lanes.set(lane.nodeId, lane);
 }
 
 /** null: no answer from this address. */
-async function laneAt(asker: Asker, address: string): Promise<ElectionLane | null> {
+async function laneAt(client: ConsoleClient, address: string): Promise<ElectionLane | null> {
   const startMs = Date.now();
-  const history = await orWhy(() => asker.describeElectionHistory({ address }));
+  const history = await orWhy(() => client.describeElectionHistory({ address }));
   if (typeof history === 'string') return null;
   const aheadMs = Math.round(history.wallMs - (startMs + Date.now()) / 2);
   const clockAheadMs = Math.abs(aheadMs) < CLOCK_ERROR_MS ? 0 : aheadMs;

@@ -14,7 +14,7 @@ import { MAX_PAGE, type Query } from './query.ts';
 import type { Slices } from './slices.ts';
 
 const DEFAULT_LIMIT = 200;
-const PATIENCE_MS = 100;
+const TIMEOUT_MS = 100;
 const BULK_AND_CONTROL = ['Partitions', 'PartitionChanges', 'LeaderChange', 'KRaftVersion', 'Voters'];
 const TYPES: readonly string[] = [...Object.keys(RECORDS), ...BULK_AND_CONTROL];
 
@@ -33,7 +33,7 @@ export async function logPage(node: ConsoleNode, slices: Slices, query: Query): 
   };
   const found = new FoundRecords(wanted, (topicId) => node.driver.inspect().state.topics.byId(topicId)?.name ?? null);
   const reader = new BackwardReader(log);
-  const giveUpMs = performance.now() + PATIENCE_MS;
+  const giveUpMs = performance.now() + TIMEOUT_MS;
   let end = to > wanted.from ? await reader.endOfBatch(to - 1) : wanted.from;
   while (end > wanted.from && !found.isFull && performance.now() < giveUpMs) {
     const batches = await reader.before(end);

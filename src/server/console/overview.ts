@@ -1,6 +1,6 @@
 /** GET /api/overview: the data of the console's first page. */
 import type { Overview, Verdict } from './api.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
 
 export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview {
@@ -9,7 +9,7 @@ export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview
   return {
     clusterId: node.service.status().clusterId,
     verdict,
-    leader: reignOf(node),
+    leader: currentLeadership(node),
     voters: raft.voters.length,
     topics: state.topics.size,
     partitions: node.metrics.survey.counts(),
@@ -19,12 +19,12 @@ export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview
       kind: state.brokers.clusterKind(),
     },
     samples: node.metrics.samples(),
-    ...told(node, 'cluster', 'health'),
+    ...withCommandLine(node, 'cluster', 'health'),
   };
 }
 
 /** `sinceMs` is when this node learned of the leader. */
-function reignOf(node: ConsoleNode): Overview['leader'] {
+function currentLeadership(node: ConsoleNode): Overview['leader'] {
   const { epoch } = node.driver.inspect().raft;
   const leader = leaderOf(node);
   if (leader === null) return null;

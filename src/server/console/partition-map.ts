@@ -6,9 +6,9 @@ import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { countRows, noCounts, PROBLEMS, type TopicDefaults } from '../metrics/row-counts.ts';
 import type { PartitionMap } from './api.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
-import { shared } from './shared-answer.ts';
+import { shared } from './shared-result.ts';
 import type { Slices } from './slices.ts';
 import { currentTopic, type TopicOrder } from './topic-order.ts';
 
@@ -34,7 +34,7 @@ export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrde
     const { state } = node.driver.inspect();
     const layout = await slices.run(layOut(state, topics));
     await slices.run(countProblems(state, node.config.defaults, layout));
-    const command = told(node, 'topics', 'describe', '--unavailable-partitions');
+    const command = withCommandLine(node, 'topics', 'describe', '--unavailable-partitions');
     return { total: layout.total, cells: layout.cells, ...command };
   });
 }
@@ -42,7 +42,7 @@ export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrde
 function* layOut(state: MetadataState, topics: readonly Topic[]): Generator<void, Layout> {
   const cellSize = Math.max(1, Math.ceil(state.partitions.liveRows / MAX_CELLS));
   const cells: Cell[] = [];
-  const places = new Int32Array(topics.reduce((most, { number }) => Math.max(most, number + 1), 0)).fill(-1);
+  const places = new Int32Array(topics.reduce((max, { number }) => Math.max(max, number + 1), 0)).fill(-1);
   let total = 0;
   for (const [index, ordered] of topics.entries()) {
     if (index % TOPICS_AT_ONCE === 0) yield;

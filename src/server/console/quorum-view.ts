@@ -9,10 +9,10 @@ import { addressText } from '../../config/address.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { ControllerDescription, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { Quorum, QuorumReplica } from './api.ts';
-import type { Asker } from './asker.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
+import type { ConsoleClient } from './console-client.ts';
 import { leaderOf } from './console-node.ts';
-import { shared } from './shared-answer.ts';
+import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
 
@@ -26,10 +26,10 @@ interface Asked {
   readonly controllers: ReadonlyMap<number, ControllerDescription>;
 }
 
-export function quorumView(asker: Asker): () => Promise<Quorum> {
-  const answers = shared(FRESH_MS, () => ask(asker), asker.node.history);
+export function quorumView(client: ConsoleClient): () => Promise<Quorum> {
+  const sharedStatus = shared(FRESH_MS, () => ask(client), client.node.history);
   return async () => {
-    const asked = await answers();
+    const asked = await sharedStatus();
     const { quorum, problem } = asked;
     const leaderEnd = quorum.voters.find(({ id }) => id === quorum.leaderId)?.logEndOffset ?? null;
     const describe = (isVoter: boolean) => (replica: ReplicaDescription) =>
@@ -37,41 +37,44 @@ export function quorumView(asker: Asker): () => Promise<Quorum> {
     return {
       leaderId: quorum.leaderId === -1 ? null : quorum.leaderId,
       epoch: quorum.leaderEpoch,
-      logEndOffset: leaderEnd ?? asker.node.driver.inspect().raft.logEndOffset,
+      logEndOffset: leaderEnd ?? client.node.driver.inspect().raft.logEndOffset,
       highWatermark: quorum.highWatermark,
       problem,
       replicas: [...quorum.voters.map(describe(true)), ...quorum.observers.map(describe(false))],
-      ...told(asker.node, 'quorum', 'describe', '--replication', '--human-readable'),
+      ...withCommandLine(client.node, 'quorum', 'describe', '--replication', '--human-readable'),
     };
   };
 }
 
-async function ask(asker: Asker): Promise<Asked> {
-  const described = await quorumOf(asker);
+async function ask(client: ConsoleClient): Promise<Asked> {
+  const described = await quorumOf(client);
   const wallMs = Date.now();
   const members = [...described.quorum.voters, ...described.quorum.observers];
-  const found = await Promise.all(members.map((member) => statusOf(asker, member)));
-  const answering = found.flatMap((status) => (status === null ? [] : [[status.nodeId, status] as const]));
-  return { ...described, wallMs, controllers: new Map(answering) };
+  const found = await Promise.all(members.map((member) => statusOf(client, member)));
+  const reachable = found.flatMap((status) => (status === null ? [] : [[status.nodeId, status] as const]));
+  return { ...described, wallMs, controllers: new Map(reachable) };
 }
 
-async function quorumOf(asker: Asker): Promise<Pick<Asked, 'quorum' | 'problem'>> {
-  const quorum = await orWhy(() => asker.describeQuorum());
+async function quorumOf(client: ConsoleClient): Promise<Pick<Asked, 'quorum' | 'problem'>> {
+  const quorum = await orWhy(() => client.describeQuorum());
   if (typeof quorum !== 'string' && quorum.leaderId !== -1) return { quorum, problem: null };
-  const here = await asker.describeQuorumHere();
+  const here = await client.describeQuorumHere();
   // The leader may have failed during the request. Then report that, and not how the request failed.
   const failure = typeof quorum === 'string' ? quorum : 'leadership has just changed';
-  const leader = leaderOf(asker.node);
+  const leader = leaderOf(client.node);
   const why = leader === null ? 'no leader is known here' : failure;
   const problem = `The leader does not answer (${why}): this page shows what this controller knows.`;
   return { quorum: { ...here, leaderId: leader?.id ?? -1 }, problem };
 }
 
 /** null: it does not answer. */
-async function statusOf(asker: Asker, { id, endpoints }: ReplicaDescription): Promise<ControllerDescription | null> {
+async function statusOf(
+  client: ConsoleClient,
+  { id, endpoints }: ReplicaDescription,
+): Promise<ControllerDescription | null> {
   const [address] = quorateAddresses(endpoints);
   if (address === undefined) return null;
-  const status = await orWhy(() => asker.describeCluster({ address }));
+  const status = await orWhy(() => client.describeCluster({ address }));
   // Another controller may answer at this address.
   return typeof status === 'string' || status.nodeId !== id ? null : status;
 }

@@ -30,25 +30,25 @@ export class Ticks {
   }
 
   /** Sends an event soon. Role changes happen in the middle of a turn, sometimes several at once, so the event is sent after the turn. */
-  tellSoon(): void {
+  notifySoon(): void {
     if (this.#isDue) return;
     this.#isDue = true;
     setImmediate(() => {
       this.#isDue = false;
-      this.#tellAll();
+      this.#notifyAll();
     });
   }
 
   #start(): () => void {
-    const timer = setInterval(() => this.#tellAll(), INTERVAL_MS);
-    const unwatch = this.#node.history.watch(() => this.tellSoon());
+    const timer = setInterval(() => this.#notifyAll(), INTERVAL_MS);
+    const unwatch = this.#node.history.watch(() => this.notifySoon());
     return () => {
       clearInterval(timer);
       unwatch();
     };
   }
 
-  #tellAll(): void {
+  #notifyAll(): void {
     const tick = this.#tick();
     for (const send of this.#listeners) send('tick', tick);
   }

@@ -1,5 +1,5 @@
 /** Builds the rows of the console's tables of topics and partitions. */
-import { HIDDEN, isSecretSetting } from '../../base/secret-settings.ts';
+import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import { countRows, noCounts, type PartitionProblem, type TopicDefaults } from '../metrics/row-counts.ts';
@@ -25,7 +25,7 @@ export function* topicRow(state: MetadataState, defaults: TopicDefaults, topic: 
   }
   const configs = [...state.configs.configsOf('TOPIC', name)]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([setting, value]) => ({ name: setting, value: isSecretSetting(setting) ? HIDDEN : value }));
+    .map(([setting, value]) => ({ name: setting, value: isSecretConfig(setting) ? HIDDEN : value }));
   return { name, id, partitions: partitionCount, replicationFactor, ...counts, configs };
 }
 

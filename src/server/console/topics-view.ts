@@ -3,7 +3,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import { type PartitionProblem, PROBLEMS } from '../metrics/row-counts.ts';
 import type { Page, TopicDetail, TopicRow } from './api.ts';
-import { told } from './command-line.ts';
+import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
 import type { Query } from './query.ts';
 import type { Slices } from './slices.ts';
@@ -57,7 +57,7 @@ export class TopicsView {
     const flags = only === null ? [] : only === OVERRIDES ? ['--topics-with-overrides'] : PROBLEM_OF[only].flags;
     const named = text === '' ? [] : ['--topic', patternOf(text, isLiteral)];
     const verb = only === null ? 'list' : 'describe';
-    return { total: topics.length, items, ...told(this.#node, 'topics', verb, ...named, ...flags) };
+    return { total: topics.length, items, ...withCommandLine(this.#node, 'topics', verb, ...named, ...flags) };
   }
 
   /** Parameters `only`, `offset`, `limit`. Throws UNKNOWN_TOPIC_OR_PARTITION. */
@@ -85,7 +85,7 @@ export class TopicsView {
       total: picked?.length ?? topic.partitionCount,
       items,
       brokers: brokers.map((id) => ({ id, isFenced: state.brokers.get(id)?.fenced ?? true })),
-      ...told(this.#node, 'topics', 'describe', '--topic', name, ...flags),
+      ...withCommandLine(this.#node, 'topics', 'describe', '--topic', name, ...flags),
     };
   }
 

@@ -5,36 +5,36 @@
 import { setTimeout } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import { findHealth, proposed } from '../../client/health/find-health.ts';
-import { judgeHealth, type Proposal } from '../../client/health/health-verdict.ts';
+import { evaluateHealth, type Proposal } from '../../client/health/health-verdict.ts';
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
-import { logFault } from '../http/json-answer.ts';
+import { logFault } from '../http/json-response.ts';
 import type { Verdict } from './api.ts';
-import type { Asker } from './asker.ts';
+import type { ConsoleClient } from './console-client.ts';
 import { asOf } from './console-node.ts';
 
 const INTERVAL_MS = 5_000;
 /** Checks continue for this long after the last request. */
 const INTEREST_MS = 10_000;
 /** A leader has a problem if it commits nothing for this long beyond the interval of no-op records. */
-const COMMIT_PATIENCE_MS = 3_000;
-const COMMIT_LOOK_MS = 100;
+const COMMIT_TIMEOUT_MS = 3_000;
+const COMMIT_POLL_MS = 100;
 const MANY_PARTITIONS = 50_000;
 
 export class Verdicts {
-  readonly #asker: Asker;
+  readonly #client: ConsoleClient;
   readonly #made: () => void;
   #last: Verdict | null = null;
   /** Leader and epoch at the time of the last verdict. */
-  #lastReign = '';
+  #lastLeadership = '';
   #startedMs = Number.NEGATIVE_INFINITY;
   #askedMs = Number.NEGATIVE_INFINITY;
   #isBeingMade = false;
 
   /** `made` is called after each new verdict. */
-  constructor(asker: Asker, made: () => void) {
-    this.#asker = asker;
+  constructor(client: ConsoleClient, made: () => void) {
+    this.#client = client;
     this.#made = made;
-    asker.node.history.watch(() => void setImmediate(() => this.#renew()));
+    client.node.history.watch(() => void setImmediate(() => this.#renew()));
   }
 
   /** The last verdict; null: none yet, or one that the present leader contradicts. */
@@ -43,14 +43,14 @@ export class Verdicts {
     if (nowMs - this.#askedMs > INTEREST_MS) this.#last = null;
     this.#askedMs = nowMs;
     this.#renew();
-    if (this.#last === null || this.#lastReign === this.#reign()) return this.#last;
+    if (this.#last === null || this.#lastLeadership === this.#leadership()) return this.#last;
     const { healthy, problems } = this.#last;
     return healthy || problems.some(({ code }) => code === 'no-leader') ? null : this.#last;
   }
 
   #renew(): void {
     const nowMs = performance.now();
-    const isDue = nowMs - this.#startedMs >= INTERVAL_MS || this.#lastReign !== this.#reign();
+    const isDue = nowMs - this.#startedMs >= INTERVAL_MS || this.#lastLeadership !== this.#leadership();
     if (this.#isBeingMade || !isDue || nowMs - this.#askedMs > INTEREST_MS) return;
     this.#isBeingMade = true;
     this.#startedMs = nowMs;
@@ -58,26 +58,26 @@ export class Verdicts {
       this.#isBeingMade = false;
       this.#made();
       // Leader or epoch may have changed in the meantime.
-      if (this.#lastReign !== this.#reign()) this.#renew();
+      if (this.#lastLeadership !== this.#leadership()) this.#renew();
     });
   }
 
   async #make(): Promise<void> {
-    const reign = this.#reign();
+    const leadership = this.#leadership();
     const judgedMs = Date.now();
-    this.#last = { ...(await this.#judge()), judgedMs };
-    this.#lastReign = reign;
+    this.#last = { ...(await this.#evaluate()), judgedMs };
+    this.#lastLeadership = leadership;
   }
 
-  async #judge(): Promise<Omit<Verdict, 'judgedMs'>> {
+  async #evaluate(): Promise<Omit<Verdict, 'judgedMs'>> {
     try {
-      const survey = await surveyControllers(this.#asker, this.#asker.client.addresses());
-      const { healthy, problems, remarks, canLose } = judgeHealth(
-        await findHealth(this.#asker, survey, () => this.#propose()),
+      const survey = await surveyControllers(this.#client, this.#client.client.addresses());
+      const { healthy, problems, remarks, canLose } = evaluateHealth(
+        await findHealth(this.#client, survey, () => this.#propose()),
       );
       return { healthy, problems, remarks, canLose };
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError)) logFault(this.#asker.node.log, 'verdict', thrown);
+      if (!(thrown instanceof QuorateError)) logFault(this.#client.node.log, 'verdict', thrown);
       const message = `the cluster cannot be checked from here: ${messageOf(thrown)}`;
       return { healthy: false, problems: [{ code: 'not-judged', message }], remarks: [], canLose: null };
     }
@@ -89,9 +89,9 @@ export class Verdicts {
    * records.
    */
   async #propose(): Promise<NonNullable<Proposal>> {
-    if (this.#asker.node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();
+    if (this.#client.node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();
     try {
-      return await proposed(this.#asker, () => performance.now());
+      return await proposed(this.#client, () => performance.now());
     } catch (thrown) {
       if (!(thrown instanceof QuorateError) || !refusedCaller(thrown)) throw thrown;
       return this.#watchCommit();
@@ -99,16 +99,16 @@ export class Verdicts {
   }
 
   async #watchCommit(): Promise<NonNullable<Proposal>> {
-    const { noOpIntervalMs } = this.#asker.node.config.timers;
-    const committed = (): number => this.#asker.node.driver.inspect().raft.highWatermark ?? 0;
+    const { noOpIntervalMs } = this.#client.node.config.timers;
+    const committed = (): number => this.#client.node.driver.inspect().raft.highWatermark ?? 0;
     const before = committed();
-    const endMs = performance.now() + noOpIntervalMs + COMMIT_PATIENCE_MS;
+    const endMs = performance.now() + noOpIntervalMs + COMMIT_TIMEOUT_MS;
     while (noOpIntervalMs > 0 && committed() === before) {
       if (performance.now() >= endMs)
-        return { failed: `nothing was committed for ${noOpIntervalMs + COMMIT_PATIENCE_MS} ms` };
-      await setTimeout(COMMIT_LOOK_MS);
+        return { failed: `nothing was committed for ${noOpIntervalMs + COMMIT_TIMEOUT_MS} ms` };
+      await setTimeout(COMMIT_POLL_MS);
     }
-    const { survey } = this.#asker.node.metrics;
+    const { survey } = this.#client.node.metrics;
     await survey.counted();
     const { total, offline, underReplicated, underMinIsr } = survey.counts();
     const partitions = { partitions: total, offlinePartitions: offline };
@@ -119,8 +119,8 @@ export class Verdicts {
     };
   }
 
-  #reign(): string {
-    const { leaderId, epoch } = asOf(this.#asker.node);
+  #leadership(): string {
+    const { leaderId, epoch } = asOf(this.#client.node);
     return `${leaderId ?? 'none'} ${epoch}`;
   }
 }

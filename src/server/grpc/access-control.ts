@@ -10,17 +10,17 @@ import type { Failure } from '../../base/error.ts';
 import type { BytesMethod } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
-import type { Caller, Gate } from '../access/gate.ts';
+import type { Authorizer, Caller } from '../access/authorizer.ts';
 
 type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext'>;
 
 export class AccessControl {
-  readonly #gate: Gate;
+  readonly #authorizer: Authorizer;
   /** What the port knows about each connection, by `address:port`: its user, or why its certificate is not accepted. */
   readonly #known = new Map<string, Omit<Arrival, 'socket'>>();
 
-  constructor(gate: Gate) {
-    this.#gate = gate;
+  constructor(authorizer: Authorizer) {
+    this.#authorizer = authorizer;
   }
 
   /** Remembers a connection until it closes, because gRPC tells only the address and certificate of a call. */
@@ -35,13 +35,13 @@ export class AccessControl {
     const peer = call.getPeer();
     // grpc-js returns a certificate only if TLS has verified it.
     const certificate = call.getAuthContext().sslPeerCertificate ?? null;
-    return this.#gate.callerOf({ peer, certificate, certificateProblem: null, ...this.#known.get(peer) });
+    return this.#authorizer.callerOf({ peer, certificate, certificateProblem: null, ...this.#known.get(peer) });
   }
 
   /** The caller on a connection with frames. */
   callerAt({ socket, ...known }: Arrival): Caller {
     const certificate = socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate() : null;
-    return this.#gate.callerOf({ peer: clientOf(socket), certificate, ...known });
+    return this.#authorizer.callerOf({ peer: clientOf(socket), certificate, ...known });
   }
 
   /** The error with which a call must end; null: its handler may run. */

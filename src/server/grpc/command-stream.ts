@@ -4,7 +4,7 @@
  *
  * 1. Every received command is answered once, unless the stream has ended.
  * 2. At most `maxCommandsPerStream` are in flight; one more is answered OVERLOADED and not submitted.
- * 3. While answers wait for a slow client, nothing is read from it. If more than `maxWaitingAnswerBytes` wait, further
+ * 3. While answers wait for a slow client, nothing is read from it. If more than `maxWaitingResponseBytes` wait, further
  *    reads are answered OVERLOADED, which limits the memory for one client. Answers to writes are about as small as
  *    their requests, and are never replaced by a false error. An answer that is too large to be sent at all, such as
  *    for elections in a whole cluster, is replaced by an error that says so.
@@ -13,9 +13,9 @@
  *    can have a large answer, and this limits the work for a client that does not read, or has gone.
  */
 
-import type { Bound } from '../../base/bound.ts';
 import { totalLength } from '../../base/bytes.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import type { Limiter } from '../../base/limiter.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Account, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
@@ -25,20 +25,20 @@ import { type FrameStream, StreamWriter } from '../../net/channel/stream-writer.
 import {
   type CommandStreamName,
   commandCursor,
-  encodeAnswerFrame,
+  encodeResultFrame,
   type NumberedCommand,
 } from '../../schema/command-frames.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/gate.ts';
+import type { Caller } from '../access/authorizer.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { askedBy } from '../access/requester.ts';
-import { EncodedParts, joinedFrame, tooLargeAnswer } from './answer-parts.ts';
+import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';
 
 /** The approximate maximum size of a frame with several answers. */
-const ANSWER_FRAME_BYTES = 256 * 1024;
+const RESPONSE_FRAME_BYTES = 256 * 1024;
 
 /** The functions of a stream that are needed here: of gRPC, or of one with frames. */
 export interface CommandCall extends FrameStream {
@@ -55,8 +55,8 @@ export interface CommandCall extends FrameStream {
 
 /** The parts that all streams of a listener share. */
 export interface SharedByStreams {
-  readonly commands: Bound;
-  readonly answerBytes: Bound;
+  readonly commands: Limiter;
+  readonly responseBytes: Limiter;
   /** Called when the stream has ended. */
   readonly closed: () => void;
 }
@@ -72,8 +72,8 @@ export class CommandStream {
   readonly #shared: SharedByStreams;
   readonly #writer: StreamWriter;
   /** Each in one or more pieces. */
-  #answers: (readonly Uint8Array[])[] = [];
-  #answerBytes = 0;
+  #responses: (readonly Uint8Array[])[] = [];
+  #responseBytes = 0;
   readonly #account: Account;
   /** Received frames whose commands are not all submitted yet. */
   #frames: { readonly next: () => NumberedCommand | null; readonly bytes: number }[] = [];
@@ -121,8 +121,8 @@ export class CommandStream {
   }
 
   /** Bytes of answers that the client has not read. */
-  get answerBytes(): number {
-    return this.#answerBytes + this.#writer.pendingBytes;
+  get responseBytes(): number {
+    return this.#responseBytes + this.#writer.pendingBytes;
   }
 
   #receive(bytes: Buffer): void {
@@ -168,24 +168,24 @@ export class CommandStream {
 
   #take(number: number, command: Command | Failure): void {
     if ('code' in command) {
-      this.#answer(number, { kind: 'failed', failure: command, leader: null });
+      this.#respond(number, { kind: 'failed', failure: command, leader: null });
       return;
     }
     const part = this.#tooMany() ?? this.#caller?.allowed(command) ?? wholeOf(command);
     if ('code' in part) {
-      this.#answer(number, { kind: 'failed', failure: part, leader: null });
+      this.#respond(number, { kind: 'failed', failure: part, leader: null });
       return;
     }
     this.#inFlight++;
     const reads = isRead(command) ? 1 : 0;
     this.#readsInFlight += reads;
     this.#broker.noteCommand(command);
-    const parts = new EncodedParts(part, (reply) => encodeAnswerFrame(number, { kind: 'reply', reply }));
+    const parts = new EncodedParts(part, (reply) => encodeResultFrame(number, { kind: 'reply', reply }));
     const done = (result: CommandResult): void => {
       this.#submittedBytes -= Math.ceil(this.#submittedBytes / this.#inFlight--);
       this.#readsInFlight -= reads;
       this.#broker.noteResult(command, result);
-      this.#answer(number, result, parts);
+      this.#respond(number, result, parts);
     };
     this.#service.submit(givenBy(part.command, this.#origin.principal), done, this.#origin, parts);
   }
@@ -197,18 +197,18 @@ export class CommandStream {
     return failure('OVERLOADED', message);
   }
 
-  #answer(number: number, result: CommandResult, parts: EncodedParts | null = null): void {
+  #respond(number: number, result: CommandResult, parts: EncodedParts | null = null): void {
     if (this.#state === 'closed') return;
     let frame =
       result.kind === 'reply' && parts !== null
         ? joinedFrame(parts.end(result.reply))
-        : [encodeAnswerFrame(number, result)];
+        : [encodeResultFrame(number, result)];
     const problem = this.#problemWith(result, totalLength(frame));
     if (problem !== null) {
-      frame = [encodeAnswerFrame(number, { kind: 'failed', failure: problem, leader: null })];
+      frame = [encodeResultFrame(number, { kind: 'failed', failure: problem, leader: null })];
     }
-    this.#answerBytes += totalLength(frame);
-    this.#answers.push(frame);
+    this.#responseBytes += totalLength(frame);
+    this.#responses.push(frame);
     if (this.#flushScheduled) return;
     this.#flushScheduled = true;
     queueMicrotask(() => {
@@ -219,32 +219,32 @@ export class CommandStream {
 
   /** Why an answer of this size cannot be sent, or null. */
   #problemWith(result: CommandResult, size: number): Failure | null {
-    const { maxAnswerBytes, maxWaitingAnswerBytes } = this.#limits;
-    if (size > maxAnswerBytes)
-      return tooLargeAnswer(result.kind === 'reply' ? result.reply : null, size, maxAnswerBytes);
+    const { maxResponseBytes, maxWaitingResponseBytes } = this.#limits;
+    if (size > maxResponseBytes)
+      return responseTooLarge(result.kind === 'reply' ? result.reply : null, size, maxResponseBytes);
     if (result.kind !== 'reply' || !isRead(result.reply)) return null;
-    if (this.answerBytes + size <= maxWaitingAnswerBytes) return null;
-    this.#shared.answerBytes.noteRefused();
-    return failure('OVERLOADED', `${maxWaitingAnswerBytes} bytes of answers wait to be read on this stream already`);
+    if (this.responseBytes + size <= maxWaitingResponseBytes) return null;
+    this.#shared.responseBytes.noteRefused();
+    return failure('OVERLOADED', `${maxWaitingResponseBytes} bytes of answers wait to be read on this stream already`);
   }
 
   /** Sends all ready answers in as few frames as possible. */
   #flush(): void {
     if (this.#state === 'closed') return;
     let from = 0;
-    while (from < this.#answers.length && !this.#writer.full) {
+    while (from < this.#responses.length && !this.#writer.full) {
       let size = 0;
       const pieces: Uint8Array[] = [];
-      while (from < this.#answers.length && size < ANSWER_FRAME_BYTES) {
-        for (const piece of this.#answers[from++] ?? []) {
+      while (from < this.#responses.length && size < RESPONSE_FRAME_BYTES) {
+        for (const piece of this.#responses[from++] ?? []) {
           pieces.push(piece);
           size += piece.length;
         }
       }
-      this.#answerBytes -= size;
+      this.#responseBytes -= size;
       this.#writer.writePieces(pieces);
     }
-    this.#answers = from === this.#answers.length ? [] : this.#answers.slice(from);
+    this.#responses = from === this.#responses.length ? [] : this.#responses.slice(from);
     if (this.#frames.length > 0 && !this.#writer.full) this.#account.run(this.#step);
     this.#settle();
   }
@@ -252,13 +252,13 @@ export class CommandStream {
   /** Reports the memory in use, and reads on only if nothing waits. */
   #settle(): void {
     const before = this.#heldBytes;
-    const waiting = this.#frameBytes + this.#submittedBytes + this.#answerBytes;
+    const waiting = this.#frameBytes + this.#submittedBytes + this.#responseBytes;
     this.#heldBytes = this.#state === 'closed' ? 0 : waiting;
     if (this.#heldBytes !== before) this.#account.hold(this.#heldBytes - before);
     if (this.#state === 'closed') return;
     // While a read waits, a few more frames are accepted, so that pings are answered and a disconnect is noticed.
     const maxFrameBytes = this.#waitingRead === null ? 0 : this.#limits.maxPendingBytes;
-    if (this.#frameBytes > maxFrameBytes || (this.#answers.length > 0 && this.#writer.full)) this.#call.pause();
+    if (this.#frameBytes > maxFrameBytes || (this.#responses.length > 0 && this.#writer.full)) this.#call.pause();
     else if (this.#call.isPaused()) this.#call.resume();
     this.#endWhenDone();
   }
@@ -270,14 +270,14 @@ export class CommandStream {
   }
 
   #endWhenDone(): void {
-    if (this.#state !== 'draining' || this.#inFlight > 0 || this.#answers.length + this.#frames.length > 0) return;
+    if (this.#state !== 'draining' || this.#inFlight > 0 || this.#responses.length + this.#frames.length > 0) return;
     this.#close();
     this.#call.end();
   }
 
   #close(): void {
     this.#state = 'closed';
-    this.#answers = [];
+    this.#responses = [];
     this.#frames = [];
     this.#waitingRead = null;
     this.#settle();

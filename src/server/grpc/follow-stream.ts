@@ -13,11 +13,11 @@ import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import {
   encodeBatches,
+  encodeExpandedBatches,
+  encodeExpandedSnapshot,
   encodeSnapshotBegin,
   encodeSnapshotChunk,
   encodeSnapshotEnd,
-  encodeUnfoldedBatches,
-  encodeUnfoldedSnapshot,
   followRequest,
   type GrpcFollowRequest,
 } from '../../schema/follow-messages.ts';
@@ -72,7 +72,7 @@ class FollowStream implements FollowSink {
   snapshotChunk(bytes: Uint8Array): boolean {
     const decoder = this.#snapshot;
     if (decoder === null) return this.#write(encodeSnapshotChunk(bytes));
-    return this.#tried(() => this.#writeAll(encodeUnfoldedSnapshot(decoder.push(bytes))));
+    return this.#tried(() => this.#writeAll(encodeExpandedSnapshot(decoder.push(bytes))));
   }
 
   snapshotEnd(): boolean {
@@ -87,7 +87,7 @@ class FollowStream implements FollowSink {
   batches(batches: readonly Uint8Array[], stableEndOffset: Offset, leader: LeaderAddress | null): boolean {
     const progress = { stableEndOffset, leader };
     if (this.#request.unfolded) {
-      return this.#writeAll(encodeUnfoldedBatches(batches, progress, this.#request.position?.offset));
+      return this.#writeAll(encodeExpandedBatches(batches, progress, this.#request.position?.offset));
     }
     let mayGoOn = true;
     let from = 0;

@@ -2,8 +2,8 @@
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { ADMIN_SERVICE, RAFT_SERVICE } from '../../net/channel/service-definitions.ts';
 import type { FramedStreams } from '../../net/peer/framed-streams.ts';
-import type { RaftStreamBounds, RaftStreams } from '../../net/peer/raft-streams.ts';
-import { GREETINGS, greetingOf } from '../../net/port/first-words.ts';
+import type { RaftStreamLimiters, RaftStreams } from '../../net/peer/raft-streams.ts';
+import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Arrival } from '../../net/port/port.ts';
 import { type AccessControl, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
@@ -14,7 +14,7 @@ const MAX_RAFT_REQUEST_BYTES = 256 * 1024;
 export interface FramedServices {
   readonly streams: FramedStreams;
   readonly raft: RaftStreams;
-  readonly raftBounds: RaftStreamBounds;
+  readonly raftLimiters: RaftStreamLimiters;
   readonly commands: CommandStreams;
   readonly limits: GrpcLimits;
   /** null: everybody may do everything. */
@@ -23,7 +23,7 @@ export interface FramedServices {
 
 /** Serves a connection that begins with a greeting. False: there is none, and the connection is unchanged. */
 export function takeFramed(arrival: Arrival, services: FramedServices): boolean {
-  const { streams, raft, raftBounds, commands, limits, access } = services;
+  const { streams, raft, raftLimiters, commands, limits, access } = services;
   const { socket } = arrival;
   const greeting = greetingOf(socket);
   if (greeting === null) return false;
@@ -36,7 +36,7 @@ export function takeFramed(arrival: Arrival, services: FramedServices): boolean 
       refusal,
       serve: (name, call) => {
         if (name !== 'fetch' && name !== 'epoch') return false;
-        raft.serve(name, call, raftBounds);
+        raft.serve(name, call, raftLimiters);
         return true;
       },
       maxBytes: MAX_RAFT_REQUEST_BYTES,

@@ -1,8 +1,8 @@
 /** gRPC's standard health service. The service "" stands for the whole server. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { status as Status } from '@grpc/grpc-js';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { QuorateError } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { MAX_KEPT_REQUEST_BYTES } from '../../net/channel/options.ts';
 import { presentable } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
@@ -14,15 +14,15 @@ type Watcher = ServerWritableStream<Buffer, Buffer>;
 export class Health {
   readonly #serving = new Map<string, boolean>();
   readonly #watchers = new Map<Watcher, string>();
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
 
   constructor(services: readonly string[], maxWatchers: number) {
-    this.#bound = new Bound('health_watchers', maxWatchers);
+    this.#limiter = new Limiter('health_watchers', maxWatchers);
     for (const service of ['', ...services]) this.#serving.set(service, true);
   }
 
-  bound(): BoundUse {
-    return this.#bound.use(this.#watchers.size);
+  limitUse(): BoundUse {
+    return this.#limiter.use(this.#watchers.size);
   }
 
   /** Sets whether a service (or "", the whole server) is ready, and tells the watchers if that has changed. */
@@ -30,7 +30,7 @@ export class Health {
     if (this.#serving.get(service) === serving) return;
     this.#serving.set(service, serving);
     for (const [watcher, watched] of this.#watchers) {
-      if (watched === service) watcher.write(this.#answer(service));
+      if (watched === service) watcher.write(this.#responseFor(service));
     }
   }
 
@@ -43,14 +43,14 @@ export class Health {
     const { service } = healthCheckRequest.decode(call.request);
     const details = presentable(`service '${service.slice(0, 200)}' is not known`);
     if (this.#serving.has(service)) {
-      call.write(this.#answer(service));
+      call.write(this.#responseFor(service));
       call.end();
     } else call.emit('error', { code: Status.NOT_FOUND, details });
   }
 
   watch(call: Watcher): void {
-    if (!this.#bound.admits(this.#watchers.size))
-      throw new QuorateError('OVERLOADED', `${this.#bound.limit} health watchers are served already`);
+    if (!this.#limiter.admits(this.#watchers.size))
+      throw new QuorateError('OVERLOADED', `${this.#limiter.limit} health watchers are served already`);
     const { length } = call.request;
     if (length > MAX_KEPT_REQUEST_BYTES)
       refuse(`a request to watch has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);
@@ -58,7 +58,7 @@ export class Health {
     this.#watchers.set(call, service);
     call.on('cancelled', () => this.#watchers.delete(call));
     call.on('close', () => this.#watchers.delete(call));
-    call.write(this.#answer(service));
+    call.write(this.#responseFor(service));
   }
 
   /** Ends every watch. */
@@ -67,7 +67,7 @@ export class Health {
     this.#watchers.clear();
   }
 
-  #answer(service: string): Buffer {
+  #responseFor(service: string): Buffer {
     const serving = this.#serving.get(service);
     const known = serving === true ? 'SERVING' : 'NOT_SERVING';
     return asBuffer(healthCheckResponse.encode({ status: serving === undefined ? 'SERVICE_UNKNOWN' : known }));

@@ -83,9 +83,9 @@ function meterStream(stream: ServerHttp2Stream, account: Account, meter: Message
   stream.push = (chunk: Buffer | null): boolean => {
     // A small chunk would keep the whole buffer of its read in memory.
     const isSlice = chunk !== null && 2 * chunk.length < chunk.buffer.byteLength;
-    const hasRoom = push(isSlice ? Buffer.from(new Uint8Array(chunk).buffer) : chunk);
+    const hasCapacity = push(isSlice ? Buffer.from(new Uint8Array(chunk).buffer) : chunk);
     update();
-    return hasRoom;
+    return hasCapacity;
   };
   stream.prependListener('data', (chunk: Buffer) => {
     meter.push(chunk);

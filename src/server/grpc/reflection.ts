@@ -26,7 +26,7 @@ const request = message<Request>({
   listServices: [7, optional(string)],
 });
 
-type Answer =
+type ReflectionResult =
   | { readonly kind: 'files'; readonly descriptors: readonly Uint8Array[] }
   | { readonly kind: 'services'; readonly names: readonly string[] }
   | { readonly kind: 'error'; readonly code: number; readonly message: string };
@@ -35,13 +35,13 @@ interface Response {
   readonly validHost: string;
   /** The unchanged bytes of the request. */
   readonly originalRequest: Uint8Array;
-  readonly answer: Answer;
+  readonly response: ReflectionResult;
 }
 
 const response = message<Response>({
   validHost: [1, string],
   originalRequest: [2, bytesView],
-  answer: oneofKind<Answer>({
+  response: oneofKind<ReflectionResult>({
     files: [4, message<{ readonly descriptors: readonly Uint8Array[] }>({ descriptors: [1, repeated(bytesView)] })],
     services: [6, message<{ readonly names: readonly string[] }>({ names: [1, repeated(wrapped(string))] })],
     error: [
@@ -68,8 +68,8 @@ export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexSt
       try {
         files ??= fileSet.decode(descriptors()).files.map(describedFile);
         const asked = request.decode(bytes);
-        const answer = { validHost: asked.host, originalRequest: bytes, answer: answerTo(asked, files) };
-        if (!call.write(asBuffer(response.encode(answer)))) call.pause();
+        const result = { validHost: asked.host, originalRequest: bytes, response: responseTo(asked, files) };
+        if (!call.write(asBuffer(response.encode(result)))) call.pause();
       } catch (error) {
         call.emit('error', failedCall(failureOf(error)));
       }
@@ -79,7 +79,7 @@ export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexSt
   };
 }
 
-function answerTo(asked: Request, files: readonly DescribedFile[]): Answer {
+function responseTo(asked: Request, files: readonly DescribedFile[]): ReflectionResult {
   const { fileByFilename: fileName, fileContainingSymbol: symbol } = asked;
   if (asked.listServices !== null) return { kind: 'services', names: files.flatMap(({ services }) => services).sort() };
   if (asked.fileContainingExtension !== null || asked.extensionNumbersOfType !== null)
@@ -96,7 +96,7 @@ function answerTo(asked: Request, files: readonly DescribedFile[]): Answer {
   return { kind: 'files', descriptors: [...needed].map(({ bytes }) => bytes) };
 }
 
-function notFound(message: string): Answer {
+function notFound(message: string): ReflectionResult {
   return { kind: 'error', code: Status.NOT_FOUND, message };
 }
 

@@ -13,8 +13,8 @@ import {
   setLogVerbosity,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
-import type { BoundUse } from '../../base/bound.ts';
 import { failure } from '../../base/error.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -32,11 +32,11 @@ import {
 } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
-import { type RaftStreams, raftStreamBounds } from '../../net/peer/raft-streams.ts';
+import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import type { Caller, Gate } from '../access/gate.ts';
+import type { Authorizer, Caller } from '../access/authorizer.ts';
 import { AccessControl } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';
@@ -59,7 +59,7 @@ export interface GrpcServerOptions {
   readonly raft: RaftStreams;
   readonly limits?: Partial<GrpcLimits>;
   /** Checks the rights of clients; null: clients need not authenticate, and may do everything. */
-  readonly gate: Gate | null;
+  readonly authorizer: Authorizer | null;
 }
 
 /** A server that gets its connections from a port. */
@@ -94,15 +94,15 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const unauthenticated = new Server(channelOptions({ ...limits, maxRequestBytes: UNAUTHENTICATED_REQUEST_BYTES }));
   const servers = [server, unauthenticated];
   const { service, raft } = options;
-  const access = options.gate && new AccessControl(options.gate);
-  const raftBounds = raftStreamBounds(limits);
+  const access = options.authorizer && new AccessControl(options.authorizer);
+  const raftLimiters = raftStreamLimiters(limits);
   const commands = new CommandStreams(service, limits);
   const bounds = (): readonly BoundUse[] => [
     ...options.bounds(),
-    ...raft.use(raftBounds),
+    ...raft.use(raftLimiters),
     ...commands.bounds(),
     ...unary.bounds(),
-    health.bound(),
+    health.limitUse(),
   ];
   const unary: UnaryMethods = new UnaryMethods(service, limits, access);
   const describe = (): ControllerDescription => ({
@@ -126,14 +126,14 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     }
   };
   add(RAFT_SERVICE, {
-    Fetch: ofMember((call) => raft.serve('fetch', call, raftBounds)),
-    Epoch: ofMember((call) => raft.serve('epoch', call, raftBounds)),
+    Fetch: ofMember((call) => raft.serve('fetch', call, raftLimiters)),
+    Epoch: ofMember((call) => raft.serve('epoch', call, raftLimiters)),
   });
   add(BROKER_SERVICE, {
     ...calls,
     Session: ofMember((call, account) => commands.serve('session', call, callerOf(call), account)),
     Follow: (call) =>
-      serveFollow(call, callerOf(call)?.isToldSecrets === false ? followedWithoutSecrets(service) : service, limits),
+      serveFollow(call, callerOf(call)?.canReadSecrets === false ? followedWithoutSecrets(service) : service, limits),
   });
   add(ADMIN_SERVICE, {
     ...calls,
@@ -144,7 +144,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   const ServerReflectionInfo = reflection(() => readFileSync(packageFile('dist/descriptors.binpb')));
   add(REFLECTION_SERVICE, { ServerReflectionInfo });
   add(FIRST_REFLECTION_SERVICE, { ServerReflectionInfo });
-  const framed = { streams: new FramedStreams(), raft, raftBounds, commands, limits, access };
+  const framed = { streams: new FramedStreams(), raft, raftLimiters, commands, limits, access };
   const isDuplex = (path: string): boolean => duplexPaths.has(path);
   const connections = {
     accepted: meteredInjector(server, limits.maxRequestBytes, isDuplex),

@@ -1,8 +1,8 @@
 /** Unary methods: one command, one answer. For other languages and tools; our own client uses the streams. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { ControllerService, LeadershipTransferDone, QuorumChangeDone } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
@@ -29,7 +29,7 @@ import { wholeOf } from '../access/allowed-part.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { askedBy } from '../access/requester.ts';
 import type { AccessControl } from './access-control.ts';
-import { EncodedParts, joinedReply, tooLargeAnswer } from './answer-parts.ts';
+import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
 const EMPTY = message<object>({});
 
@@ -43,23 +43,23 @@ export class UnaryMethods {
   readonly #service: ControllerService;
   readonly #limits: GrpcLimits;
   readonly #access: AccessControl | null;
-  readonly #bound: Bound;
-  readonly #answerBytes: Bound;
+  readonly #limiter: Limiter;
+  readonly #responseBytes: Limiter;
   #inFlight = 0;
   /** Bytes of answers that the clients have not read yet. */
-  #untaken = 0;
+  #unreadBytes = 0;
 
   /** If `access` is null, everybody may do everything. */
   constructor(service: ControllerService, limits: GrpcLimits, access: AccessControl | null) {
     this.#service = service;
     this.#limits = limits;
     this.#access = access;
-    this.#bound = new Bound('unary_calls', limits.maxUnaryCalls);
-    this.#answerBytes = new Bound('unary_answer_bytes', limits.maxUnaryAnswerBytes);
+    this.#limiter = new Limiter('unary_calls', limits.maxUnaryCalls);
+    this.#responseBytes = new Limiter('unary_answer_bytes', limits.maxUnaryResponseBytes);
   }
 
   bounds(): readonly BoundUse[] {
-    return [this.#bound.use(this.#inFlight), this.#answerBytes.use(this.#untaken)];
+    return [this.#limiter.use(this.#inFlight), this.#responseBytes.use(this.#unreadBytes)];
   }
 
   /** One handler for each method. `history` and `description` return what this controller knows about itself. */
@@ -100,7 +100,7 @@ export class UnaryMethods {
         return;
       }
       const parts = new EncodedParts(part, (reply) => replyOf.encode(reply));
-      const answer = (result: CommandResult): void => {
+      const respond = (result: CommandResult): void => {
         if (result.kind === 'failed') {
           this.#fail(call, result.failure, result.leader);
           return;
@@ -109,7 +109,7 @@ export class UnaryMethods {
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
       const principal = caller?.name ?? null;
-      this.#service.submit(givenBy(part.command, principal), answer, { principal, address: call.getPeer() }, parts);
+      this.#service.submit(givenBy(part.command, principal), respond, { principal, address: call.getPeer() }, parts);
     });
   }
 
@@ -118,16 +118,19 @@ export class UnaryMethods {
   }
 
   /** Ends a call that is not a command with its result. */
-  #end<T extends object>(call: UnaryCall, result: T | FailureHere, answer: Message<T>): void {
+  #end<T extends object>(call: UnaryCall, result: T | FailureHere, response: Message<T>): void {
     if ('code' in result) this.#fail(call, result, result.leader);
-    else this.#reply(call, answer.encode(result));
+    else this.#reply(call, response.encode(result));
   }
 
   /** Counts the call against the limit, and reports errors of `run` to the client. */
   #bounded(run: UnaryHandler): UnaryHandler {
     return (call) => {
-      if (!this.#bound.admits(this.#inFlight))
-        throw new QuorateError('OVERLOADED', `${this.#bound.limit} unary calls are in flight already; try again later`);
+      if (!this.#limiter.admits(this.#inFlight))
+        throw new QuorateError(
+          'OVERLOADED',
+          `${this.#limiter.limit} unary calls are in flight already; try again later`,
+        );
       this.#inFlight++;
       try {
         run(call);
@@ -139,11 +142,11 @@ export class UnaryMethods {
 
   /** `reply`: the reply to a command, which may have written records. */
   #reply(call: UnaryCall, bytes: Uint8Array, reply: Reply | null = null): void {
-    const { maxAnswerBytes } = this.#limits;
-    const { limit } = this.#answerBytes;
-    if (bytes.length > maxAnswerBytes) this.#fail(call, tooLargeAnswer(reply, bytes.length, maxAnswerBytes));
-    else if ((reply === null || isRead(reply)) && this.#untaken + bytes.length > limit) {
-      this.#answerBytes.noteRefused();
+    const { maxResponseBytes } = this.#limits;
+    const { limit } = this.#responseBytes;
+    if (bytes.length > maxResponseBytes) this.#fail(call, responseTooLarge(reply, bytes.length, maxResponseBytes));
+    else if ((reply === null || isRead(reply)) && this.#unreadBytes + bytes.length > limit) {
+      this.#responseBytes.noteRefused();
       this.#fail(call, failure('OVERLOADED', `${limit} bytes of answers wait to be taken on this listener already`));
     } else {
       this.#inFlight--;
@@ -154,10 +157,10 @@ export class UnaryMethods {
   #send(call: UnaryCall, bytes: Uint8Array): void {
     let left = bytes.length;
     const taken = (): void => {
-      this.#untaken -= left;
+      this.#unreadBytes -= left;
       left = 0;
     };
-    this.#untaken += left;
+    this.#unreadBytes += left;
     call.on('close', taken);
     call.write(asBuffer(bytes), taken);
     call.end();

@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../base/package-files.ts';
-import { type HttpAnswer, REST, type Route } from './http-route.ts';
-import { nothingAt } from './json-answer.ts';
+import { type HttpResponse, REST, type Route } from './http-route.ts';
+import { nothingAt } from './json-response.ts';
 
 const FOLDER = fileURLToPath(packageFile('dist/console/page'));
 const VIEWS = [
@@ -69,6 +69,6 @@ export function consolePage(): readonly Route[] {
 }
 
 /** The page itself contains no data of the cluster; its requests need a role. */
-function page(path: string, answer: HttpAnswer): Route {
-  return { method: 'GET', path, role: null, handle: () => answer };
+function page(path: string, response: HttpResponse): Route {
+  return { method: 'GET', path, role: null, handle: () => response };
 }

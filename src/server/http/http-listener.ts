@@ -10,15 +10,15 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { must } from '../../base/assert.ts';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { QuorateError } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
-import type { Caller } from '../access/gate.ts';
-import type { HttpAnswer, HttpEvents, HttpRequest, Route } from './http-route.ts';
+import type { Caller } from '../access/authorizer.ts';
+import type { HttpEvents, HttpRequest, HttpResponse, Route } from './http-route.ts';
 import { parametersOf, REST } from './http-route.ts';
-import { failureAnswer, logFault, nothingAt, refusal } from './json-answer.ts';
+import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignChange } from './same-site.ts';
 
 export interface HttpListenerOptions {
@@ -58,7 +58,7 @@ const MAX_PIPELINED = 16;
 const MAX_LOGINS = 100;
 const MAX_BODY_BYTES = 64 * 1024;
 /** Timeout for the headers of a request, and for the whole request. */
-const REQUEST_PATIENCE_MS = 10_000;
+const REQUEST_TIMEOUT_MS = 10_000;
 /** A client with so many unread event bytes is disconnected. It reconnects and gets the present state. */
 const MAX_UNREAD_BYTES = 1024 * 1024;
 /** How often a comment is sent, so that dead connections are noticed. */
@@ -77,18 +77,18 @@ export class HttpListener {
   readonly #server: Server;
   readonly #clients = new WeakMap<Socket, Client>();
   readonly #connections = new Set<Socket>();
-  readonly #maxConnections = new Bound('http_connections', MAX_CONNECTIONS);
-  readonly #maxStreams = new Bound('event_streams', MAX_EVENT_STREAMS);
-  readonly #maxLogins = new Bound('http_logins', MAX_LOGINS);
+  readonly #maxConnections = new Limiter('http_connections', MAX_CONNECTIONS);
+  readonly #maxStreams = new Limiter('event_streams', MAX_EVENT_STREAMS);
+  readonly #maxLogins = new Limiter('http_logins', MAX_LOGINS);
   #streams = 0;
   #logins = 0;
 
   constructor(options: HttpListenerOptions) {
     this.#options = options;
     this.#server = createServer({
-      headersTimeout: REQUEST_PATIENCE_MS,
-      requestTimeout: REQUEST_PATIENCE_MS,
-      connectionsCheckingInterval: REQUEST_PATIENCE_MS / 2,
+      headersTimeout: REQUEST_TIMEOUT_MS,
+      requestTimeout: REQUEST_TIMEOUT_MS,
+      connectionsCheckingInterval: REQUEST_TIMEOUT_MS / 2,
     });
     this.#server.on('request', (request, response) => this.#receive(request, response));
     // Node enforces the timeouts only after this event, and this server never listens itself.
@@ -133,28 +133,28 @@ export class HttpListener {
     response.once('close', () => client.requests--);
     account.noteRequest('client');
     account.run(() => {
-      if (account.isOpen) void this.#answer(request, response);
+      if (account.isOpen) void this.#respond(request, response);
       return false;
     });
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     // The client may disconnect at any time.
     response.on('error', () => {});
     try {
-      const answer = await this.#route(request);
-      if ('events' in answer) this.#stream(answer, response);
-      else send(request, response, answer);
+      const result = await this.#route(request);
+      if ('events' in result) this.#stream(result, response);
+      else send(request, response, result);
     } catch (thrown) {
-      const answer = failureAnswer(thrown);
-      if (answer === null) logFault(this.#options.log, request.url, thrown);
+      const result = failureResponse(thrown);
+      if (result === null) logFault(this.#options.log, request.url, thrown);
       const unknown = refusal('UNKNOWN_SERVER_ERROR', 'this is a bug in the controller; see its log', 500);
-      if (!response.headersSent) send(request, response, answer ?? unknown);
+      if (!response.headersSent) send(request, response, result ?? unknown);
       else response.destroy();
     }
   }
 
-  async #route(request: IncomingMessage): Promise<HttpAnswer | HttpEvents> {
+  async #route(request: IncomingMessage): Promise<HttpResponse | HttpEvents> {
     const [path = '/', search = ''] = splitOnce(request.url ?? '/', '?');
     const method = request.method === 'HEAD' ? 'GET' : request.method;
     let isKnownPath = false;
@@ -167,8 +167,8 @@ export class HttpListener {
       const { caller, login } = await this.#callerOf(client, request.headers.authorization);
       const refused = route.role && caller?.refusalOf(`${route.method} ${route.path}`, route.role);
       if (refused) {
-        const answer = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
-        return answer.status === 401 && client.login !== null ? { ...answer, headers: ASK_FOR_PASSWORD } : answer;
+        const response = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
+        return response.status === 401 && client.login !== null ? { ...response, headers: ASK_FOR_PASSWORD } : response;
       }
       const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
       if (!('json' in body)) return body;
@@ -209,7 +209,7 @@ export class HttpListener {
     }
   }
 
-  async #readChange(request: IncomingMessage): Promise<{ readonly json: unknown } | HttpAnswer> {
+  async #readChange(request: IncomingMessage): Promise<{ readonly json: unknown } | HttpResponse> {
     const foreign = foreignChange(request.headers, this.#options.names);
     if (foreign !== null) return refusal('CLUSTER_AUTHORIZATION_FAILED', foreign, 403);
     const chunks: Buffer[] = [];
@@ -256,8 +256,8 @@ function splitOnce(text: string, at: string): readonly string[] {
   return index < 0 ? [text] : [text.slice(0, index), text.slice(index + 1)];
 }
 
-function send(request: IncomingMessage | null, response: ServerResponse, answer: HttpAnswer): void {
-  const { status = 200, type, body, headers } = answer;
+function send(request: IncomingMessage | null, response: ServerResponse, result: HttpResponse): void {
+  const { status = 200, type, body, headers } = result;
   const bytes = typeof body === 'string' ? Buffer.from(body) : body;
   const about = { 'Content-Type': type, 'Content-Length': bytes.length, 'Cache-Control': 'no-store' };
   // The rest of a refused request is not read.

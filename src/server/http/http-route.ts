@@ -19,7 +19,7 @@ export interface HttpRequest {
   readonly address: string;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   /** Default 200. */
   readonly status?: number;
   /** Content-Type. */
@@ -43,7 +43,7 @@ export interface Route {
   readonly path: string;
   /** The role that a client needs on a listener with mtls; null: none, as for probes. */
   readonly role: Role | null;
-  handle(request: HttpRequest): HttpAnswer | HttpEvents | Promise<HttpAnswer | HttpEvents>;
+  handle(request: HttpRequest): HttpResponse | HttpEvents | Promise<HttpResponse | HttpEvents>;
 }
 
 /** The path of a route for every address that no other route has. */

@@ -3,8 +3,8 @@
  * without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check, and `?exclude=broker`
  * leaves out the Kafka broker of the node. `/health`: the same, as in etcd.
  */
-import type { HttpAnswer, HttpRequest, Route } from './http-route.ts';
-import { json } from './json-answer.ts';
+import type { HttpRequest, HttpResponse, Route } from './http-route.ts';
+import { json } from './json-response.ts';
 
 /** Whether a node can serve. */
 export interface Ready {
@@ -16,13 +16,13 @@ export interface Ready {
 
 /** `controller`: the readiness without the node's broker. */
 export function probeRoutes(ready: Ready, controller: Ready = ready): readonly Route[] {
-  const readyz = ({ query }: HttpRequest): HttpAnswer => {
+  const readyz = ({ query }: HttpRequest): HttpResponse => {
     const { problem, checks } = query.get('exclude') === 'broker' ? controller : ready;
     const lines = query.has('verbose') ? checks.map(({ name, isOk }) => `[${isOk ? '+' : '-'}] ${name}`) : [];
     const verdict = problem === null ? 'ok' : `not ready: ${problem}`;
     return text([...lines, verdict].join('\n'), problem === null ? 200 : 503);
   };
-  const health = (): HttpAnswer => {
+  const health = (): HttpResponse => {
     const why = ready.problem;
     return json({ health: String(why === null), reason: why ?? '' }, why === null ? 200 : 503);
   };
@@ -33,6 +33,6 @@ export function probeRoutes(ready: Ready, controller: Ready = ready): readonly R
   ];
 }
 
-function text(line: string, status: number): HttpAnswer {
+function text(line: string, status: number): HttpResponse {
   return { status, type: 'text/plain; charset=utf-8', body: `${line}\n` };
 }

@@ -23,7 +23,7 @@ export type Followed =
 
 type Follows = Pick<ControllerService, 'follow'>;
 
-interface Question {
+interface PendingFetch {
   readonly maxBytes: number;
   readonly done: (followed: Followed) => void;
 }
@@ -126,7 +126,7 @@ class FollowedStream implements FollowSink {
   #released: ReleasedBatch[] = [];
   /** Converted batches that have not been sent yet. */
   #made: KafkaBatch[] = [];
-  #question: Question | null = null;
+  #fetch: PendingFetch | null = null;
   #encoding = false;
   #closed = false;
   /** How the stream ended; later requests get the same result. */
@@ -162,18 +162,18 @@ class FollowedStream implements FollowSink {
     );
   }
 
-  ask(question: Question): void {
-    this.#question = question;
+  ask(fetch: PendingFetch): void {
+    this.#fetch = fetch;
     this.#goOn();
   }
 
   giveUp(): void {
-    this.#question = null;
+    this.#fetch = null;
   }
 
   close(): void {
     this.#closed = true;
-    this.#question = null;
+    this.#fetch = null;
     this.#handle.cancel();
   }
 
@@ -225,29 +225,29 @@ class FollowedStream implements FollowSink {
 
   /** Does the next step for the waiting request. */
   #goOn(): void {
-    const question = this.#question;
-    if (question === null || this.#closed || this.#encoding) return;
+    const fetch = this.#fetch;
+    if (fetch === null || this.#closed || this.#encoding) return;
     const [released] = this.#released;
-    const isFull = sizeOf(this.#made) >= question.maxBytes;
+    const isFull = sizeOf(this.#made) >= fetch.maxBytes;
     if (released !== undefined && !isFull) this.#encode(released);
-    else if (this.#made.length > 0) this.#answer(question);
-    else if (this.#offering && this.snapshot !== null) this.#tell(question, { kind: 'snapshot', id: this.snapshot.id });
+    else if (this.#made.length > 0) this.#respond(fetch);
+    else if (this.#offering && this.snapshot !== null) this.#deliver(fetch, { kind: 'snapshot', id: this.snapshot.id });
     else if (this.#end === null) this.#handle.resume();
-    else this.#tell(question, this.#end);
+    else this.#deliver(fetch, this.#end);
   }
 
-  #tell({ done }: Question, followed: Followed): void {
-    this.#question = null;
+  #deliver({ done }: PendingFetch, followed: Followed): void {
+    this.#fetch = null;
     done(followed);
   }
 
-  #answer(question: Question): void {
-    const { maxBytes } = question;
+  #respond(fetch: PendingFetch): void {
+    const { maxBytes } = fetch;
     let count = 1;
     while (count < this.#made.length && sizeOf(this.#made.slice(0, count + 1)) <= maxBytes) count++;
     const batches = this.#made.splice(0, count);
     this.next = batches.at(-1)?.endOffset ?? this.next;
-    this.#tell(question, { kind: 'batches', batches });
+    this.#deliver(fetch, { kind: 'batches', batches });
   }
 
   #encode(released: ReleasedBatch): void {

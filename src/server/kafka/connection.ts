@@ -10,18 +10,18 @@
 
 import type { Socket } from 'node:net';
 import { type Account, accountOf, CHUNK_OVERHEAD_BYTES } from '../../net/budget/connection-budget.ts';
-import { protocolOf } from '../../net/port/first-words.ts';
+import { protocolOf } from '../../net/port/detect-protocol.ts';
 
 const SIZE_BYTES = 4;
 
 /** Takes the answer to a frame; null ends the connection. `isLast`: the connection ends once the client has the answer. */
-export type TakeAnswer = (frame: Uint8Array | null, isLast?: boolean) => void;
+export type SendResponse = (frame: Uint8Array | null, isLast?: boolean) => void;
 
 export interface ConnectionOptions {
   /** Serves a frame; calls back once. */
-  readonly serve: (frame: Uint8Array, answer: TakeAnswer) => void;
+  readonly serve: (frame: Uint8Array, respond: SendResponse) => void;
   /** Timeout for receiving a whole frame, and for the client to read an answer. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** Whether a frame of this size is allowed; if not, the connection ends. */
   readonly admits: (bytes: number) => boolean;
   /** The client has timed out; `what` it has not done. */
@@ -46,7 +46,7 @@ export class KafkaConnection {
   #busy = false;
   #closed = false;
   /** Runs while a frame or the reading of an answer is incomplete. */
-  #patience: NodeJS.Timeout | null = null;
+  #requestTimer: NodeJS.Timeout | null = null;
 
   constructor(socket: Socket, options: ConnectionOptions) {
     this.account = accountOf(socket);
@@ -81,32 +81,32 @@ export class KafkaConnection {
       if (frame === null) return;
       this.#busy = true;
       this.account.run(() => {
-        if (!this.#closed) this.#options.serve(frame, (answer, isLast = false) => this.#answer(answer, isLast));
+        if (!this.#closed) this.#options.serve(frame, (respond, isLast = false) => this.#respond(respond, isLast));
         return false;
       });
     }
   };
 
   /** Passes the socket on. */
-  #leave(firstWords: Buffer): void {
+  #leave(initialBytes: Buffer): void {
     const socket = this.#socket;
     socket.off('readable', this.#read).off('end', this.#destroy).off('close', this.#end);
     this.#end();
-    socket.unshift(firstWords);
+    socket.unshift(initialBytes);
     if (!this.#options.leave(socket)) socket.destroy();
   }
 
   /** Starts the timeout, unless it is running. */
   #waitFor(what: string): void {
-    this.#patience ??= setTimeout(() => {
+    this.#requestTimer ??= setTimeout(() => {
       this.#options.tooSlow(what);
       this.close();
-    }, this.#options.patienceMs);
+    }, this.#options.timeoutMs);
   }
 
   #stopWaiting(): void {
-    if (this.#patience !== null) clearTimeout(this.#patience);
-    this.#patience = null;
+    if (this.#requestTimer !== null) clearTimeout(this.#requestTimer);
+    this.#requestTimer = null;
   }
 
   /** null: the frame is incomplete. */
@@ -150,7 +150,7 @@ export class KafkaConnection {
     return frame;
   }
 
-  #answer(frame: Uint8Array | null, isLast: boolean): void {
+  #respond(frame: Uint8Array | null, isLast: boolean): void {
     if (this.#closed) return;
     if (frame === null) {
       this.close();

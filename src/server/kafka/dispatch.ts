@@ -9,7 +9,7 @@ import { GUARDS } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
 import * as config from './requests/config.ts';
-import { featuresTold, updateFeatures } from './requests/feature.ts';
+import { reportedFeatures, updateFeatures } from './requests/feature.ts';
 import { fetch } from './requests/fetch.ts';
 import { fetchSnapshot } from './requests/fetch-snapshot.ts';
 import { metadata } from './requests/metadata.ts';
@@ -26,13 +26,13 @@ type Handlers = { readonly [A in ApiName]: Handler<A> };
 /** Called once with the frame of the answer, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
 
-const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, answer) => {
+const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
   context.client.software = { name: body.clientSoftwareName, version: body.clientSoftwareVersion };
-  answer({ ...versionsServed(ERROR_NUMBERS.NONE), ...featuresTold(context, apiVersion) });
+  respond({ ...versionsServed(ERROR_NUMBERS.NONE), ...reportedFeatures(context, apiVersion) });
 };
 
 /** A client's request that a broker forwards. */
-const envelope: Handler<'Envelope'> = ({ body }, context, answer) => {
+const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
   const principal = body.requestPrincipal === null ? null : decodePrincipal(body.requestPrincipal);
   const name = principal === null ? null : `${principal.type}:${principal.name}`;
   const address = addressText(body.clientHostAddress);
@@ -56,16 +56,16 @@ const envelope: Handler<'Envelope'> = ({ body }, context, answer) => {
       throw new WireError('MALFORMED_MESSAGE', `${api} within an Envelope: brokers do not pass that on`);
     serveFrame(body.requestData, client, (frame) => {
       // The broker finds the leader and sends the request again. It does not read the content of the answer, and its client could do nothing with it.
-      if (isElsewhere) answer({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
-      else if (frame === null) answer({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
-      else answer({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });
+      if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
+      else if (frame === null) respond({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
+      else respond({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });
     });
   } catch (thrown) {
     // The broker's connection stays open, since it carries requests of other clients.
     if (!(thrown instanceof WireError)) throw thrown;
     context.refused(thrown.message);
     const isMalformed = thrown.code === 'MALFORMED_MESSAGE';
-    answer({ errorCode: isMalformed ? ERROR_NUMBERS.INVALID_REQUEST : ERROR_NUMBERS.UNSUPPORTED_VERSION });
+    respond({ errorCode: isMalformed ? ERROR_NUMBERS.INVALID_REQUEST : ERROR_NUMBERS.UNSUPPORTED_VERSION });
   }
 };
 
@@ -137,9 +137,9 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
   try {
     request = decodeRequest(frame);
   } catch (thrown) {
-    const answer = versionRefusal(thrown);
-    if (answer === null) throw thrown;
-    done(answer);
+    const respond = versionRefusal(thrown);
+    if (respond === null) throw thrown;
+    done(respond);
     return;
   }
   serve(request, context, done);
@@ -152,12 +152,12 @@ function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done:
     done(null);
     return;
   }
-  const answer = (fields: ResponseFields<A> | null): void =>
+  const respond = (fields: ResponseFields<A> | null): void =>
     done(fields === null ? null : encoded(request, context, fields));
   const guard = GUARDS[request.api];
   const refusal = guard && context.caller?.refusalOf(request.api, guard.role, guard.need?.(request.body));
-  if (!guard || !refusal) handler(request, context, answer);
-  else context.turns.after(guard.afterMs ?? 0, () => answer(guard.refused(request.body, refusal)));
+  if (!guard || !refusal) handler(request, context, respond);
+  else context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
 }
 
 /** null: the answer cannot be encoded, such as a text of 40,000 letters. */

@@ -56,7 +56,7 @@ export class EncodedBatches {
         if (step.done === true) this.#finish(id, step.value);
         else this.#goOn(id, steps);
       } catch (thrown) {
-        this.#tell(id, thrown instanceof Error ? thrown : new Error(String(thrown)));
+        this.#complete(id, thrown instanceof Error ? thrown : new Error(String(thrown)));
       }
     });
   }
@@ -70,10 +70,10 @@ export class EncodedBatches {
       this.#kept.delete(oldest);
       this.#bytes -= bytes.length;
     }
-    this.#tell(id, batch);
+    this.#complete(id, batch);
   }
 
-  #tell(id: string, result: KafkaBatch | Error): void {
+  #complete(id: string, result: KafkaBatch | Error): void {
     const waiting = this.#waiting.get(id) ?? [];
     this.#waiting.delete(id);
     for (const done of waiting) done(result);

@@ -4,7 +4,7 @@ import { ERROR_NUMBERS, type ErrorCode, type Failure } from '../../base/error.ts
 /** The first number that Kafka does not know. */
 const OWN_CODES = 1000;
 
-const STAND_INS: Readonly<Partial<Record<ErrorCode, ErrorCode>>> = {
+const SUBSTITUTES: Readonly<Partial<Record<ErrorCode, ErrorCode>>> = {
   // As in KRaft: the client looks for the leader and sends the request again.
   OUTCOME_UNKNOWN: 'NOT_CONTROLLER',
   SHUTTING_DOWN: 'NOT_CONTROLLER',
@@ -23,7 +23,7 @@ const STAND_INS: Readonly<Partial<Record<ErrorCode, ErrorCode>>> = {
 export function kafkaError(failure: Failure | null): number {
   if (failure === null) return ERROR_NUMBERS.NONE;
   const number = ERROR_NUMBERS[failure.code];
-  return number < OWN_CODES ? number : ERROR_NUMBERS[STAND_INS[failure.code] ?? 'UNKNOWN_SERVER_ERROR'];
+  return number < OWN_CODES ? number : ERROR_NUMBERS[SUBSTITUTES[failure.code] ?? 'UNKNOWN_SERVER_ERROR'];
 }
 
 /** The error fields that most answers have for a topic, a partition or a resource. */

@@ -4,15 +4,15 @@
  */
 
 import type { Socket } from 'node:net';
-import { Bound, type BoundUse } from '../../base/bound.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Account, accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
-import type { Caller } from '../access/gate.ts';
+import type { Caller } from '../access/authorizer.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
 import { KafkaConnection } from './connection.ts';
@@ -36,7 +36,7 @@ export interface KafkaListenerOptions {
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
   /** Timeout for the rest of a request, and for reading an answer (default 30,000). */
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
 /** The login on a listener with passwords. */
@@ -53,7 +53,7 @@ const MAX_CONNECTIONS = 10_000;
 const UNAUTHENTICATED_REQUEST_BYTES = 4096;
 /** A leader that reports new ISRs of 100,000 partitions needs less. Decoding a request takes many times its size. */
 const MAX_REQUEST_BYTES = 8 * 1024 * 1024;
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 /** Size of the newest part of the log in Kafka's format, cached for all brokers. */
 const CACHE_BYTES = 32 * 1024 * 1024;
 const READERS_CACHE_BYTES = 1024 * 1024;
@@ -68,7 +68,7 @@ export class KafkaListener {
   readonly #options: KafkaListenerOptions;
   readonly #encoded: EncodedBatches;
   readonly #encodedForReaders: EncodedBatches;
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
   readonly #positions = new BrokerPositions(() => Date.now());
   readonly #connections = new Set<KafkaConnection>();
   readonly #sessions = new SessionWatch();
@@ -77,7 +77,7 @@ export class KafkaListener {
 
   constructor(options: KafkaListenerOptions) {
     this.#options = options;
-    this.#bound = new Bound('kafka_connections', options.maxConnections ?? MAX_CONNECTIONS);
+    this.#limiter = new Limiter('kafka_connections', options.maxConnections ?? MAX_CONNECTIONS);
     this.#refusals = new RefusalLog((peer, message) => options.log('warn', 'kafka-request-refused', { peer, message }));
     const leftOut = (records: readonly string[]): void => options.log('warn', 'kafka-records-left-out', { records });
     this.#encoded = new EncodedBatches(CACHE_BYTES, PROCESS_TURNS, leftOut);
@@ -94,8 +94,8 @@ export class KafkaListener {
     const { remoteAddress: address = 'unknown', remotePort } = socket;
     const peer = `${address}:${remotePort}`;
     const refuse = (kind: string, message: string): void => this.#refusals.note(address, peer, kind, message);
-    if (!this.#bound.admits(this.#connections.size)) {
-      refuse('connections', `${this.#bound.limit} connections are served already`);
+    if (!this.#limiter.admits(this.#connections.size)) {
+      refuse('connections', `${this.#limiter.limit} connections are served already`);
       mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
     }
     // Messages that differ only in numbers are of the same kind.
@@ -111,30 +111,30 @@ export class KafkaListener {
       isSecure: 'encrypted' in socket,
     });
     const account: Account = accountOf(socket);
-    const mostBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
-    const patienceMs = this.#options.patienceMs ?? PATIENCE_MS;
-    const stopWaiting = PROCESS_TURNS.after(patienceMs, () => {
+    const maxBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
+    const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
+    const stopWaiting = PROCESS_TURNS.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;
       failed('a client took too long to log in');
       connection.close();
     });
     const connection = new KafkaConnection(socket, {
-      patienceMs,
-      serve: (frame, answer) => {
-        const answered = (bytes: Uint8Array | null): void => {
+      timeoutMs,
+      serve: (frame, respond) => {
+        const onResponse = (bytes: Uint8Array | null): void => {
           if (bytes !== null && isOfBroker(frame, context.caller)) account.noteRequest('member');
-          answer(bytes, session?.isOver === true);
+          respond(bytes, session?.isOver === true);
         };
         try {
-          if (session?.takesBareMessages === true) session.takeBare(frame, answered);
-          else serveFrame(frame, context, answered);
+          if (session?.takesBareMessages === true) session.takeBare(frame, onResponse);
+          else serveFrame(frame, context, onResponse);
         } catch (thrown) {
           refuse(thrown instanceof QuorateError ? thrown.code : 'other', messageOf(thrown));
-          answered(null);
+          onResponse(null);
         }
       },
       admits: (bytes) => {
-        const maxRequestBytes = context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : mostBytes;
+        const maxRequestBytes = context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : maxBytes;
         if (bytes <= 0 || bytes > maxRequestBytes) {
           refuse('size', `a request of ${bytes} bytes; from 1 to ${maxRequestBytes} are allowed`);
           return false;
@@ -169,7 +169,7 @@ export class KafkaListener {
     // which have other bytes at the same offsets.
     let follower: BrokerFollower | null = null;
     const newFollower = (): BrokerFollower =>
-      callerNow()?.isToldSecrets === false
+      callerNow()?.canReadSecrets === false
         ? new BrokerFollower(followedWithoutSecrets(service), this.#encodedForReaders, `kafka ${peer}`)
         : new BrokerFollower(service, this.#encoded, `kafka ${peer}`);
     return {
@@ -204,7 +204,7 @@ export class KafkaListener {
   }
 
   bounds(): readonly BoundUse[] {
-    return [this.#bound.use(this.#connections.size)];
+    return [this.#limiter.use(this.#connections.size)];
   }
 
   close(): void {

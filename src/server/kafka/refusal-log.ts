@@ -22,10 +22,10 @@ export class RefusalLog {
   note(address: string, peer: string, kind: string, message: string): void {
     const key = `${address} ${kind}`;
     if (this.#logged.has(key)) return;
-    const untold = this.#rate.admit(this.#nowMs());
-    if (untold === null) return;
+    const dropped = this.#rate.admit(this.#nowMs());
+    if (dropped === null) return;
     this.#logged.set(key, true);
     const shown = message.length > MAX_LETTERS ? `${message.slice(0, MAX_LETTERS)}…` : message;
-    this.#log(peer, untold === 0 ? shown : `${shown} (and ${untold} refusals before it that are not in the log)`);
+    this.#log(peer, dropped === 0 ? shown : `${shown} (and ${dropped} refusals before it that are not in the log)`);
   }
 }

@@ -11,7 +11,7 @@
 import { isSaslMechanism, type SaslMechanism } from '../../base/sasl.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { Identity, SaslExchange } from '../../net/sasl/exchange.ts';
-import type { Caller } from '../access/gate.ts';
+import type { Caller } from '../access/authorizer.ts';
 import type { Handler } from './serving.ts';
 import type { Turns } from './turns.ts';
 
@@ -111,15 +111,15 @@ export class SaslSession {
     return !this.isCurrent || (endsAtMs !== null && this.#turns.nowMs() >= endsAtMs);
   }
 
-  choose(mechanism: string, version: number, answer: (fields: ResponseFields<'SaslHandshake'>) => void): void {
+  choose(mechanism: string, version: number, respond: (fields: ResponseFields<'SaslHandshake'>) => void): void {
     const { mechanisms } = this.#login;
     const before = this.#session;
     if (before !== null && before.endsAtMs === null) {
-      answer({ errorCode: ILLEGAL_SASL_STATE, mechanisms });
+      respond({ errorCode: ILLEGAL_SASL_STATE, mechanisms });
       return;
     }
     const fail = (errorCode: number, why: string): void =>
-      this.#refuse(`a client ${why}`, () => answer({ errorCode, mechanisms }));
+      this.#refuse(`a client ${why}`, () => respond({ errorCode, mechanisms }));
     if (!isSaslMechanism(mechanism) || !mechanisms.includes(mechanism)) {
       const chosen = isSaslMechanism(mechanism) ? mechanism : 'a mechanism that is not known here';
       fail(UNSUPPORTED_SASL_MECHANISM, `wants ${chosen}; this listener takes ${mechanisms.join(', ')}`);
@@ -127,7 +127,7 @@ export class SaslSession {
       fail(UNSUPPORTED_SASL_MECHANISM, `logged in by ${before.mechanism}, and wants to go on by ${mechanism}`);
     } else {
       this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
-      answer({ errorCode: 0, mechanisms });
+      respond({ errorCode: 0, mechanisms });
     }
   }
 
@@ -137,19 +137,19 @@ export class SaslSession {
   }
 
   /** null: the client is refused, and the connection ends. */
-  takeBare(message: Uint8Array, answer: (message: Uint8Array | null) => void): void {
-    this.take(message, ({ errorCode, authBytes }) => answer(errorCode === 0 ? authBytes : null));
+  takeBare(message: Uint8Array, respond: (message: Uint8Array | null) => void): void {
+    this.take(message, ({ errorCode, authBytes }) => respond(errorCode === 0 ? authBytes : null));
   }
 
-  take(message: Uint8Array, answer: (fields: ResponseFields<'SaslAuthenticate'>) => void): void {
+  take(message: Uint8Array, respond: (fields: ResponseFields<'SaslAuthenticate'>) => void): void {
     if (this.#exchange === null) {
-      answer({ errorCode: ILLEGAL_SASL_STATE, errorMessage: 'no mechanism was chosen', authBytes: new Uint8Array() });
+      respond({ errorCode: ILLEGAL_SASL_STATE, errorMessage: 'no mechanism was chosen', authBytes: new Uint8Array() });
       return;
     }
     const { mechanism, of } = this.#exchange;
     const step = of.next(message);
     if (step.kind === 'challenge') {
-      answer({ errorCode: 0, errorMessage: null, authBytes: step.bytes });
+      respond({ errorCode: 0, errorMessage: null, authBytes: step.bytes });
       return;
     }
     this.#exchange = null;
@@ -161,12 +161,12 @@ export class SaslSession {
           : [step.identity.user, `the connection is that of ${before?.user}`];
       const errorMessage = `the user or the password is wrong, or the user has no password for ${mechanism}`;
       this.#refuse(`${who === null ? 'a client' : `User:${who}`} was not let in by ${mechanism}: ${why}`, () =>
-        answer({ errorCode: SASL_AUTHENTICATION_FAILED, errorMessage, authBytes: new Uint8Array() }),
+        respond({ errorCode: SASL_AUTHENTICATION_FAILED, errorMessage, authBytes: new Uint8Array() }),
       );
       return;
     }
     const lifetimeMs = this.#begin(mechanism, step.identity);
-    answer({ errorCode: 0, errorMessage: null, authBytes: step.bytes, sessionLifetimeMs: lifetimeMs ?? 0 });
+    respond({ errorCode: 0, errorMessage: null, authBytes: step.bytes, sessionLifetimeMs: lifetimeMs ?? 0 });
   }
 
   /** Returns the duration of the session; null: until the connection ends. */
@@ -180,22 +180,22 @@ export class SaslSession {
     return lifetimeMs;
   }
 
-  #refuse(message: string, answer: () => void): void {
+  #refuse(message: string, respond: () => void): void {
     this.#failed(message);
     this.#stopWaiting = this.#turns.after(this.#login.failureDelayMs, () => {
       this.#isOver = true;
-      answer();
+      respond();
     });
   }
 }
 
-export const saslHandshake: Handler<'SaslHandshake'> = ({ body, apiVersion }, { sasl }, answer) => {
-  if (sasl === null) answer({ errorCode: ILLEGAL_SASL_STATE, mechanisms: [] });
-  else sasl.choose(body.mechanism, apiVersion, answer);
+export const saslHandshake: Handler<'SaslHandshake'> = ({ body, apiVersion }, { sasl }, respond) => {
+  if (sasl === null) respond({ errorCode: ILLEGAL_SASL_STATE, mechanisms: [] });
+  else sasl.choose(body.mechanism, apiVersion, respond);
 };
 
-export const saslAuthenticate: Handler<'SaslAuthenticate'> = ({ body }, { sasl }, answer) => {
+export const saslAuthenticate: Handler<'SaslAuthenticate'> = ({ body }, { sasl }, respond) => {
   const errorMessage = 'this listener takes no passwords';
-  if (sasl === null) answer({ errorCode: ILLEGAL_SASL_STATE, errorMessage, authBytes: new Uint8Array() });
-  else sasl.take(body.authBytes, answer);
+  if (sasl === null) respond({ errorCode: ILLEGAL_SASL_STATE, errorMessage, authBytes: new Uint8Array() });
+  else sasl.take(body.authBytes, respond);
 };

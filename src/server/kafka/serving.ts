@@ -5,14 +5,14 @@ import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
-import type { AnswerParts, ControllerService } from '../../engine/driver/ports.ts';
+import type { ControllerService, ReplyParts } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
 import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/gate.ts';
+import type { Caller } from '../access/authorizer.ts';
 import type { BrokerFollower } from './broker-follower.ts';
 import type { BrokerPositions } from './broker-positions.ts';
 import { kafkaError } from './errors.ts';
@@ -63,9 +63,9 @@ export interface Context {
 }
 
 /** Takes the answer; null ends the connection instead. Called once. */
-export type Answer<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
+export type Respond<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
 
-export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Context, answer: Answer<A>) => void;
+export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Context, respond: Respond<A>) => void;
 
 /** Takes the reply to a command, or the reason for its failure. */
 type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failure) => void;
@@ -95,7 +95,7 @@ export function ask<C extends Command, T>(
     return;
   }
   let complete = allowed.completion();
-  const parts: AnswerParts = {
+  const parts: ReplyParts = {
     begin: () => {
       collected = begin();
       complete = allowed.completion();
@@ -130,7 +130,7 @@ export function describeBrokers(context: Context, done: Done<DescribeBrokersComm
   submit(context, { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }, done);
 }
 
-function submit<C extends Command>(context: Context, command: Command, done: Done<C>, parts?: AnswerParts): void {
+function submit<C extends Command>(context: Context, command: Command, done: Done<C>, parts?: ReplyParts): void {
   const ended = (result: CommandResult): void => {
     context.broker.noteResult(command, result);
     if (result.kind === 'reply') done(result.reply as Replies[C['kind']], NO_FAILURE);

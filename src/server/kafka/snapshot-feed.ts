@@ -20,7 +20,7 @@ export interface SnapshotPiece {
 
 type Work = Pick<EncodedBatches, 'turns' | 'report'>;
 
-interface Question {
+interface PendingFetch {
   readonly position: number;
   readonly maxBytes: number;
   /** null: these bytes were dropped already, and the broker must start the snapshot again. */
@@ -40,7 +40,7 @@ export class SnapshotFeed {
   /** Position of the first converted bytes in Kafka's file. */
   #position = 0;
   #last: (SnapshotPiece & { readonly position: number }) | null = null;
-  #question: Question | null = null;
+  #fetch: PendingFetch | null = null;
   #isStoredWhole = false;
   #isWhole = false;
   #working = false;
@@ -68,7 +68,7 @@ export class SnapshotFeed {
 
   /** Requests the bytes from `position` on. Calls back later, unless another request comes first. */
   ask(position: number, maxBytes: number, done: (piece: SnapshotPiece | null) => void): void {
-    this.#question = { position, maxBytes, done };
+    this.#fetch = { position, maxBytes, done };
     this.#goOn();
   }
 
@@ -78,35 +78,35 @@ export class SnapshotFeed {
     this.#working = true;
     this.#work.turns.defer(() => {
       this.#working = false;
-      const question = this.#question;
-      if (question !== null && this.#tried(question)) this.#goOn();
+      const fetch = this.#fetch;
+      if (fetch !== null && this.#tried(fetch)) this.#goOn();
     });
   }
 
   /** A file that cannot be read fails every request; the node itself takes a new snapshot. */
-  #tried(question: Question): boolean {
+  #tried(fetch: PendingFetch): boolean {
     try {
-      if (!this.#isBroken) return this.#step(question);
+      if (!this.#isBroken) return this.#step(fetch);
     } catch (thrown) {
       this.#isBroken = true;
       this.#work.report([`the snapshot ${this.id.offset}-${this.id.epoch}: ${messageOf(thrown)}`]);
     }
-    this.#question = null;
-    question.done(null);
+    this.#fetch = null;
+    fetch.done(null);
     return false;
   }
 
   /** Does one step for the request. Returns whether there is more to do at once. */
-  #step(question: Question): boolean {
-    const { position, maxBytes, done } = question;
+  #step(fetch: PendingFetch): boolean {
+    const { position, maxBytes, done } = fetch;
     if (position < this.#position) {
-      this.#question = null;
+      this.#fetch = null;
       done(this.#last?.position === position ? this.#last : null);
       return false;
     }
     this.#skipTo(position);
     if (this.#position === position && (this.#isWhole || this.#madeBytes >= maxBytes)) {
-      this.#question = null;
+      this.#fetch = null;
       this.#last = { position, ...this.#take(maxBytes) };
       done(this.#last);
       return false;

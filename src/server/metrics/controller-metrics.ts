@@ -165,10 +165,10 @@ export const CONTROLLER_METRICS = {
   // --- bounds and certificates
   quorate_bound_in_use: gauge(
     'How much of a limit is in use; label bound, as listed in docs/settings.md.',
-    ofBounds('inUse'),
+    ofLimits('inUse'),
   ),
-  quorate_bound_limit: gauge('The limit; label bound.', ofBounds('limit')),
-  quorate_bound_refused_total: counter('Requests rejected because of the limit; label bound.', ofBounds('refused')),
+  quorate_bound_limit: gauge('The limit; label bound.', ofLimits('limit')),
+  quorate_bound_refused_total: counter('Requests rejected because of the limit; label bound.', ofLimits('refused')),
   quorate_certificate_expiry_timestamp_seconds: gauge(
     'When the certificate of a listener expires; label listener. Absent without a certificate.',
     ({ certificates }) => certificates.map(({ listener, validTo }) => [{ listener }, Date.parse(validTo) / 1000]),
@@ -191,7 +191,7 @@ export const CONTROLLER_METRICS = {
   ]),
 };
 
-function ofBounds(figure: 'inUse' | 'limit' | 'refused'): (scrape: Scrape) => Series {
+function ofLimits(figure: 'inUse' | 'limit' | 'refused'): (scrape: Scrape) => Series {
   return ({ bounds }) => bounds.map((use) => [{ bound: use.name }, use[figure]]);
 }
 

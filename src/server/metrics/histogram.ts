@@ -6,11 +6,11 @@
 /** Number of buckets for each doubling. */
 const STEPS = 8;
 /** The upper bound of the first bucket, milliseconds: a power of two, so that the exported bounds are exact. */
-const LEAST_MS = 1 / 32;
+const MIN_MS = 1 / 32;
 const DOUBLINGS = 18;
 const LAST = DOUBLINGS * STEPS + 1;
 /** Prometheus gets the doublings from 0.25 ms to 8.192 s. */
-const FIRST_TOLD = 3;
+const FIRST_EXPORTED = 3;
 
 /** `count` durations were at most `seconds`. */
 export interface HistogramBucket {
@@ -19,13 +19,13 @@ export interface HistogramBucket {
 }
 
 export class Histogram {
-  /** The first bucket has everything up to LEAST_MS, the last everything beyond the last bound. */
+  /** The first bucket has everything up to MIN_MS, the last everything beyond the last bound. */
   readonly #counts = new Float64Array(LAST + 1);
   #count = 0;
   #sumMs = 0;
 
   observe(ms: number): void {
-    const at = ms <= LEAST_MS ? 0 : Math.min(LAST, Math.ceil(Math.log2(ms / LEAST_MS) * STEPS));
+    const at = ms <= MIN_MS ? 0 : Math.min(LAST, Math.ceil(Math.log2(ms / MIN_MS) * STEPS));
     this.#counts[at] = (this.#counts[at] as number) + 1;
     this.#count++;
     this.#sumMs += ms;
@@ -45,7 +45,7 @@ export class Histogram {
     let count = this.#counts[0] as number;
     for (let at = 1; at < LAST; at++) {
       count += this.#counts[at] as number;
-      if (at % STEPS === 0 && at >= FIRST_TOLD * STEPS) buckets.push({ seconds: boundMs(at) / 1000, count });
+      if (at % STEPS === 0 && at >= FIRST_EXPORTED * STEPS) buckets.push({ seconds: upperBoundMs(at) / 1000, count });
     }
     return buckets;
   }
@@ -66,11 +66,11 @@ export class Histogram {
       at++;
       seen += (this.#counts[at] as number) - (mark[at] as number);
     }
-    return boundMs(at);
+    return upperBoundMs(at);
   }
 }
 
 /** The upper bound of a bucket; for the last, which has none, its lower bound. */
-function boundMs(at: number): number {
-  return LEAST_MS * 2 ** (Math.min(at, LAST - 1) / STEPS);
+function upperBoundMs(at: number): number {
+  return MIN_MS * 2 ** (Math.min(at, LAST - 1) / STEPS);
 }

@@ -3,7 +3,7 @@ import type { Clock } from '../../base/clock.ts';
 import type { Series } from './exposition.ts';
 import { Histogram } from './histogram.ts';
 
-const MOST_NAMED = 100;
+const MAX_NAMED = 100;
 
 /** Counts the requests of clients that exceeded their quota and must wait. */
 export class HeldBackCounts {
@@ -14,7 +14,7 @@ export class HeldBackCounts {
     const labels = { user, client_id: clientId };
     const known = this.#counts.get(JSON.stringify(labels));
     if (known !== undefined) known.requests++;
-    else if (this.#counts.size < MOST_NAMED) this.#counts.set(JSON.stringify(labels), { labels, requests: 1 });
+    else if (this.#counts.size < MAX_NAMED) this.#counts.set(JSON.stringify(labels), { labels, requests: 1 });
     else this.#others++;
   }
 

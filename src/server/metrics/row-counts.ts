@@ -3,8 +3,8 @@ import {
   MIN_INSYNC_REPLICAS,
   minInsyncReplicas,
   neededInSync,
-  type SettingsContext,
-} from '../../controller/configs/topic-settings.ts';
+  type ReplicationContext,
+} from '../../controller/configs/replication-rules.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
@@ -19,7 +19,7 @@ export type PartitionProblem = keyof typeof PROBLEMS;
 export type RowCounts = Record<PartitionProblem, number>;
 
 /** Defaults for topics without settings of their own. */
-export type TopicDefaults = SettingsContext['options'];
+export type TopicDefaults = ReplicationContext['options'];
 
 export function noCounts(): RowCounts {
   return { offline: 0, underReplicated: 0, underMinIsr: 0, notPreferred: 0 };

@@ -1,5 +1,5 @@
 /** The data from which metrics are read, and the functions that declare a metric. */
-import type { BoundUse } from '../../base/bound.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';

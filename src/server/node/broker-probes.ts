@@ -39,7 +39,7 @@ export async function serveBrokerProbes(
   });
   const budget = new ConnectionBudget(budgetLimits(MAX_REQUEST_BYTES));
   const options = { ...address, tls: null, mutual: false, budget, log };
-  const port = await Port.open({ ...options, takers: { http: ({ socket }) => http.take(socket, null) } });
+  const port = await Port.open({ ...options, handlers: { http: ({ socket }) => http.take(socket, null) } });
   return () => {
     port.close();
     http.close();

@@ -14,7 +14,7 @@ import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 const MAX_NAMES = 20;
 /** Changes of one kind within this time share a line. */
 const SHARED_MS = 1000;
-const NOBODY: Origin = { principal: null, address: null };
+const NO_CLIENT: Origin = { principal: null, address: null };
 
 /** Errors that are not logged: clients retry after them, or nothing had to be done. Missing rights are logged where they are checked. */
 const PASSING: ReadonlySet<string> = new Set(['NOT_CONTROLLER', 'OVERLOADED', 'SHUTTING_DOWN', 'ELECTION_NOT_NEEDED']);
@@ -34,28 +34,28 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
   const registrationRate = new LogRate();
   return {
     submit(command, done, origin, parts) {
-      const tellAndDone = (result: CommandResult): void => {
+      const logAndFinish = (result: CommandResult): void => {
         done(result);
-        if (!('validateOnly' in command && command.validateOnly)) tell(command, result, origin ?? NOBODY);
-        if (result.kind === 'reply') heldBack.tell(command, result.reply, origin ?? NOBODY);
+        if (!('validateOnly' in command && command.validateOnly)) logCommand(command, result, origin ?? NO_CLIENT);
+        if (result.kind === 'reply') heldBack.log(command, result.reply, origin ?? NO_CLIENT);
       };
-      service.submit(command, tellAndDone, origin, parts);
+      service.submit(command, logAndFinish, origin, parts);
     },
     describeQuorum: (done, consistency) => service.describeQuorum(done, consistency),
     changeVoters(change, dryRun, done, origin) {
-      const tellAndDone: typeof done = (problem) => {
-        if (problem === null && !dryRun) log('info', 'voters-changed', { ...change, ...(origin ?? NOBODY) });
-        if (!dryRun) refusals.tell('ChangeVoters', [{ name: null, failure: problem }], origin ?? NOBODY);
+      const logAndFinish: typeof done = (problem) => {
+        if (problem === null && !dryRun) log('info', 'voters-changed', { ...change, ...(origin ?? NO_CLIENT) });
+        if (!dryRun) refusals.log('ChangeVoters', [{ name: null, failure: problem }], origin ?? NO_CLIENT);
         done(problem);
       };
-      service.changeVoters(change, dryRun, tellAndDone, origin);
+      service.changeVoters(change, dryRun, logAndFinish, origin);
     },
     transferLeadership(to, dryRun, done, origin) {
       service.transferLeadership(to, dryRun, (result) => {
         const refusal = 'code' in result ? result : null;
         if (!('code' in result) && !dryRun)
-          log('info', 'leadership-transferred', { to: result.to, ...(origin ?? NOBODY) });
-        if (!dryRun) refusals.tell('TransferLeadership', [{ name: null, failure: refusal }], origin ?? NOBODY);
+          log('info', 'leadership-transferred', { to: result.to, ...(origin ?? NO_CLIENT) });
+        if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], origin ?? NO_CLIENT);
         done(result);
       });
     },
@@ -66,25 +66,25 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     finishLog: () => lines.finish(),
   };
 
-  function tell(command: Command, result: CommandResult, origin: Origin): void {
+  function logCommand(command: Command, result: CommandResult, origin: Origin): void {
     if (command.kind === 'RegisterBroker' && result.kind === 'failed')
       logRejectedRegistration(command.brokerId, result.failure, origin);
     const { changes: changesOf } = declarationOf(command.kind);
     if (changesOf === null) return;
     if (result.kind === 'failed') {
-      refusals.tell(command.kind, [{ name: null, failure: result.failure }], origin);
+      refusals.log(command.kind, [{ name: null, failure: result.failure }], origin);
       return;
     }
     const changes = changesOf(result.reply, command);
-    lines.tell(command.kind, changes, origin);
-    refusals.tell(command.kind, changes.items, origin);
+    lines.log(command.kind, changes, origin);
+    refusals.log(command.kind, changes.items, origin);
   }
 
   /** A Kafka broker gets only the error code, so the reason is found nowhere else. */
   function logRejectedRegistration(brokerId: number, { code, message }: Failure, origin: Origin): void {
-    const untold = PASSING.has(code) ? null : registrationRate.admit(performance.now());
-    if (untold === null) return;
-    const detail = { brokerId, code, reason: message, ...origin, ...(untold === 0 ? {} : { untold }) };
+    const dropped = PASSING.has(code) ? null : registrationRate.admit(performance.now());
+    if (dropped === null) return;
+    const detail = { brokerId, code, reason: message, ...origin, ...(dropped === 0 ? {} : { untold: dropped }) };
     log('warn', 'broker-registration-rejected', detail);
   }
 }
@@ -108,7 +108,7 @@ class ChangeLines {
     this.#log = log;
   }
 
-  tell(
+  log(
     command: Command['kind'],
     { event = 'command-done', items, isCounted = false, more }: Changes,
     origin: Origin,
@@ -149,13 +149,13 @@ class Refusals {
     this.#log = log;
   }
 
-  tell(command: string, changes: readonly Change[], origin: Origin): void {
+  log(command: string, changes: readonly Change[], origin: Origin): void {
     const refused = changes.filter((change): change is Change & { readonly failure: Failure } => {
       return change.failure !== null && !PASSING.has(change.failure.code);
     });
     if (refused.length === 0) return;
-    const untold = this.#rate.admit(performance.now());
-    if (untold === null) return;
+    const dropped = this.#rate.admit(performance.now());
+    if (dropped === null) return;
     const codes = [...new Set(refused.map(({ failure }) => failure.code))];
     const names = refused.flatMap(({ name }) => (name === null ? [] : [name]));
     this.#log('info', 'change-refused', {
@@ -163,7 +163,7 @@ class Refusals {
       codes,
       ...(names.length > 0 ? named(names, names.length) : {}),
       ...origin,
-      ...(untold === 0 ? {} : { untold }),
+      ...(dropped === 0 ? {} : { untold: dropped }),
     });
   }
 }
@@ -171,18 +171,18 @@ class Refusals {
 /** Logs clients that must wait because of a quota: one per second at level info, the others at level debug. */
 class HeldBack {
   readonly #log: Log;
-  #toldMs = Number.NEGATIVE_INFINITY;
+  #loggedMs = Number.NEGATIVE_INFINITY;
 
   constructor(log: Log) {
     this.#log = log;
   }
 
-  tell(command: Command, reply: Reply, origin: Origin): void {
+  log(command: Command, reply: Reply, origin: Origin): void {
     if (!('throttleMs' in reply) || !('client' in command) || command.client === undefined) return;
     const { user, clientId } = command.client;
     const nowMs = performance.now();
-    const level = nowMs - this.#toldMs >= 1000 ? 'info' : 'debug';
-    if (level === 'info') this.#toldMs = nowMs;
+    const level = nowMs - this.#loggedMs >= 1000 ? 'info' : 'debug';
+    if (level === 'info') this.#loggedMs = nowMs;
     const detail = { command: command.kind, user, clientId, waitMs: reply.throttleMs, ...origin };
     this.#log(level, 'client-held-back', detail);
   }

@@ -13,12 +13,12 @@ import { certificatePurposes } from '../../config/node-config.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
-import { type Arrival, clientOf, Port, type Taker, type Takers } from '../../net/port/port.ts';
+import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
 import type { TokenSource } from '../../net/sasl/known-tokens.ts';
 import type { CredentialSource } from '../../net/sasl/known-users.ts';
 import { TlsSource } from '../../net/tls/tls-source.ts';
-import { AclJudge, type AclSource } from '../access/acl-judge.ts';
-import { type Caller, Gate } from '../access/gate.ts';
+import { AclAuthorizer, type AclSource } from '../access/acl-authorizer.ts';
+import { Authorizer, type Caller } from '../access/authorizer.ts';
 import type { GrpcServer } from '../grpc/server.ts';
 import type { HttpListener, Login } from '../http/http-listener.ts';
 import type { KafkaListener } from '../kafka/listener.ts';
@@ -97,7 +97,7 @@ export class ControllerPorts {
       const { host } = listener.port;
       const port = await this.#bind(listener.port, listener, {
         grpc: (arrival) => toGrpc(withoutPassword(arrival, listener)),
-        kafka: this.#kafkaTaker(listener, kafka, toGrpc, state),
+        kafka: this.#kafkaHandler(listener, kafka, toGrpc, state),
       });
       const where = { host, port, tls: listener.tls !== null };
       if (isFirst) this.#log('info', 'grpc-listening', where);
@@ -106,7 +106,7 @@ export class ControllerPorts {
     }
     const { http: address } = this.#config;
     if (address !== null) {
-      const port = await this.#bind(address, this.first, { http: this.#httpTaker(http, state) });
+      const port = await this.#bind(address, this.first, { http: this.#httpHandler(http, state) });
       const host = isWildcardHost(address.host) ? 'localhost' : address.host;
       const url = `${this.first.tls === null ? 'http' : 'https'}://${addressText({ host, port })}/`;
       this.#log('info', 'http-listening', { url });
@@ -115,39 +115,40 @@ export class ControllerPorts {
   }
 
   /** A new gate for the clients of a port; null: everybody may do everything. */
-  gateOf({ isGuarded, mutual, hasPasswords }: Listener, state: State): Gate | null {
+  authorizerOf({ isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
     if (!isGuarded) return null;
     const { security } = this.#config;
-    return new Gate(security, this.#log, {
-      judge: security.authorizer === 'acls' ? new AclJudge(state, security.allowEveryoneIfNoAclFound) : null,
+    return new Authorizer(security, this.#log, {
+      aclAuthorizer:
+        security.authorizer === 'acls' ? new AclAuthorizer(state, security.allowEveryoneIfNoAclFound) : null,
       anonymous: mutual || hasPasswords ? null : security.anonymousPrincipal,
       ...(hasPasswords && { wanted: mutual ? EITHER_WANTED : PASSWORD_WANTED }),
     });
   }
 
   /** Returns the number of the port. */
-  async #bind({ host, port }: Address, { tls, mutual }: Listener, takers: Takers): Promise<number> {
-    const bound = await Port.open({ host, port, tls, mutual, takers, budget: this.budget, log: this.#log });
+  async #bind({ host, port }: Address, { tls, mutual }: Listener, handlers: ConnectionHandlers): Promise<number> {
+    const bound = await Port.open({ host, port, tls, mutual, handlers, budget: this.budget, log: this.#log });
     this.#open.push(bound);
     return bound.number;
   }
 
   /** `toGrpc` takes clients that have logged in by Kafka's protocol and continue with gRPC. */
-  #kafkaTaker(listener: Listener, kafka: KafkaListener, toGrpc: Taker, state: State): Taker {
-    const gate = this.gateOf(listener, state);
-    const login = loginOptionsOf(listener.port, this.#config, gate, state);
+  #kafkaHandler(listener: Listener, kafka: KafkaListener, toGrpc: ConnectionHandler, state: State): ConnectionHandler {
+    const authorizer = this.authorizerOf(listener, state);
+    const login = loginOptionsOf(listener.port, this.#config, authorizer, state);
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
     const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
     return (arrival) => {
       const sasl = login === null ? undefined : { login: login(clientOf(arrival.socket)), inGrpc };
-      kafka.take(arrival.socket, callerOf(arrival, listener, gate), sasl, via);
+      kafka.take(arrival.socket, callerOf(arrival, listener, authorizer), sasl, via);
     };
   }
 
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
-  #httpTaker(http: HttpListener, state: State): Taker {
-    const gate = this.gateOf(this.first, state);
-    const login = loginOptionsOf(this.first.port, this.#config, gate, state);
+  #httpHandler(http: HttpListener, state: State): ConnectionHandler {
+    const authorizer = this.authorizerOf(this.first, state);
+    const login = loginOptionsOf(this.first.port, this.#config, authorizer, state);
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
     return (arrival) => {
@@ -155,7 +156,7 @@ export class ControllerPorts {
       const peer = clientOf(socket);
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
       const check: Login | null = login && ((name, password) => logins.login(login(peer), name, password, failed));
-      http.take(socket, callerOf(arrival, this.first, gate), check);
+      http.take(socket, callerOf(arrival, this.first, authorizer), check);
     };
   }
 
@@ -172,11 +173,11 @@ function withoutPassword(arrival: Arrival, { mutual, hasPasswords }: Listener): 
 }
 
 /** The rights of a client before it logs in; null: it may do everything. */
-function callerOf(arrival: Arrival, listener: Listener, gate: Gate | null): Caller | null {
-  if (gate === null) return null;
+function callerOf(arrival: Arrival, listener: Listener, authorizer: Authorizer | null): Caller | null {
+  if (authorizer === null) return null;
   const { socket, certificateProblem } = withoutPassword(arrival, listener);
   const certificate = certificateProblem === null && socket instanceof TLSSocket ? socket.getPeerCertificate() : null;
-  return gate.callerOf({ peer: clientOf(socket), certificate, certificateProblem });
+  return authorizer.callerOf({ peer: clientOf(socket), certificate, certificateProblem });
 }
 
 function listenerOf(port: PortConfig, config: NodeConfig, log: Log): Listener {

@@ -1,5 +1,5 @@
 /** A controller inside another program, without the command `quorate`. */
-import type { BoundUse } from '../../base/bound.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';

@@ -5,8 +5,8 @@ import { METRICS_COMPAT } from '../../config/config.ts';
 import type { ConsoleNode } from '../console/console-node.ts';
 import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';
-import type { HttpAnswer, Route } from '../http/http-route.ts';
-import { refusal } from '../http/json-answer.ts';
+import type { HttpResponse, Route } from '../http/http-route.ts';
+import { refusal } from '../http/json-response.ts';
 import { probeRoutes, type Ready } from '../http/probe-routes.ts';
 import { EXPOSITION_TYPE } from '../metrics/exposition.ts';
 import type { NodeMetrics } from './node-metrics.ts';
@@ -31,13 +31,13 @@ export function httpRoutes(node: ServedNode): readonly Route[] {
 
 /** `/metrics`, for Prometheus. */
 function metricsRoute(metrics: NodeMetrics): Route {
-  const answer = async (asked: string | null): Promise<HttpAnswer> => {
+  const respond = async (asked: string | null): Promise<HttpResponse> => {
     const compat = METRICS_COMPAT.find((known) => known === asked);
     if (asked !== null && compat === undefined)
       return refusal('INVALID_ARGUMENT', `compat is '${asked}'; allowed: ${METRICS_COMPAT.join(', ')}`, 400);
     return { type: EXPOSITION_TYPE, body: await metrics.text(compat) };
   };
-  return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => answer(query.get('compat')) };
+  return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => respond(query.get('compat')) };
 }
 
 /** Host names under which browsers may request changes: the names of this machine, and those in this node's configuration. */

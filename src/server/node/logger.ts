@@ -4,7 +4,7 @@
  */
 import { type DestinationStream, type Logger as PinoLogger, pino, stdTimeFunctions } from 'pino';
 import { type LogLevel, SECRET_KEYS } from '../../config/config.ts';
-import { PatientOutput } from './patient-output.ts';
+import { NonBlockingOutput } from './non-blocking-output.ts';
 import { prettyLine } from './pretty-line.ts';
 import { standardStream } from './standard-stream.ts';
 
@@ -62,7 +62,8 @@ export function createLogger(options: LoggerOptions): Logger {
       epochNow = epoch;
     },
   };
-  if (target instanceof PatientOutput) target.onDropped = (count) => logger.log('warn', 'log-lines-dropped', { count });
+  if (target instanceof NonBlockingOutput)
+    target.onDropped = (count) => logger.log('warn', 'log-lines-dropped', { count });
   return logger;
 }
 

@@ -2,11 +2,11 @@
 import { setTimeout as after } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
-import { introduce } from '../../net/sasl/client-exchange.ts';
+import { authenticate } from '../../net/sasl/client-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
-import type { Caller, Gate } from '../access/gate.ts';
+import type { Authorizer, Caller } from '../access/authorizer.ts';
 import type { LoginOptions } from '../kafka/sasl-session.ts';
 
 /**
@@ -16,17 +16,17 @@ import type { LoginOptions } from '../kafka/sasl-session.ts';
 export function loginOptionsOf(
   { security: { sasl } }: PortConfig,
   { timers, security: { tokenSecretKey } }: NodeConfig,
-  gate: Gate | null,
+  authorizer: Authorizer | null,
   state: () => CredentialSource & TokenSource,
 ): ((peer: string) => LoginOptions) | null {
-  if (sasl === null || gate === null) return null;
+  if (sasl === null || authorizer === null) return null;
   const signToken = tokenSigner(tokenSecretKey);
   const tokens = signToken === null ? null : new KnownTokens(signToken, state);
   const users = new KnownUsers(sasl.users, sasl.controller, state, tokens);
   return (peer) => ({
     mechanisms: sasl.mechanisms,
     exchange: (mechanism) => users.exchange(mechanism),
-    callerOf: (user) => gate.callerOf({ peer, certificate: null, certificateProblem: null, user }),
+    callerOf: (user) => authorizer.callerOf({ peer, certificate: null, certificateProblem: null, user }),
     failureDelayMs: timers.failedAuthenticationDelayMs,
     maxSessionMs: timers.maxReauthMs,
   });
@@ -62,7 +62,7 @@ async function whyNot(login: LoginOptions, name: string, password: string): Prom
   for (const mechanism of login.mechanisms) {
     const exchange = login.exchange(mechanism);
     try {
-      await introduce({ mechanism, name, password }, async (message) => {
+      await authenticate({ mechanism, name, password }, async (message) => {
         const step = exchange.next(message);
         if (step.kind !== 'refused') return step.bytes;
         throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', step.why);

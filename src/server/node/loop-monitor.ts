@@ -34,7 +34,7 @@ export class LoopMonitor {
   #longestMs = 0;
   #cpu: NodeJS.CpuUsage = process.cpuUsage();
   #timer: NodeJS.Timeout | undefined;
-  readonly #chores: { readonly everyMs: number; readonly run: () => void; atMs: number }[] = [];
+  readonly #tasks: { readonly everyMs: number; readonly run: () => void; atMs: number }[] = [];
   #intervalMs = 0;
   #dueMs = 0;
   /** The start of the period for which the load is measured. */
@@ -51,7 +51,7 @@ export class LoopMonitor {
 
   /** Repeats `run` on the timer of the samples, because a timer of its own would wake the process again. */
   every(everyMs: number, run: () => void): void {
-    this.#chores.push({ everyMs, run, atMs: performance.now() + everyMs });
+    this.#tasks.push({ everyMs, run, atMs: performance.now() + everyMs });
   }
 
   /** Returns the figures since the last call. */
@@ -105,11 +105,11 @@ export class LoopMonitor {
   #tick(): void {
     this.#sample();
     const nowMs = performance.now();
-    for (const chore of this.#chores) {
-      if (chore.atMs > nowMs) continue;
+    for (const task of this.#tasks) {
+      if (task.atMs > nowMs) continue;
       // Keeps the rhythm, but does not make up for runs that a stall has prevented.
-      chore.atMs = nowMs + chore.everyMs - ((nowMs - chore.atMs) % chore.everyMs);
-      chore.run();
+      task.atMs = nowMs + task.everyMs - ((nowMs - task.atMs) % task.everyMs);
+      task.run();
     }
   }
 

@@ -4,8 +4,8 @@
  */
 import { stat, statfs } from 'node:fs';
 import { join } from 'node:path';
-import type { BoundUse } from '../../base/bound.ts';
 import type { Clock } from '../../base/clock.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import type { SnapshotFile } from '../../engine/driver/snapshots/snapshot-store.ts';
@@ -123,12 +123,12 @@ export class NodeMetrics {
     this.#logEndOffset = logEndOffset;
     this.#averages.take(monotonicMs, { ...this.#records, busyMs: busyMs() });
     this.survey.look();
-    this.#lookAtDisk();
-    this.#lookAtSnapshot(driver.inspect().snapshot);
+    this.#sampleDisk();
+    this.#sampleSnapshot(driver.inspect().snapshot);
   }
 
   /** Does not block, and runs one check at a time, because a file system may hang. */
-  #lookAtDisk(): void {
+  #sampleDisk(): void {
     if (this.#isCheckingDisk) return;
     this.#isCheckingDisk = true;
     statfs(this.#parts.config.dir, (failed, found) => {
@@ -137,7 +137,7 @@ export class NodeMetrics {
     });
   }
 
-  #lookAtSnapshot(file: SnapshotFile | null): void {
+  #sampleSnapshot(file: SnapshotFile | null): void {
     if (file === null || file.id.offset === this.#snapshot?.file.id.offset) return;
     stat(join(this.#parts.config.dir, snapshotPath(file.id)), (failed, found) => {
       if (failed === null) this.#snapshot = { file, writtenMs: found.mtimeMs };

@@ -1,13 +1,13 @@
 /** What this controller reports to Kafka's tools: its configuration with Kafka's names, and its log level. */
 import { LOG_LEVELS, type NodeConfig } from '../../config/config.ts';
 import { KAFKA_SYNONYMS } from '../../config/settings.ts';
-import type { OwnNode, OwnSetting } from '../kafka/own-node.ts';
+import type { OwnConfig, OwnNode } from '../kafka/own-node.ts';
 import type { Logger } from './logger.ts';
 
 export function ownNode(config: NodeConfig, logger: Logger): OwnNode {
-  const given = (name: string, value: string): OwnSetting => ({ name, value, isDefault: false });
+  const given = (name: string, value: string): OwnConfig => ({ name, value, isDefault: false });
   return {
-    settings: [
+    configs: [
       given('process.roles', 'controller'),
       given('node.id', String(config.nodeId)),
       given('log.dirs', config.dir),
@@ -25,7 +25,7 @@ export function ownNode(config: NodeConfig, logger: Logger): OwnNode {
   };
 }
 
-function knownToKafka(config: NodeConfig): readonly OwnSetting[] {
+function knownToKafka(config: NodeConfig): readonly OwnConfig[] {
   return [...KAFKA_SYNONYMS].flatMap(([key, { section, name, setting }]) => {
     const value = new Map<string, unknown>(Object.entries(config[section])).get(name);
     if (typeof value !== 'number' && typeof value !== 'boolean') return [];

@@ -6,7 +6,7 @@ const CYAN = 36;
 const MAGENTA = 35;
 
 /** Control characters that JSON does not escape, and that a terminal would interpret. */
-const OBEYED = /[\u007f-\u009f]/g;
+const CONTROL_CHARACTERS = /[\u007f-\u009f]/g;
 
 /** `line`: as the logger writes it, one JSON object. */
 export function prettyLine(line: string): string {
@@ -28,5 +28,5 @@ function colored(color: number, text: string): string {
 
 function textOf(value: unknown): string {
   const text = JSON.stringify(value, null, 2).replaceAll('\n', '\n    ');
-  return text.replace(OBEYED, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
+  return text.replace(CONTROL_CHARACTERS, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
 }

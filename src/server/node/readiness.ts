@@ -14,11 +14,11 @@ export class Readiness {
   #committed: Offset | null = null;
   #hasCaughtUp = false;
   #problem: { readonly check: Check; readonly why: string } | null = { check: CHECKS[0], why: 'it has just started' };
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
 
-  /** `patienceMs`: a follower that has not heard from its leader for longer is not ready. */
-  constructor(patienceMs: number) {
-    this.#patienceMs = patienceMs;
+  /** `timeoutMs`: a follower that has not heard from its leader for longer is not ready. */
+  constructor(timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
   }
 
   /** Why the controller cannot serve, as a clause; null: it can. */
@@ -34,11 +34,11 @@ export class Readiness {
 
   /** `msSinceLeader`: time since the leader's last answer; null: there was none. */
   look(status: NodeStatus, msSinceLeader: number | null): void {
-    this.#problem = this.#judge(status, msSinceLeader);
+    this.#problem = this.#evaluate(status, msSinceLeader);
     this.#committed = status.highWatermark;
   }
 
-  #judge(
+  #evaluate(
     { leader, role, active, appliedOffset }: NodeStatus,
     msSinceLeader: number | null,
   ): { readonly check: Check; readonly why: string } | null {
@@ -49,7 +49,7 @@ export class Readiness {
     }
     if (role === 'leader')
       return active ? null : { check: applied, why: 'it has been elected and is not the active controller yet' };
-    if (msSinceLeader !== null && msSinceLeader > this.#patienceMs) {
+    if (msSinceLeader !== null && msSinceLeader > this.#timeoutMs) {
       this.#hasCaughtUp = false;
       return { check: hears, why: `leader ${leader.id} has not answered for ${(msSinceLeader / 1000).toFixed(1)} s` };
     }

@@ -1,15 +1,15 @@
 /** Standard output and standard error for a process that must not wait for their readers. */
 import { constants, fstatSync, openSync, writeSync } from 'node:fs';
-import { PatientOutput, type WriteSome } from './patient-output.ts';
+import { NonBlockingOutput, type WriteSome } from './non-blocking-output.ts';
 
 /** One per stream and process. Two would mix their lines. */
-const OUTPUTS = new Map<number, PatientOutput>();
+const OUTPUTS = new Map<number, NonBlockingOutput>();
 
 /** When the process ends, buffered lines are written as far as the reader accepts them. */
-export function standardStream(fd: 1 | 2): PatientOutput {
+export function standardStream(fd: 1 | 2): NonBlockingOutput {
   const open = OUTPUTS.get(fd);
   if (open !== undefined) return open;
-  const output = new PatientOutput(withoutWaiting(fd));
+  const output = new NonBlockingOutput(withoutWaiting(fd));
   OUTPUTS.set(fd, output);
   process.on('exit', () => output.finish());
   return output;

@@ -6,9 +6,9 @@
  * Stop: health turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and the lock is released.
  */
 import { randomBytes } from 'node:crypto';
-import type { BoundUse } from '../../base/bound.ts';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import type { BoundUse } from '../../base/limiter.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -32,12 +32,12 @@ import type { Ready } from '../http/probe-routes.ts';
 import { KafkaListener } from '../kafka/listener.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
-import { boundWatch } from './bound-watch.ts';
 import { type BrokerProblem, withBroker } from './broker-probes.ts';
 import { type LoggedService, withCommandLog } from './command-log.ts';
 import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
+import { limitWatch } from './limit-watch.ts';
 import { ListenerWatch } from './listener-watch.ts';
 import type { Logger } from './logger.ts';
 import { LoopMonitor } from './loop-monitor.ts';
@@ -52,7 +52,7 @@ import { onceThereIsSpace } from './wait-for-space.ts';
 const STALL_CHECK_MS = 10_000;
 const STALL_WARN_MS = 50;
 /** How often to check the limits. */
-const BOUND_CHECK_MS = 1_000;
+const LIMIT_CHECK_MS = 1_000;
 /** A leader counts as lost when it has not answered for this many fetch timeouts. */
 const SILENT_AFTER_TIMEOUTS = 2;
 /** How often to check whether the node can serve. */
@@ -166,7 +166,7 @@ async function start(
     listenerName: config.kafkaListenerName,
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
-    admitFetch: brokers.gate?.admit.bind(brokers.gate),
+    admitFetch: brokers.restoreGuard?.admit.bind(brokers.restoreGuard),
   });
   const grpc: GrpcServer = createGrpcServer({
     service,
@@ -179,14 +179,14 @@ async function start(
       ...http.bounds(),
     ],
     flushP99Ms: () => metrics.flushP99Ms,
-    brokersWithNewerMetadata: () => brokers.gate?.brokersWithNewerMetadata() ?? [],
+    brokersWithNewerMetadata: () => brokers.restoreGuard?.brokersWithNewerMetadata() ?? [],
     raft: transport.incoming,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,
       // Clients that follow the metadata also send commands.
       maxCommandStreams: 10 * config.limits.maxFollowStreams,
     },
-    gate: ports.gateOf(ports.first, state),
+    authorizer: ports.authorizerOf(ports.first, state),
   });
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
@@ -263,13 +263,13 @@ class Ending {
       serving.listeners?.update(driver.inspect().state.brokers.active());
     };
     look();
-    const checkBounds = boundWatch(grpc.bounds, log);
+    const checkLimits = limitWatch(grpc.bounds, log);
     monitor.start();
     monitor.every(STALL_CHECK_MS, () => {
       const maxStallMs = monitor.takeLongestMs();
       if (maxStallMs >= STALL_WARN_MS) log('warn', 'loop-stalled', { maxStallMs });
     });
-    monitor.every(BOUND_CHECK_MS, () => checkBounds(performance.now()));
+    monitor.every(LIMIT_CHECK_MS, () => checkLimits(performance.now()));
     monitor.every(READINESS_CHECK_MS, look);
     monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
     // `kill -USR2` logs one line of figures.

@@ -6,9 +6,9 @@ import { adoptionRequest, lastEpochOf } from '../../../src/cli/migration/kafka-a
 import { writeForKafka, writeLogForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import { readAdoptable } from '../../../src/cli/server/adopt-node.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { loadQuorumState } from '../../../src/engine/storage/quorum-state-file.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
@@ -69,7 +69,7 @@ function adopt(kafka: MemoryDisk): MemoryDisk {
 test('the state is the same, each record keeps its place in the log, and no epoch is voted in twice', () => {
   const kafka = kafkaDirectory();
   const disk = adopt(kafka);
-  const [before, after] = [readKafkaMetadata(kafka), foldDirectory(disk)];
+  const [before, after] = [readKafkaMetadata(kafka), replayDirectory(disk)];
   expect(imageHash(after.state)).toEqual(imageHash(before.state));
   expect([...after.state.topics.all()].map(({ name }) => name)).toEqual(['a', 'b']);
   const distance = 2 ** 20;
@@ -84,7 +84,7 @@ test('the state is the same, each record keeps its place in the log, and no epoc
 
 test('and back: the same state at the same places, for static and for other voters', () => {
   const disk = adopt(kafkaDirectory());
-  const { state, end } = foldDirectory(disk);
+  const { state, end } = replayDirectory(disk);
   const directoryId = 'zF_8HUlJSUKpO2C1fWeO_g' as never;
   for (const voters of [null, VOTERS.map((voter) => ({ ...voter, directoryId }))]) {
     const kafka = new MemoryDisk();
@@ -106,7 +106,7 @@ test('back, with a transaction right behind the snapshot: it becomes part of it,
   const state = stateOf(logOf(SET_LEVEL));
   writeForKafka(adopted, { id: { offset: offset(1), epoch: epoch(1) }, state, lastContainedLogTimestampMs: 1 });
   const disk = adopt(adopted);
-  const { snapshotId } = foldDirectory(disk).report;
+  const { snapshotId } = replayDirectory(disk).report;
   const kafka = new MemoryDisk();
   writeLogForKafka(kafka, disk, null, VOTERS);
   const behind = (snapshotId?.offset ?? 0) + 3;
@@ -148,7 +148,7 @@ test('converts a record to the same bytes wherever the snapshot of a node ends',
 test('keeps a ClearElrRecord and a VotersRecord in the log, where they can be truncated', () => {
   const voters = { kind: 'Voters', voters: [1, 2, 3, 4].map(kafkaVoter), removed: [] } as const;
   const log = logOf(SET_LEVEL, topic('a'), { kind: 'ClearElr', topicName: '' }, voters);
-  const found = foldDirectory(adopt(directoryWith(log, 2)));
+  const found = replayDirectory(adopt(directoryWith(log, 2)));
   expect([found.report.snapshotId?.offset, found.voters.length]).toEqual([2 ** 20 + 2, 4]);
 });
 
@@ -158,7 +158,7 @@ test('ignores the metadata that a node was formatted with, unless its log is emp
     const kafka = directoryWith(log);
     const id = { offset: offset(0), epoch: epoch(0) };
     writeForKafka(kafka, { id, state, lastContainedLogTimestampMs: 1, voters: [kafkaVoter(3)] });
-    const adopted = foldDirectory(adopt(kafka));
+    const adopted = replayDirectory(adopt(kafka));
     expect([adopted.state.features.levelOf('group.version'), adopted.voters.length]).toEqual([0, 1]);
     return readKafkaMetadata(kafka).state.features.levelOf('group.version');
   });
@@ -167,7 +167,7 @@ test('ignores the metadata that a node was formatted with, unless its log is emp
 
 test("does not convert a log that Kafka has fetched from Quorate's controllers", () => {
   const voters = { kind: 'Voters', voters: [1, 2, 2 ** 31 - 1 - 3].map(kafkaVoter), removed: [] } as const;
-  expect(foldDirectory(adopt(directoryWith(logOf(SET_LEVEL, voters), 2))).end.offset).toBe(0);
+  expect(replayDirectory(adopt(directoryWith(logOf(SET_LEVEL, voters), 2))).end.offset).toBe(0);
 });
 
 test('names the brokers that are too old, except those beside a controller', () => {

@@ -6,11 +6,11 @@ import {
   loadMetaProperties,
   type MetaProperties,
 } from '../../../src/engine/storage/meta-properties.ts';
+import { allSingles } from '../../../src/metadata/expand-record.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord, SingleRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
-import { allSingles } from '../../../src/metadata/unfold-record.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import type { MemoryDisk } from '../../engine/storage/memory-disk.ts';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import type { Registration } from '../../../src/cli/server/broker-life.ts';
+import type { Registration } from '../../../src/cli/server/broker-process-state.ts';
 import { BrokerSupervisor } from '../../../src/cli/server/broker-supervisor.ts';
 import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { freePorts } from '../../e2e/cluster.ts';

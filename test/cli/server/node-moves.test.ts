@@ -11,9 +11,9 @@ import { guardState, prepareGuardedBroker } from '../../../src/cli/server/kafka-
 import type { NodeLayout } from '../../../src/cli/server/node-layout.ts';
 import type { KafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { writeBaseSnapshot } from '../../../src/engine/storage/base-snapshot.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE } from '../../../src/engine/storage/quorum-state-file.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { topic } from '../migration/kafka-files.ts';
@@ -61,7 +61,7 @@ function enterEpoch({ files, dir }: Node, leaderEpoch: number): void {
 function onQuorate(): Node {
   const node = adopt(onKafka());
   const disk = subDisk(node.files, node.dir);
-  const { voters } = foldDirectory(disk);
+  const { voters } = replayDirectory(disk);
   const state = stateOf([...LOG, { epoch: 4, record: topic('c') }]);
   node.files.removeAll(`${node.dir}/__cluster_metadata-0`);
   makeFolder(node.files, `${node.dir}/__cluster_metadata-0`);
@@ -90,7 +90,7 @@ function whatStarts(node: Node): { readonly kafka: string | null; readonly quora
   expect([canKafkaStart && canQuorateStart, wouldFormat]).toEqual([false, false]);
   return {
     kafka: canKafkaStart ? topicsOf(readKafkaMetadata(subDisk(files, home)).state) : null,
-    quorate: canQuorateStart ? topicsOf(foldDirectory(subDisk(files, dir)).state) : null,
+    quorate: canQuorateStart ? topicsOf(replayDirectory(subDisk(files, dir)).state) : null,
   };
 }
 
@@ -172,7 +172,7 @@ test("raises the epoch of Kafka's own log if the node has taken part in an elect
 
 test("gives Quorate's own log back to a node that has no record from Kafka", () => {
   const node = adopt(handBack(onQuorate()));
-  expect(foldDirectory(subDisk(node.files, node.dir)).end).toEqual({ offset: 2 ** 20 + 9, epoch: 2005 });
+  expect(replayDirectory(subDisk(node.files, node.dir)).end).toEqual({ offset: 2 ** 20 + 9, epoch: 2005 });
 });
 
 test('names its own voter by the id of the metadata directory, and guesses no other', () => {

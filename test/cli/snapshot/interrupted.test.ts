@@ -6,9 +6,9 @@ import type { Uuid } from '../../../src/base/uuid.ts';
 import { writeForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import { exportTarget, exportToDirectory } from '../../../src/cli/snapshot/export-directory.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { formatDirectory, restoreDirectory } from '../../../src/engine/storage/format.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { unfinishedCommand } from '../../../src/engine/storage/unfinished-directory.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../../src/raft/membership/voters.ts';
@@ -55,11 +55,11 @@ test('an interrupted restore cannot be started or formatted as a new cluster, an
       restore(disk);
     } else if (unfinishedCommand(disk) === 'restore') {
       unfinished++;
-      expect(() => foldDirectory(disk)).toThrow('was interrupted here');
+      expect(() => replayDirectory(disk)).toThrow('was interrupted here');
       expect(() => formatDirectory(disk, request)).toThrow();
       restore(disk);
     }
-    const { state, end } = foldDirectory(disk);
+    const { state, end } = replayDirectory(disk);
     expect([state.topics.size, end.offset]).toEqual([1, 5000]);
   }
   expect(unfinished).toBeGreaterThan(20);

@@ -2,10 +2,10 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { HIDDEN } from '../../../src/base/secret-settings.ts';
+import { HIDDEN } from '../../../src/base/secret-configs.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { markUnfinished } from '../../../src/engine/storage/unfinished-directory.ts';
 import type { SingleRecord } from '../../../src/metadata/records.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
@@ -83,7 +83,7 @@ function restore(...args: string[]): Promise<Outcome> {
 const ALL = ['--from-brokers', ...IDS.map(home)];
 
 function restoredTopics(): string[] {
-  return [...foldDirectory(new NodeDisk(CONTROLLER)).state.topics.all()].map(({ name }) => name).sort();
+  return [...replayDirectory(new NodeDisk(CONTROLLER)).state.topics.all()].map(({ name }) => name).sort();
 }
 
 async function expectRefusal(args: readonly string[], text: string): Promise<void> {
@@ -104,7 +104,7 @@ test('lists all copies, and restores the newest with its cluster id and voters',
   expect(existsSync(CONTROLLER)).toBe(false);
   expect(await restore(...ALL)).toMatchObject({ exitCode: 0 });
   expect(restoredTopics()).toEqual(['new', 'old']);
-  const { metaProperties, voters } = foldDirectory(new NodeDisk(CONTROLLER));
+  const { metaProperties, voters } = replayDirectory(new NodeDisk(CONTROLLER));
   expect([metaProperties.clusterId, voters.map(({ id }) => id)]).toEqual([CLUSTER, IDS]);
   expect((await restore(...ALL)).err).toContain('it was restored at');
 });

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import { HIDDEN } from '../../../src/base/secret-settings.ts';
+import { HIDDEN } from '../../../src/base/secret-configs.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
-import { foldMetadata, type MetadataSnapshot } from '../../../src/client/metadata-snapshot.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
+import { type MetadataSnapshot, replayMetadata } from '../../../src/client/metadata-snapshot.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { encodeSnapshot } from '../../../src/schema/bytes/snapshot.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
@@ -46,7 +46,7 @@ async function snapshot(first: readonly MetadataRecord[] = RECORDS): Promise<Met
     const message = { kind: 'batches', batches, stableEndOffset: offset(2) } as const;
     yield { message, snapshotId: null, from: 0 };
   }
-  return foldMetadata(messages(), offset(2), CLUSTER);
+  return replayMetadata(messages(), offset(2), CLUSTER);
 }
 
 /** `meanwhile` is done when all but the end is written. */
@@ -103,7 +103,7 @@ test('saved beside a file of a like name, and broken off: that file stays, and n
 test('restored: a formatted directory that begins above what was saved', async () => {
   await save();
   expect(await restore('--standalone')).toMatchObject({ exitCode: 0 });
-  const found = foldDirectory(new NodeDisk(join(dir, 'c1')));
+  const found = replayDirectory(new NodeDisk(join(dir, 'c1')));
   expect([...found.state.topics.all()].map(({ name }) => name)).toEqual(['kept']);
   expect(found).toMatchObject({ end: { offset: 2 + 2 ** 20, epoch: 1003 }, voters: [{ id: 1 }] });
 });
@@ -121,7 +121,7 @@ test('restored with --dry-run: said to be possible, and nothing is there', async
 test('restored above where the cluster was seen later', async () => {
   await save();
   expect(await restore('--above', '5000000-2000')).toMatchObject({ exitCode: 0 });
-  const { end } = foldDirectory(new NodeDisk(join(dir, 'c1')));
+  const { end } = replayDirectory(new NodeDisk(join(dir, 'c1')));
   expect(end).toEqual({ offset: 5_000_000 + 2 ** 20, epoch: 3000 });
   expect(await restore('--above', 'later')).toMatchObject({ exitCode: 2 });
 });

@@ -9,12 +9,12 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { writeForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import type { FollowedRecord } from '../../../src/client/follow-records.ts';
-import { foldMetadata, type MetadataSnapshot } from '../../../src/client/metadata-snapshot.ts';
+import { type MetadataSnapshot, replayMetadata } from '../../../src/client/metadata-snapshot.ts';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
-import type { Question } from '../../../src/schema/commands/commands.ts';
+import type { Query } from '../../../src/schema/commands/commands.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { FakeAdmin } from '../fake-admin.ts';
 import { writeClusterFile } from '../log-directory.ts';
@@ -32,7 +32,7 @@ async function snapshot(): Promise<MetadataSnapshot> {
     const message = { kind: 'batches', batches: [{ ...batch, records: RECORDS }], stableEndOffset: offset(2) } as const;
     yield { message, snapshotId: null, from: 0 };
   }
-  return foldMetadata(messages(), offset(2), 'log-cluster');
+  return replayMetadata(messages(), offset(2), 'log-cluster');
 }
 
 const dir = scratchForAllTests();
@@ -135,7 +135,7 @@ describe('metadata shell, of a running cluster', () => {
     /** null: nobody leads. */
     leader: number | null = 1;
 
-    override async snapshot({ consistency }: Question = {}): Promise<MetadataSnapshot> {
+    override async snapshot({ consistency }: Query = {}): Promise<MetadataSnapshot> {
       if (this.leader === null && consistency !== 'local') throw new QuorateError('REQUEST_TIMED_OUT', 'nobody leads');
       return snapshot();
     }

@@ -1,13 +1,13 @@
 /** `quorate configs …`: what is typed, what is asked, what is printed. */
 
 import { describe, expect, test } from 'vitest';
-import { parseSettings } from '../../../src/cli/topics/setting-list.ts';
+import { parseConfigs } from '../../../src/cli/topics/config-list.ts';
 import { changeSettings } from '../../controller/requests.ts';
 import { runOn } from '../fake-admin.ts';
 import { createTopic, WorldAdmin, worldWith } from '../world-admin.ts';
 
 test('settings: lists, blanks and = in values: read as typed', () => {
-  expect(parseSettings(' a = 1 , b=[x,y],c=k=v,d=')).toEqual([
+  expect(parseConfigs(' a = 1 , b=[x,y],c=k=v,d=')).toEqual([
     { name: 'a', value: '1' },
     { name: 'b', value: 'x,y' },
     { name: 'c', value: 'k=v' },

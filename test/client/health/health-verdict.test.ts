@@ -3,7 +3,7 @@ import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { findHealth } from '../../../src/client/health/find-health.ts';
 import type { HealthAdmin } from '../../../src/client/health/health-admin.ts';
-import { type HealthFindings, judgeHealth } from '../../../src/client/health/health-verdict.ts';
+import { evaluateHealth, type HealthFindings } from '../../../src/client/health/health-verdict.ts';
 import { RECENT_MS } from '../../../src/client/health/remarks.ts';
 import type { SurveyedController } from '../../../src/client/health/survey.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../../src/schema/commands/commands.ts';
@@ -345,7 +345,7 @@ test('voters that share an address: a problem that names them', () => {
     ],
   });
   const problemsOf = (...followers: readonly ReplicaDescription[]) =>
-    judgeHealth({
+    evaluateHealth({
       controllers: [1, 2, 3].map((id) => answers(id)),
       quorum: quorum(followers),
       proposal: null,
@@ -363,7 +363,7 @@ test('voters that share an address: a problem that names them', () => {
 
 for (const [name, found, ...said] of CASES) {
   test(name, () => {
-    const { problems, remarks, canLose, healthy } = judgeHealth({ ...WELL, ...found });
+    const { problems, remarks, canLose, healthy } = evaluateHealth({ ...WELL, ...found });
     const told = [
       ...problems.map(({ code, message }) => `${code}: ${message}`),
       ...remarks.map((remark) => `remark: ${remark}`),
@@ -381,7 +381,7 @@ for (const [name, found, ...said] of CASES) {
 
 test('the state of each voter', () => {
   const voters = [replica(2, 0, 10), replica(3, 5, 10, 9000), replica(4, 0, null), replica(5, 0, 10)];
-  const states = judgeHealth({ ...WELL, quorum: quorum(voters) }).voters.map(({ id, state }) => `${id} ${state}`);
+  const states = evaluateHealth({ ...WELL, quorum: quorum(voters) }).voters.map(({ id, state }) => `${id} ${state}`);
   expect(states).toEqual(['1 leader', '2 in-step', '3 behind', '4 silent', '5 in-step']);
 });
 
@@ -391,7 +391,7 @@ test('a leader that has yet to load its metadata: told at once, and nothing is p
   const admin = { describeElectionHistory: async () => 'none' } as unknown as HealthAdmin;
   const propose = (): never => expect.unreachable();
   const found = await findHealth(admin, { controllers, quorum: quorum([]) }, propose);
-  expect(judgeHealth(found).problems[0]).toMatchObject({
+  expect(evaluateHealth(found).problems[0]).toMatchObject({
     code: 'proposal-failed',
     message: expect.stringContaining('has loaded only 40 % of its metadata'),
   });

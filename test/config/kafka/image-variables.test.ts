@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ENVIRONMENT } from '../../../src/config/environment/environment-source.ts';
 import type { Environment } from '../../../src/config/environment/placeholders.ts';
+import type { HostEnvironment } from '../../../src/config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker, readKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { configOfEnvironment, loadConfig } from '../../../src/config/load-config.ts';
-import type { Surroundings } from '../../../src/config/surroundings.ts';
 import { brokerValues } from '../broker-values.ts';
 
 const BROKER: Environment = {
@@ -38,7 +38,7 @@ function put(path: string, content: string): string {
   return join(root, path);
 }
 
-function around(environment: Environment): Surroundings {
+function around(environment: Environment): HostEnvironment {
   return { hostname: 'b4', environment, imageRoot: root };
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { thisMachine } from '../../../src/config/host-environment.ts';
 import { readInterBrokerLogin } from '../../../src/config/kafka/kafka-broker-login.ts';
-import { thisMachine } from '../../../src/config/surroundings.ts';
 
 const read = (...lines: string[]) =>
   readInterBrokerLogin('/etc/kafka/server.properties', lines.join('\n'), { ...thisMachine, environment: {} });

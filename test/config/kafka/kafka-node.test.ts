@@ -5,12 +5,12 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { HostEnvironment } from '../../../src/config/host-environment.ts';
 import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { loadInterBrokerLogin } from '../../../src/config/kafka/kafka-broker-login.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { withoutSecrets } from '../../../src/config/shown-settings.ts';
-import type { Surroundings } from '../../../src/config/surroundings.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainMessage } from '../../../src/net/sasl/plain-exchange.ts';
 import { brokerValues } from '../broker-values.ts';
@@ -39,7 +39,7 @@ function put(path: string, content: string | Uint8Array): string {
 }
 
 /** Reads `etc/server.properties`, with `work` as the working directory. */
-function read(lines: readonly string[], more: Partial<Surroundings> = {}, encoding: BufferEncoding = 'utf8') {
+function read(lines: readonly string[], more: Partial<HostEnvironment> = {}, encoding: BufferEncoding = 'utf8') {
   const file = put('etc/server.properties', Buffer.from([...NODE, ...lines].join('\n'), encoding));
   const around = { hostname: 'c1', environment: {}, workingDirectory: join(root, 'work'), ...more };
   const broker = loadKafkaBroker(file, around);

@@ -13,9 +13,9 @@ import { buildPartitionChange, type Election, goalOf } from '../../../src/contro
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
+import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
-import { unfoldRecord } from '../../../src/metadata/unfold-record.ts';
 import { partitionRecord, registrationChange } from '../../fixtures/records.ts';
 import { brokerEpochOf, createTopics, named, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
@@ -147,7 +147,7 @@ test('bulk elections after a broker leaves make the same changes as single elect
       const context = contextOf(world);
       const steps = departureSteps(context, { broker, unclean: false, last: { kind: 'NoOp' } });
       const records = [...steps].flat();
-      expect(byName(records.flatMap((record) => unfoldRecord(record)))).toEqual(
+      expect(byName(records.flatMap((record) => expandRecord(record)))).toEqual(
         byName(oneByOne(world, 1, 'ONLINE', uncleanTopic)),
       );
       for (const record of records) {
@@ -170,7 +170,7 @@ test('bulk elections of each kind make the same changes as single elections', ()
       const out = new Int32Array(1000);
       const { found } = world.state.partitions.scanAll(0, 1000, out);
       new RowElections(context, plan, builder).decide(out, found);
-      const records = builder.take().flatMap((record) => unfoldRecord(record));
+      const records = builder.take().flatMap((record) => expandRecord(record));
       expect(byName(records)).toEqual(byName(oneByOne(world, -1, election, given.uncleanTopic)));
     }),
     { numRuns: 200 },

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
-import { RaftAnswers } from '../../../src/engine/driver/raft-answers.ts';
+import { RaftResponses } from '../../../src/engine/driver/raft-responses.ts';
 import { SnapshotStore } from '../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../../src/engine/storage/layout.ts';
 import type { ReplyTo } from '../../../src/raft/events.ts';
@@ -80,7 +80,7 @@ describe('corruption in the log of a running node', () => {
       isStopped: () => false,
       fatal: (error) => errors.push(error),
     });
-    const answering = new RaftAnswers(context, new SnapshotStore(context, []));
+    const answering = new RaftResponses(context, new SnapshotStore(context, []));
     answering.respond(
       1 as ReplyTo,
       fetchResponse({

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { type FoldedDirectory, foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { CLEAN_MARKER, LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import { planRecovery, recoverQuorum } from '../../../src/engine/storage/recover-quorum.ts';
+import { type ReplayedDirectory, replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
 import { LogHarness } from '../storage/log-harness.ts';
 import type { MemoryDisk } from '../storage/memory-disk.ts';
@@ -34,8 +34,8 @@ function topicNames(node: SingleNode): readonly string[] {
   return node.run({ kind: 'ListTopics' }).topics.map(({ name }) => name);
 }
 
-function recover(disk: MemoryDisk): FoldedDirectory {
-  const found = foldDirectory(disk);
+function recover(disk: MemoryDisk): ReplayedDirectory {
+  const found = replayDirectory(disk);
   recoverQuorum(disk, planRecovery(found, ENDPOINTS), 5);
   return found;
 }
@@ -43,7 +43,7 @@ function recover(disk: MemoryDisk): FoldedDirectory {
 test('planning a recovery does not change the directory', () => {
   const { disk } = nodeWithTopics();
   const before = disk.log.length;
-  const plan = planRecovery(foldDirectory(disk), ENDPOINTS);
+  const plan = planRecovery(replayDirectory(disk), ENDPOINTS);
   expect(disk.log.length).toBe(before);
   expect(plan.found.state.topics.size).toBe(40);
 });
@@ -51,7 +51,7 @@ test('planning a recovery does not change the directory', () => {
 test('a recovery keeps topics and brokers, and continues above all earlier offsets and epochs', () => {
   const node = nodeWithTopics();
   const names = topicNames(node);
-  const { found, base } = planRecovery(foldDirectory(node.disk), ENDPOINTS);
+  const { found, base } = planRecovery(replayDirectory(node.disk), ENDPOINTS);
   recover(node.disk);
   expect(base.offset).toBeGreaterThan(found.end.offset + 1_000_000);
   expect(base.epoch).toBeGreaterThan(found.newestEpoch);
@@ -81,9 +81,9 @@ test('skips the producer ids that the lost part of the log may have allocated', 
 
 test('a second recovery continues above the first', () => {
   const { disk } = nodeWithTopics();
-  const first = planRecovery(foldDirectory(disk), ENDPOINTS).base;
+  const first = planRecovery(replayDirectory(disk), ENDPOINTS).base;
   recover(disk);
-  const second = planRecovery(foldDirectory(disk), ENDPOINTS).base;
+  const second = planRecovery(replayDirectory(disk), ENDPOINTS).base;
   expect(second.offset).toBeGreaterThan(first.offset);
   expect(second.epoch).toBeGreaterThan(first.epoch);
 });

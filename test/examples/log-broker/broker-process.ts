@@ -27,7 +27,7 @@ export interface BrokerProcessOptions {
   readonly controlPlane: ControlPlane;
   readonly nowMs: () => number;
   readonly logOf: (partition: number) => MemoryLog;
-  readonly say: (text: string) => void;
+  readonly report: (text: string) => void;
   /** The process is over, by itself. `cleanEpoch`: its broker epoch, after a controlled shutdown. */
   readonly ended: (cleanEpoch: number | null) => void;
 }
@@ -146,7 +146,7 @@ export class BrokerProcess {
   }
 
   #carryOut(effect: BrokerEffect, altered: (() => void)[]): void {
-    const { ended, nowMs, say } = this.#options;
+    const { ended, nowMs, report: say } = this.#options;
     switch (effect.kind) {
       case 'openLink':
         this.#link = effect.link;
@@ -236,7 +236,7 @@ export class BrokerProcess {
     const name = this.#name(partition);
     const requestNumber = this.#asked.size;
     this.#asked.set(requestNumber, { leader: role.leader, wanted, name });
-    this.#options.say(`asks for the ISR ${wanted} of ${name}`);
+    this.#options.report(`asks for the ISR ${wanted} of ${name}`);
     this.#step({ kind: 'alterIsr', requestNumber, topicId, partition, isr: members, leaderRecoveryState: 'RECOVERED' });
   }
 
@@ -247,7 +247,7 @@ export class BrokerProcess {
     if (!('code' in result)) asked.leader.isrAltered(result.isr, result.partitionEpoch, nowMs);
     else if (!UNCLEAR.has(result.code)) asked.leader.isrRefused(nowMs);
     const what = 'code' in result ? `is refused the ISR ${asked.wanted}: ${result.code}` : `has the ISR ${result.isr}`;
-    this.#options.say(`${what} on ${asked.name}`);
+    this.#options.report(`${what} on ${asked.name}`);
   }
 
   #name(partition: number): string {

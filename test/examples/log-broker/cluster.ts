@@ -94,7 +94,7 @@ export class Cluster {
   #nextBeatMs = BEAT_MS;
   readonly #told = new Map<number, string>();
 
-  /** `say`: hears what happens. */
+  /** `report`: hears what happens. */
   constructor(options: ClusterOptions, say: Say = () => undefined) {
     this.#options = options;
     this.#say = say;
@@ -103,7 +103,7 @@ export class Cluster {
     this.network = new PullNetwork({
       nowMs: () => this.nowMs,
       processOf: (id) => this.machines.get(id)?.process ?? null,
-      say: (id, text, isRoutine) => this.#say(String(id), text, isRoutine),
+      report: (id, text, isRoutine) => this.#say(String(id), text, isRoutine),
     });
     for (const id of [...new Set(options.assignments.flat())].sort((a, b) => a - b)) {
       const logs = options.assignments.map(() => new MemoryLog());
@@ -137,7 +137,7 @@ export class Cluster {
       controlPlane: this.controlPlane,
       nowMs: () => this.nowMs,
       logOf: (partition) => machine.logs[partition] as MemoryLog,
-      say: (text) => this.#say(String(brokerId), text),
+      report: (text) => this.#say(String(brokerId), text),
       ended: (cleanEpoch) => {
         if (machine.process !== process) return;
         machine.process = null;

@@ -81,7 +81,7 @@ test('ReplicaSet: replicas that are missing in the metadata: kept aside, and tak
       dataDir,
       flush: 'os',
       replica: resolveReplicaOptions({}),
-      say: (text) => said.push(text),
+      report: (text) => said.push(text),
       onFatal: (error) => {
         throw error;
       },

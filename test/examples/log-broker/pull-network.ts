@@ -3,7 +3,7 @@
  * it deaf to the answer of the older, whose request may still arrive at the leader, however late.
  */
 import type { Follower } from '../../../examples/log-broker/src/core/follower.ts';
-import type { PullAnswer } from '../../../examples/log-broker/src/core/leader.ts';
+import type { PullResult } from '../../../examples/log-broker/src/core/leader.ts';
 import { logFailure } from '../../../examples/log-broker/src/core/log-error.ts';
 import type { Pull, Replica } from '../../../examples/log-broker/src/core/replica.ts';
 import { decodeEntries } from '../../../examples/log-broker/src/log/entry.ts';
@@ -17,7 +17,7 @@ export interface PullOnTheWay {
   readonly follower: Follower;
   readonly pull: Pull;
   /** null: the request is on the way. */
-  readonly answer: PullAnswer | null;
+  readonly answer: PullResult | null;
   readonly arrivesMs: number;
 }
 
@@ -26,7 +26,7 @@ export interface PullNetworkHost {
   /** The process that runs as this broker; null: none. */
   readonly processOf: (brokerId: number) => BrokerProcess | null;
   /** `isRoutine`: it happens all the time. */
-  readonly say: (brokerId: number, text: string, isRoutine: boolean) => void;
+  readonly report: (brokerId: number, text: string, isRoutine: boolean) => void;
 }
 
 export class PullNetwork {
@@ -124,17 +124,17 @@ export class PullNetwork {
     }
   }
 
-  #answer(leader: BrokerProcess, { pull, partition }: PullOnTheWay): PullAnswer {
+  #answer(leader: BrokerProcess, { pull, partition }: PullOnTheWay): PullResult {
     const replica = leader.replicas.get(partition);
     if (replica === undefined) {
       const text = `this broker has no replica of t-${partition} yet`;
       return { kind: 'refused', failure: logFailure('UNKNOWN_TOPIC_OR_PARTITION', text) };
     }
     const failure = replica.notePull(pull, this.#host.nowMs());
-    return failure === null ? replica.answerPull(pull) : { kind: 'refused', failure };
+    return failure === null ? replica.handlePull(pull) : { kind: 'refused', failure };
   }
 
-  #takeAnswer({ sender, replica, follower, pull, leader }: PullOnTheWay, answer: PullAnswer): void {
+  #takeAnswer({ sender, replica, follower, pull, leader }: PullOnTheWay, answer: PullResult): void {
     const { brokerId, offset } = pull;
     const { role } = replica;
     const isOver = role.kind !== 'follower' || role.follower !== follower || this.#newest.get(follower) !== pull;
@@ -142,14 +142,14 @@ export class PullNetwork {
     const asks = `pulls ${replica.name} from ${leader} at ${offset}`;
     switch (answer.kind) {
       case 'refused':
-        this.#host.say(brokerId, `${asks}: refused, ${answer.failure.code}`, true);
+        this.#host.report(brokerId, `${asks}: refused, ${answer.failure.code}`, true);
         break;
       case 'diverging': {
         const { endOffset, lostCommitted } = follower.cut(answer.end);
         this.cuts++;
         const where = `the leader's epoch ${answer.end.epoch} ends at ${answer.end.endOffset}`;
         const loss = lostCommitted ? ', COMMITTED MESSAGES ARE LOST' : '';
-        this.#host.say(brokerId, `${asks}: the logs differ, ${where}; cuts its log to ${endOffset}${loss}`, false);
+        this.#host.report(brokerId, `${asks}: the logs differ, ${where}; cuts its log to ${endOffset}${loss}`, false);
         break;
       }
       case 'entries': {
@@ -159,7 +159,7 @@ export class PullNetwork {
         const got = texts.length === 0 ? 'nothing new' : texts.join(' ');
         const isNews = texts.length > 0 || before !== follower.highWatermark;
         const told = `high watermark ${answer.highWatermark}`;
-        this.#host.say(brokerId, isNews ? `${asks}: ${got}, ${told}` : `${asks}: nothing new`, true);
+        this.#host.report(brokerId, isNews ? `${asks}: ${got}, ${told}` : `${asks}: nothing new`, true);
         break;
       }
     }

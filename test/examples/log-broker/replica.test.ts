@@ -86,7 +86,7 @@ test('leader epochs: a pull of another epoch: refused, and it vouches for nothin
   const vouching = { ...PULL, offset: 1, lastEpoch: 5 };
   expect(replica.notePull({ ...vouching, leaderEpoch: 4 }, 0)).toMatchObject({ code: 'FENCED_LEADER_EPOCH' });
   expect(replica.notePull({ ...vouching, leaderEpoch: 6 }, 0)).toMatchObject({ code: 'UNKNOWN_LEADER_EPOCH' });
-  expect(replica.answerPull({ ...vouching, leaderEpoch: 4 })).toMatchObject({ kind: 'refused' });
+  expect(replica.handlePull({ ...vouching, leaderEpoch: 4 })).toMatchObject({ kind: 'refused' });
   expect(replica.highWatermark).toBe(0);
   expect(replica.notePull(vouching, 0)).toBeNull();
   expect(replica.highWatermark).toBe(1);
@@ -176,11 +176,11 @@ describe('pulls', () => {
     ] as const) {
       expect(replica.notePull({ ...PULL, offset, lastEpoch }, 0)).toBeNull();
     }
-    expect(replica.answerPull({ ...PULL, offset: 3, lastEpoch: 5 })).toEqual({
+    expect(replica.handlePull({ ...PULL, offset: 3, lastEpoch: 5 })).toEqual({
       kind: 'diverging',
       end: { epoch: 5, endOffset: 2 },
     });
-    expect(replica.answerPull({ ...PULL, offset: 2, lastEpoch: 4 })).toEqual({
+    expect(replica.handlePull({ ...PULL, offset: 2, lastEpoch: 4 })).toEqual({
       kind: 'diverging',
       end: { epoch: -1, endOffset: 0 },
     });
@@ -195,9 +195,9 @@ describe('pulls to a leader with older entries', () => {
     log.append(messages, 3, 0);
     replica.becomeLeader(PARTITION, 0);
     const pull = { ...PULL, offset: 2, lastEpoch: 4 };
-    expect(replica.answerPull(pull)).toEqual({ kind: 'diverging', end: { epoch: 3, endOffset: 3 } });
-    expect(replica.answerPull({ ...pull, lastEpoch: 3 })).toMatchObject({ kind: 'entries' });
-    expect(replica.answerPull({ ...pull, offset: 4, lastEpoch: 3 })).toMatchObject({ kind: 'diverging' });
+    expect(replica.handlePull(pull)).toEqual({ kind: 'diverging', end: { epoch: 3, endOffset: 3 } });
+    expect(replica.handlePull({ ...pull, lastEpoch: 3 })).toMatchObject({ kind: 'entries' });
+    expect(replica.handlePull({ ...pull, offset: 4, lastEpoch: 3 })).toMatchObject({ kind: 'diverging' });
   });
 });
 

@@ -83,7 +83,7 @@ async function followAt(
   const connection = new ControllerConnection(address, new ChannelTls(null), 'commands', {
     open: () => undefined,
     lost: () => stream?.cancel(),
-    answer: () => undefined,
+    onResult: () => undefined,
   });
   seen.opens(address);
   // Begin with the log's first record and not with a snapshot, because logs are compared.

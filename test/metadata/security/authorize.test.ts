@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable, type StoredAcl } from '../../../src/metadata/security/acls.ts';
-import { type Attempt, isAllowed, speaksOf } from '../../../src/metadata/security/authorize.ts';
+import { type Attempt, appliesTo, isAllowed } from '../../../src/metadata/security/authorize.ts';
 import { hostFits, rangeProblem } from '../../../src/metadata/security/host-pattern.ts';
 import type { Acl, AclOperation } from '../../../src/metadata/security/security-records.ts';
 
@@ -76,7 +76,7 @@ const isAbout = (acl: StoredAcl, { resourceType, resourceName }: Attempt): boole
 function scan(acls: Iterable<StoredAcl>, attempt: Attempt): boolean {
   const about = [...acls].filter(
     (each) =>
-      isAbout(each, attempt) && [attempt.principal, 'User:*'].includes(each.principal) && speaksOf(each, attempt),
+      isAbout(each, attempt) && [attempt.principal, 'User:*'].includes(each.principal) && appliesTo(each, attempt),
   );
   return about.length > 0 && about.every(({ permissionType }) => permissionType === 'ALLOW');
 }

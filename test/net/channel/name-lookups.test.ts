@@ -21,7 +21,7 @@ class Names {
   }
 }
 
-const PATIENT = { patienceMs: 3_600_000 };
+const PATIENT = { timeoutMs: 3_600_000 };
 
 test('resolves a name once for many concurrent callers', async () => {
   const names = new Names();
@@ -48,7 +48,7 @@ test('resolves a name again after the previous lookup has finished', async () =>
 
 test('returns the last known addresses while a lookup hangs, without starting another', async () => {
   const names = new Names();
-  const lookups = new NameLookups(names.ask, { patienceMs: 1 });
+  const lookups = new NameLookups(names.ask, { timeoutMs: 1 });
   const first = lookups.addressesOf('one');
   names.answer('10.0.0.1');
   await first;

@@ -4,7 +4,7 @@ import { Duplex } from 'node:stream';
 import { expect, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import { FramedStreams, type ServeStream } from '../../../src/net/peer/framed-streams.ts';
-import { GREETINGS } from '../../../src/net/port/first-words.ts';
+import { GREETINGS } from '../../../src/net/port/detect-protocol.ts';
 
 const greeting = GREETINGS.peer;
 const MESSAGE = Buffer.from('a message');

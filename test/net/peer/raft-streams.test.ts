@@ -2,14 +2,14 @@ import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import { resolveGrpcLimits } from '../../../src/net/channel/options.ts';
 import { encodeRequestFrame } from '../../../src/net/peer/raft-messages.ts';
-import { RaftStreams, raftStreamBounds } from '../../../src/net/peer/raft-streams.ts';
+import { RaftStreams, raftStreamLimiters } from '../../../src/net/peer/raft-streams.ts';
 import { FakeInbox, FETCH } from '../../server/grpc/fake-service.ts';
 
 test('logs a refused stream once for each host and kind of error', () => {
   const lines: unknown[] = [];
   const streams = new RaftStreams((_level, event, fields) => lines.push({ event, ...fields }));
   streams.attach(new FakeInbox());
-  const bounds = raftStreamBounds(resolveGrpcLimits({ maxRaftRequestsPerStream: 1 }));
+  const bounds = raftStreamLimiters(resolveGrpcLimits({ maxRaftRequestsPerStream: 1 }));
   let refused = 0;
   const send = (peer: string, ...frames: readonly Uint8Array[]): void => {
     const call = Object.assign(new EventEmitter(), {

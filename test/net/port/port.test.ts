@@ -61,7 +61,7 @@ async function open(options: Partial<PortOptions> = {}): Promise<{ port: Port; t
     port: 0,
     tls: null,
     mutual: false,
-    takers: { grpc: take('grpc'), kafka: take('kafka') },
+    handlers: { grpc: take('grpc'), kafka: take('kafka') },
     log: (_level, _event, detail) => void lines.push(detail),
     ...options,
   });
@@ -110,7 +110,7 @@ describe('a plaintext port', () => {
   });
 
   test('disconnects a silent client after the timeout', async () => {
-    const { port } = await open({ patienceMs: LITTLE_PATIENCE_MS });
+    const { port } = await open({ timeoutMs: LITTLE_PATIENCE_MS });
     expect(await end(await connected(port))).toBe('');
   });
 
@@ -201,7 +201,7 @@ describe('a TLS port', () => {
   });
 
   test('disconnects a silent client after the timeout', async () => {
-    const { port } = await open({ tls: source, patienceMs: LITTLE_PATIENCE_MS });
+    const { port } = await open({ tls: source, timeoutMs: LITTLE_PATIENCE_MS });
     await end(await connected(port));
     expect(lines).toEqual([expect.objectContaining({ code: 'ERR_TLS_HANDSHAKE_TIMEOUT' })]);
   });

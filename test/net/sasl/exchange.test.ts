@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SaslMechanism } from '../../../src/base/sasl.ts';
 import type { ScramMechanism } from '../../../src/metadata/security/security-records.ts';
-import { introduce } from '../../../src/net/sasl/client-exchange.ts';
+import { authenticate } from '../../../src/net/sasl/client-exchange.ts';
 import type { SaslExchange, SaslStep } from '../../../src/net/sasl/exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainExchange } from '../../../src/net/sasl/plain-exchange.ts';
@@ -121,7 +121,7 @@ async function meet(
 ): Promise<SaslStep | null> {
   const exchange = users.exchange(mechanism);
   let last: SaslStep | null = null;
-  await introduce({ mechanism, name, password }, async (message) => {
+  await authenticate({ mechanism, name, password }, async (message) => {
     last = exchange.next(message);
     if (last.kind === 'refused') throw new Error(last.why);
     return last.bytes;
@@ -165,7 +165,7 @@ describe('client and server', () => {
 
   test('the client rejects a server that cannot prove that it knows the password', async () => {
     const exchange = standard();
-    const answers = introduce({ mechanism: 'SCRAM-SHA-256', name: 'user', password: 'pencil' }, async (message) => {
+    const answers = authenticate({ mechanism: 'SCRAM-SHA-256', name: 'user', password: 'pencil' }, async (message) => {
       const step = exchange.next(message);
       if (step.kind === 'refused') throw new Error(step.why);
       return step.kind === 'accepted' ? Buffer.from('v=AAAA') : step.bytes;

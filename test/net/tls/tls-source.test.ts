@@ -6,7 +6,7 @@ import { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { KEYS_TIMEOUT_MS, namelessCertificate, newAuthority, TestCertificates } from './test-certificates.ts';
 
-const LOOK_INTERVAL_MS = 5;
+const POLL_INTERVAL_MS = 5;
 
 let certificates: TestCertificates;
 let files: TlsFiles;
@@ -31,7 +31,7 @@ beforeEach(() => {
       reloaded: (certificate) => told.push(`reloaded ${certificate?.subject}`),
       refused: (error) => told.push(`refused ${error.message}`),
     },
-    LOOK_INTERVAL_MS,
+    POLL_INTERVAL_MS,
   );
 });
 afterEach(() => source.close());
@@ -91,7 +91,7 @@ test('logs nothing if the files are rewritten with the same content', async () =
   replace('second');
   await until(() => told.length === 1, 'a reload');
   replace('second');
-  await pause(LOOK_INTERVAL_MS * 10);
+  await pause(POLL_INTERVAL_MS * 10);
   replace('third');
   await until(() => told.length > 1, 'a reload');
   expect(told).toEqual(['reloaded CN=second', 'reloaded CN=third']);

@@ -1,7 +1,7 @@
 /** Voters whose votes take about as long as an election may: a machine without enough processor time. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ElectionPatience } from '../../../src/raft/elections/election-patience.ts';
+import { ElectionBackoff } from '../../../src/raft/elections/election-backoff.ts';
 import { Cluster } from '../cluster.ts';
 import { runSlowly } from '../slow-cluster.ts';
 
@@ -43,7 +43,7 @@ test('the controllers log the reason when no election can finish in time', () =>
 });
 
 test('doubles the election timeout after two failed elections, up to a limit, until there is a leader', () => {
-  const patience = new ElectionPatience();
+  const patience = new ElectionBackoff();
   const factors = [1, 2, 3, 4, 5, 6, 7, 100].map(() => {
     patience.noteEpoch();
     return patience.factor;
@@ -54,7 +54,7 @@ test('doubles the election timeout after two failed elections, up to a limit, un
 });
 
 test('detects three lost elections within a minute', () => {
-  const patience = new ElectionPatience();
+  const patience = new ElectionBackoff();
   expect([0, 50_000, 70_000, 100_000, 200_000].map((nowMs) => patience.noteLost(nowMs))).toEqual([
     false,
     false,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { type Epoch, MAX_EPOCH, type NodeId, offset } from '../../../src/base/ids.ts';
-import { isCredibleEpoch } from '../../../src/raft/identity/claims.ts';
+import { isPlausibleEpoch } from '../../../src/raft/identity/claims.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 import type { Raft } from '../../../src/raft/raft.ts';
 import { endpointsOf } from '../cluster.ts';
 import { ask, directoryOf, errorsOf, fetchRequest, follower, soleLeader, voteRequest } from '../one-raft.ts';
 
-const credible = (own: number, epoch: number): boolean => isCredibleEpoch(own as Epoch, epoch as Epoch);
+const credible = (own: number, epoch: number): boolean => isPlausibleEpoch(own as Epoch, epoch as Epoch);
 
 function begin(from: NodeId, epoch: number): RaftRequest {
   const { clusterId, replica, incarnationId, voter } = voteRequest(from, epoch);

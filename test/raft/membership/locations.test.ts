@@ -22,7 +22,7 @@ function askInVain(node: Locations, times: number, everyMs: number): (number | u
 
 test('tries each address of a node in turn while none responds', () => {
   const node = locations();
-  node.says(2, SAID);
+  node.reports(2, SAID);
   const asked = Array.from({ length: 7 }, () => {
     const at = node.ask(2, KNOWN, 0);
     node.failed(2, at, KNOWN);
@@ -34,7 +34,7 @@ test('tries each address of a node in turn while none responds', () => {
 test('keeps using an address until it stops responding', () => {
   const node = locations();
   node.failed(2, LOGGED, KNOWN);
-  node.answered(2, CONFIGURED);
+  node.responded(2, CONFIGURED);
   expect(node.find(2, KNOWN)).toBe(CONFIGURED);
   node.failed(2, CONFIGURED, KNOWN);
   expect(node.find(2, KNOWN)).toBe(LOGGED);

@@ -13,8 +13,8 @@ import {
   type UnsealedBatch,
 } from '../../../src/schema/bytes/batch.ts';
 import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
+import { expandBatch, expandRecord } from '../../../src/schema/bytes/expand-batch.ts';
 import { encodeRecords } from '../../../src/schema/bytes/records.ts';
-import { unfoldBatch, unfoldRecord } from '../../../src/schema/bytes/unfold.ts';
 import { anyRecord, partitionChanges, partitions } from './arbitraries.ts';
 
 function sealed(records: readonly MetadataRecord[], more: Partial<UnsealedBatch> = {}): Uint8Array {
@@ -157,7 +157,7 @@ describe('expanding bulk records', () => {
   it('expands bulk partitions to one equivalent record per offset', () => {
     fc.assert(
       fc.property(partitions, (bulk) => {
-        const singles = unfoldRecord(bulk);
+        const singles = expandRecord(bulk);
         expect(singles).toHaveLength(offsetSpan(bulk));
         let isrAt = 0;
         for (const [row, single] of singles.entries()) {
@@ -185,7 +185,7 @@ describe('expanding bulk records', () => {
   it('expands bulk changes to one record each, with null for unchanged fields', () => {
     fc.assert(
       fc.property(partitionChanges, (bulk) => {
-        const singles = unfoldRecord(bulk);
+        const singles = expandRecord(bulk);
         expect(singles).toHaveLength(bulk.partitions.length);
         const isrs = singles.map((single) => (single.kind === 'PartitionChange' ? single.isr : []));
         expect(isrs.flatMap((isr) => isr ?? [])).toEqual([...(bulk.isr?.brokers ?? [])]);
@@ -204,9 +204,9 @@ describe('expanding bulk records', () => {
       fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
         const decoded = decodeBatch(sealed(records));
         if (decoded.kind !== 'records') throw new Error('not records');
-        const placed = [...unfoldBatch(decoded.batch)];
+        const placed = [...expandBatch(decoded.batch)];
         expect(placed.map(({ offset }) => offset)).toEqual(placed.map((_, i) => 10 + i));
-        expect(placed.map(({ record }) => record)).toEqual(records.flatMap(unfoldRecord));
+        expect(placed.map(({ record }) => record)).toEqual(records.flatMap(expandRecord));
         expect(placed).toHaveLength(decoded.batch.endOffset - decoded.batch.baseOffset);
       }),
     );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HIDDEN } from '../../../src/base/secret-settings.ts';
+import { HIDDEN } from '../../../src/base/secret-configs.ts';
 import { type MetadataRecord, totalOffsetSpan } from '../../../src/metadata/records.ts';
 import { mayHoldSecrets, withoutSecrets } from '../../../src/metadata/security/record-secrets.ts';
 import { decodeBatch, readBatchHeader, sealBatch, splitBatches } from '../../../src/schema/bytes/batch.ts';

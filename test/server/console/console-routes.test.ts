@@ -4,7 +4,7 @@ import type {
   ApiFailure,
   BrokerDetail,
   BrokerList,
-  ChangeAnswer,
+  ChangeResult,
   Elections,
   ExplainedBroker,
   ExplainedPartition,
@@ -231,7 +231,7 @@ test('paging through the log returns every record once', async () => {
 });
 
 describe('changes', () => {
-  const change = (body: object) => shown.post<ChangeAnswer & ApiFailure>('/api/changes', body);
+  const change = (body: object) => shown.post<ChangeResult & ApiFailure>('/api/changes', body);
 
   test('creates a topic after a dry run, and logs who asked and from where', async () => {
     const topic = { kind: 'create-topic', name: 'new', partitions: 3, replicationFactor: 2 };

@@ -4,7 +4,7 @@ import type { ChangeRequest, LabRequest, PartitionMap, TopicRow } from '../../..
 import { consolePage } from '../../../src/server/http/console-page.ts';
 import { HttpListener } from '../../../src/server/http/http-listener.ts';
 import type { HttpRequest, Route } from '../../../src/server/http/http-route.ts';
-import { json, refusal } from '../../../src/server/http/json-answer.ts';
+import { json, refusal } from '../../../src/server/http/json-response.ts';
 import { HOSTILE_NAMES, type MockCluster } from './mock-cluster.ts';
 
 const TICK_MS = 1_000;

@@ -20,7 +20,7 @@ import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
 import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
-import { decodeAnswerFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
+import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { AccessRules } from '../../../src/server/access/principals.ts';
 import { until } from '../../e2e/until.ts';
@@ -103,7 +103,7 @@ describe('a listener with mTLS', () => {
       const connection = new AdminConnection(`127.0.0.1:${server.port}`, new ChannelTls(ours), {
         open: () => connection.send(1, DELETE),
         lost: ({ code }) => resolve(`lost: ${code}`),
-        answer: (_number, result) => resolve(result.kind === 'reply' ? 'OK' : result.failure.code),
+        onResult: (_number, result) => resolve(result.kind === 'reply' ? 'OK' : result.failure.code),
       });
       cleanUps.push(() => {
         connection.close();
@@ -164,7 +164,7 @@ describe('a listener with mTLS', () => {
     return new Promise((resolve, reject) => {
       call.on('error', reject);
       call.on('data', (bytes: Buffer) => {
-        for (const { number, result } of decodeAnswerFrame(which, bytes))
+        for (const { number, result } of decodeResultFrame(which, bytes))
           answers[number] = result.kind === 'reply' ? 'OK' : result.failure.code;
         if (answers.length === all.length && !answers.includes(undefined as never)) resolve(answers);
       });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { failure } from '../../../src/base/error.ts';
 import { accountOf } from '../../../src/net/budget/connection-budget.ts';
 import { resolveGrpcLimits } from '../../../src/net/channel/options.ts';
-import { decodeAnswerFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
+import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
 import { CommandStreams } from '../../../src/server/grpc/command-streams.ts';
 import { FakeService } from './fake-service.ts';
 
@@ -20,7 +20,7 @@ class Call extends EventEmitter {
   }
 
   write(bytes: Buffer, written: () => void): boolean {
-    this.responses += decodeAnswerFrame('commands', bytes).length;
+    this.responses += decodeResultFrame('commands', bytes).length;
     queueMicrotask(written);
     return true;
   }

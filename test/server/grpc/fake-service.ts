@@ -26,7 +26,7 @@ import type {
   NodeStatus,
   QuorumDescription,
 } from '../../../src/schema/descriptions.ts';
-import { Gate } from '../../../src/server/access/gate.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { AccessRules } from '../../../src/server/access/principals.ts';
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from '../../../src/server/grpc/server.ts';
 import { sent } from '../../schema/proto.ts';
@@ -204,7 +204,7 @@ export interface Listener extends GrpcServer {
   readonly port: number;
 }
 
-export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'gate'> {
+export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'authorizer'> {
   readonly log?: GrpcLog;
   readonly port?: number;
   /** Default: 127.0.0.1. */
@@ -230,14 +230,14 @@ export async function startListener({
     brokersWithNewerMetadata: () => [],
     raft: new RaftStreams(quiet),
     ...options,
-    gate: access && new Gate(access, log),
+    authorizer: access && new Authorizer(access, log),
   });
   const bound = await Port.open({
     host,
     port,
     tls: security?.tls ?? null,
     mutual: access !== null,
-    takers: { grpc: server.take, kafka: ({ socket }) => socket.destroy() },
+    handlers: { grpc: server.take, kafka: ({ socket }) => socket.destroy() },
     log,
   });
   return {

@@ -10,7 +10,7 @@ import { ADMIN_SERVICE, BROKER_SERVICE, HEALTH_SERVICE } from '../../../src/net/
 import { callFailureOf } from '../../../src/net/channel/status.ts';
 import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
 import { decodeRequestFrame } from '../../../src/net/peer/raft-messages.ts';
-import { decodeAnswerFrame, decodeCommandFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
+import { decodeCommandFrame, decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
 import { followRequest } from '../../../src/schema/follow-messages.ts';
 import { sent } from '../../schema/proto.ts';
 import { FakeService, type Listener, startListener } from './fake-service.ts';
@@ -55,7 +55,7 @@ test.each([
 });
 
 test('says that the command was applied if its response is too large to send', async () => {
-  const { service, client } = await running({ maxAnswerBytes: 200 });
+  const { service, client } = await running({ maxResponseBytes: 200 });
   const partitions = Array.from({ length: 300 }, () => ({ topic: 't', partition: 1, failure: null }));
   service.answer = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
   const done = { code: 'MESSAGE_TOO_LARGE', message: expect.stringContaining('was carried out') };
@@ -65,7 +65,7 @@ test('says that the command was applied if its response is too large to send', a
   const answer = new Promise<Buffer>((resolve) => stream.on('data', resolve));
   const elect = { kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null } as const;
   stream.write(asBuffer(encodeCommandFrame(1, elect)));
-  expect(decodeAnswerFrame('commands', await answer)).toMatchObject([{ result: { kind: 'failed', failure: done } }]);
+  expect(decodeResultFrame('commands', await answer)).toMatchObject([{ result: { kind: 'failed', failure: done } }]);
   stream.end();
 
   const request = sent('ElectLeadersRequest', { electionType: 1 });
@@ -105,7 +105,7 @@ test('returns OVERLOADED while unread unary responses exceed the byte limit, unt
   const service = new FakeService();
   const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}`, topicId: ZERO_UUID, partitions: 1 }));
   service.answer = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics } });
-  const server = await startListener({ service, limits: { maxUnaryAnswerBytes: 300_000 } });
+  const server = await startListener({ service, limits: { maxUnaryResponseBytes: 300_000 } });
   const session = connect(`http://127.0.0.1:${server.port}`, { settings: { initialWindowSize: 0 } });
   session.on('error', () => {});
   cleanUps.push(

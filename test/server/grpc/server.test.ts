@@ -24,7 +24,7 @@ import {
 } from '../../../src/net/channel/service-definitions.ts';
 import { callFailureOf } from '../../../src/net/channel/status.ts';
 import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
-import { decodeAnswerFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
+import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { controllerDescription } from '../../../src/schema/descriptions.ts';
 import { decodeFollowFrame, followRequest } from '../../../src/schema/follow-messages.ts';
@@ -203,7 +203,7 @@ describe('pipelined commands', () => {
     const numbers = [5, 6, 7];
     stream.write(Buffer.concat(numbers.map((number) => encodeCommandFrame(number, { kind: 'ListTopics' }))));
     await until(() => service.submitted.length === 3);
-    const frames = firstOf(stream, 1, (bytes) => decodeAnswerFrame('commands', bytes));
+    const frames = firstOf(stream, 1, (bytes) => decodeResultFrame('commands', bytes));
     for (const { done } of [...service.submitted].reverse()) done(LISTED);
     expect((await frames).flat().map(({ number }) => number)).toEqual([7, 6, 5]);
   });
@@ -213,7 +213,7 @@ describe('pipelined commands', () => {
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
     for (let i = 0; i < 100; i++) stream.write(asBuffer(encodeCommandFrame(i, { kind: 'ListTopics' })));
     await until(() => service.submitted.length === 100);
-    const frames = firstOf(stream, 1, (bytes) => decodeAnswerFrame('commands', bytes));
+    const frames = firstOf(stream, 1, (bytes) => decodeResultFrame('commands', bytes));
     for (const { done } of service.submitted) done(LISTED);
     expect((await frames)[0]?.length).toBe(100);
   });
@@ -221,7 +221,7 @@ describe('pipelined commands', () => {
   test('rejects commands beyond the in-flight limit with OVERLOADED and does not submit them', async () => {
     const { service, client } = await running({ maxCommandsPerStream: 2 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
-    const answers = firstOf(stream, 1, (bytes) => decodeAnswerFrame('commands', bytes));
+    const answers = firstOf(stream, 1, (bytes) => decodeResultFrame('commands', bytes));
     const frames = [1, 2, 3].map((number) => encodeCommandFrame(number, { kind: 'ListTopics' }));
     stream.write(Buffer.concat(frames));
     expect((await answers).flat()).toMatchObject([{ number: 3, result: { failure: { code: 'OVERLOADED' } } }]);
@@ -232,7 +232,7 @@ describe('pipelined commands', () => {
     const { service, client } = await running();
     const stream = duplex(client(), BROKER_SERVICE.Session);
     const answers: number[] = [];
-    stream.on('data', (bytes: Buffer) => answers.push(...decodeAnswerFrame('session', bytes).map((a) => a.number)));
+    stream.on('data', (bytes: Buffer) => answers.push(...decodeResultFrame('session', bytes).map((a) => a.number)));
     const ended = new Promise((resolve) => stream.on('end', resolve));
     const heartbeat = { brokerId: 1, brokerEpoch: 1, metadataEndOffset: 1, wantFence: false, wantShutDown: false };
     stream.end(asBuffer(encodeCommandFrame(9, { kind: 'BrokerHeartbeat', ...heartbeat, offlineLogDirs: [] })));
@@ -244,9 +244,9 @@ describe('pipelined commands', () => {
   });
 
   test('replaces an oversized response with MESSAGE_TOO_LARGE and keeps the stream open', async () => {
-    const { service, client } = await running({ maxAnswerBytes: 200 });
+    const { service, client } = await running({ maxResponseBytes: 200 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
-    const answers = firstOf(stream, 2, (bytes) => decodeAnswerFrame('commands', bytes)[0]?.result);
+    const answers = firstOf(stream, 2, (bytes) => decodeResultFrame('commands', bytes)[0]?.result);
     stream.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
     await until(() => service.submitted.length === 1);
     const topics = Array.from({ length: 300 }, (_, i) => ({ name: `t${i}`, topicId: ZERO_UUID, partitions: 1 }));
@@ -264,7 +264,7 @@ describe('pipelined commands', () => {
     const ended = endOf(bad);
     bad.write(Buffer.from([255, 255, 255, 255]));
     expect(callFailureOf(await ended).failure.code).toBe('MALFORMED_MESSAGE');
-    const answers = firstOf(good, 1, (bytes) => decodeAnswerFrame('commands', bytes));
+    const answers = firstOf(good, 1, (bytes) => decodeResultFrame('commands', bytes));
     good.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
     expect((await answers).flat()).toMatchObject([{ number: 1 }]);
   });
@@ -285,7 +285,7 @@ describe('pipelined commands', () => {
 
   test('rejects reads with OVERLOADED when unread responses exceed the byte limit', async () => {
     const { service, client } = await running({
-      maxWaitingAnswerBytes: 100_000,
+      maxWaitingResponseBytes: 100_000,
       maxPendingBytes: 1000,
       maxReadsPerStream: 30,
     });
@@ -297,7 +297,7 @@ describe('pipelined commands', () => {
     const results: (string | undefined)[] = [];
     const all = new Promise<void>((resolve) => {
       stream.on('data', (bytes: Buffer) => {
-        for (const { result } of decodeAnswerFrame('commands', bytes)) {
+        for (const { result } of decodeResultFrame('commands', bytes)) {
           results.push(result.kind === 'failed' ? result.failure.code : 'ok');
         }
         if (results.length === 30) resolve();
@@ -321,7 +321,7 @@ describe('limits', () => {
     const ended = endOf(greedy);
     greedy.write(asBuffer(large));
     expect((await ended).code).toBe(Status.RESOURCE_EXHAUSTED);
-    const answers = firstOf(other, 1, (bytes) => decodeAnswerFrame('commands', bytes));
+    const answers = firstOf(other, 1, (bytes) => decodeResultFrame('commands', bytes));
     other.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
     expect((await answers).flat()).toMatchObject([{ number: 1 }]);
   });

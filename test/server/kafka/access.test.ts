@@ -9,8 +9,8 @@ import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafk
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { encodePrincipal } from '../../../src/net/kafka/wire/principal.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
-import { AclJudge } from '../../../src/server/access/acl-judge.ts';
-import { type Caller, Gate } from '../../../src/server/access/gate.ts';
+import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
+import { Authorizer, type Caller } from '../../../src/server/access/authorizer.ts';
 import { BrokerFollower } from '../../../src/server/kafka/broker-follower.ts';
 import { BrokerPositions } from '../../../src/server/kafka/broker-positions.ts';
 import { serveFrame } from '../../../src/server/kafka/dispatch.ts';
@@ -36,14 +36,14 @@ const RULES = {
 
 let service: FakeService;
 let lines: string[];
-let gate: Gate;
+let gate: Authorizer;
 let isSecure: boolean;
 let sasl: Context['sasl'];
 
 beforeEach(() => {
   lines = [];
   [isSecure, sasl] = [true, null];
-  gate = new Gate(RULES, (_level, _event, { message }) => void lines.push(String(message)));
+  gate = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)));
   service = new FakeService();
   service.answer = ({ kind }) =>
     kind === 'CreateTopics'
@@ -188,7 +188,7 @@ describe('roles over the Kafka protocol', () => {
     expect(await errorOf('alice', 'eve')).toBe(65);
     expect(await errorOf(null, 'ANONYMOUS')).toBe(64);
     expect(await errorOf(null, 'alice', true)).toBe(64);
-    const open = new Gate(RULES, () => {}, { judge: null, anonymous: 'User:alice' });
+    const open = new Authorizer(RULES, () => {}, { aclAuthorizer: null, anonymous: 'User:alice' });
     const unasked = open.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null });
     const fields = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: -1 };
     expect(await ask(unasked, 'CreateDelegationToken', 3, fields)).toMatchObject({ errorCode: 64 });
@@ -240,8 +240,8 @@ describe('ACLs over the Kafka protocol', () => {
 
   beforeEach(() => {
     acls = new AclTable();
-    const judge = new AclJudge(() => ({ acls, topics: { byId: () => undefined, byName: () => undefined } }));
-    gate = new Gate(RULES, () => {}, { judge, anonymous: null });
+    const judge = new AclAuthorizer(() => ({ acls, topics: { byId: () => undefined, byName: () => undefined } }));
+    gate = new Authorizer(RULES, () => {}, { aclAuthorizer: judge, anonymous: null });
     service.answer = (command) => {
       if (command.kind === 'DescribeBrokers')
         return { kind: 'reply', reply: { kind: command.kind, brokers: [broker] } };

@@ -31,7 +31,7 @@ beforeEach(async () => {
     maxRequestBytes: 1 << 30,
     log: (_level, _event, detail) => lines.push(String(detail.message)),
     maxConnections: 50,
-    patienceMs: PATIENCE_MS,
+    timeoutMs: PATIENCE_MS,
   });
   server = createServer((socket) => listener.take(socket, null)).listen(0, '127.0.0.1');
   await once(server, 'listening');

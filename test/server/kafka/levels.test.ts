@@ -18,7 +18,7 @@ function setLevel(cluster: SmallCluster, maxVersionLevel: number, upgradeType: F
 function fetchFromStart(
   cluster: SmallCluster,
   release: string,
-): { readonly isAnswered: boolean; readonly snapshotEnd: number; readonly hasRecords: boolean; readonly why: string } {
+): { readonly hasReplied: boolean; readonly snapshotEnd: number; readonly hasRecords: boolean; readonly why: string } {
   const connection = new TestConnection(cluster, 1, release);
   const epoch = cluster.driver(1).status().epoch;
   const partition = {
@@ -37,7 +37,7 @@ function fetchFromStart(
   const [answer = null] = answers;
   const told = answer === null ? undefined : decodeResponse('Fetch', 17, answer).body.responses[0]?.partitions[0];
   return {
-    isAnswered: answer !== null,
+    hasReplied: answer !== null,
     snapshotEnd: told?.snapshotId.endOffset ?? -1,
     hasRecords: (told?.records?.length ?? 0) > 0,
     why: connection.refusals.join(),
@@ -47,15 +47,15 @@ function fetchFromStart(
 test('no 3.9.2 or 4.4.0 broker gets an unknown record as metadata.version goes from 21 to 33 and back', () => {
   const cluster = new SmallCluster([1], [], { snapshotIntervalRecords: INTERVAL });
   cluster.until('a leader', () => cluster.leader !== null);
-  expect(fetchFromStart(cluster, '3.9.2').isAnswered).toBe(true);
+  expect(fetchFromStart(cluster, '3.9.2').hasReplied).toBe(true);
   setLevel(cluster, 33, 'UPGRADE');
-  expect(fetchFromStart(cluster, '4.4.0').isAnswered).toBe(true);
-  expect(fetchFromStart(cluster, '4.3.1')).toMatchObject({ isAnswered: false });
+  expect(fetchFromStart(cluster, '4.4.0').hasReplied).toBe(true);
+  expect(fetchFromStart(cluster, '4.3.1')).toMatchObject({ hasReplied: false });
   const refused = fetchFromStart(cluster, '3.9.2');
-  expect(refused).toMatchObject({ isAnswered: false, why: expect.stringContaining('the log is written in 33') });
+  expect(refused).toMatchObject({ hasReplied: false, why: expect.stringContaining('the log is written in 33') });
   setLevel(cluster, 21, 'UNSAFE_DOWNGRADE');
   const why = expect.stringContaining('still has records of 33');
-  const nothing = { isAnswered: true, snapshotEnd: -1, hasRecords: false, why };
+  const nothing = { hasReplied: true, snapshotEnd: -1, hasRecords: false, why };
   expect(fetchFromStart(cluster, '3.9.2')).toEqual(nothing);
   expect(fetchFromStart(cluster, '4.4.0')).toMatchObject({ hasRecords: true });
 
@@ -63,6 +63,6 @@ test('no 3.9.2 or 4.4.0 broker gets an unknown record as metadata.version goes f
   cluster.grow(INTERVAL);
   cluster.until('a snapshot', () => cluster.events(1).some(({ event }) => event === 'snapshot-taken'));
   const offered = fetchFromStart(cluster, '3.9.2');
-  expect(offered).toMatchObject({ isAnswered: true, hasRecords: false });
+  expect(offered).toMatchObject({ hasReplied: true, hasRecords: false });
   expect(offered.snapshotEnd).toBeGreaterThanOrEqual(end);
 });

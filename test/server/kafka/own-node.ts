@@ -4,7 +4,7 @@ import type { OwnNode } from '../../../src/server/kafka/own-node.ts';
 export function ownNode(takesAcls = true): OwnNode {
   let level = 'info';
   return {
-    settings: [
+    configs: [
       { name: 'node.id', value: '1', isDefault: false },
       { name: 'num.partitions', value: '3', isDefault: false },
       { name: 'broker.session.timeout.ms', value: '9000', isDefault: true },

@@ -5,10 +5,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { SaslMechanism, SaslUser } from '../../../src/base/sasl.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
-import { introduceOn } from '../../../src/net/sasl/introduction.ts';
+import { authenticateOn } from '../../../src/net/sasl/authenticate-socket.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainMessage } from '../../../src/net/sasl/plain-exchange.ts';
-import { Gate } from '../../../src/server/access/gate.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import type { LoginOptions } from '../../../src/server/kafka/sasl-session.ts';
 import { FakeService } from '../grpc/fake-service.ts';
@@ -40,13 +40,13 @@ beforeEach(async () => {
     listenerName: 'CONTROLLER',
     maxRequestBytes: 1 << 30,
     log: (_level, event, detail) => lines.push(`${event}: ${detail.message}`),
-    patienceMs: 3_600_000,
+    timeoutMs: 3_600_000,
   });
   const users = new KnownUsers([ALICE, { name: 'bob', password: 'bobs' }], null, () => ({
     scramCredentials: { of: () => null },
   }));
-  const gate = new Gate({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
-  const callerOf = (user: string | null): ReturnType<Gate['callerOf']> =>
+  const gate = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
+  const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
     gate.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
   server = createServer((socket) => {
     sockets.push(socket);
@@ -158,14 +158,14 @@ test('delays a failed login without delaying other clients', async () => {
   failureDelayMs = 60_000;
   const slow = await client();
   await choose(slow, 'PLAIN');
-  let isAnswered = false;
+  let hasReplied = false;
   void say(slow, WRONG).then(() => {
-    isAnswered = true;
+    hasReplied = true;
   });
   const other = await client();
   await choose(other, 'PLAIN');
   expect(await say(other, ALICE)).toMatchObject({ errorCode: 0 });
-  expect(isAnswered).toBe(false);
+  expect(hasReplied).toBe(false);
 });
 
 test('rejects an unsupported mechanism and lists the supported ones', async () => {
@@ -200,11 +200,11 @@ test('closes the connection on any other request after the session has expired',
 
 test("Quorate's client can switch to gRPC only after logging in, and keeps its identity", async () => {
   const socket = await client();
-  await introduceOn(socket, ALICE);
+  await authenticateOn(socket, ALICE);
   socket.write('PRI * HTTP/2.0');
   const [greeting] = await once(socket, 'data');
   expect(String(greeting)).toBe('hello alice');
-  await expect(introduceOn(await client(), WRONG)).rejects.toThrow('the user or the password is wrong');
+  await expect(authenticateOn(await client(), WRONG)).rejects.toThrow('the user or the password is wrong');
   const browser = await client();
   browser.write('PRI * HTTP/2.0');
   await once(browser, 'close');
@@ -214,7 +214,7 @@ test('a client with a delegation token or an expired session cannot switch to gR
   const goOn = async (): Promise<void> => {
     const socket = await client();
     const heard: unknown[] = [];
-    await introduceOn(socket, ALICE);
+    await authenticateOn(socket, ALICE);
     const endsAtMs = performance.now() + maxSessionMs;
     while (performance.now() < endsAtMs);
     socket.on('data', (bytes) => heard.push(bytes)).write('PRI * HTTP/2.0');

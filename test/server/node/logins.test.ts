@@ -6,9 +6,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { newCredential } from '../../../src/net/sasl/scram-keys.ts';
-import { Gate } from '../../../src/server/access/gate.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import { HttpListener } from '../../../src/server/http/http-listener.ts';
-import { json } from '../../../src/server/http/json-answer.ts';
+import { json } from '../../../src/server/http/json-response.ts';
 import type { LoginOptions } from '../../../src/server/kafka/sasl-session.ts';
 import { Logins } from '../../../src/server/node/logins.ts';
 
@@ -32,8 +32,8 @@ beforeEach(async () => {
     users.get(`${name} ${mechanism}`) ?? null;
   const plain = ['alice', 'bob'].map((name) => ({ name, password: `of ${name}` }));
   const known = new KnownUsers(plain, null, () => ({ scramCredentials: { of } }));
-  const gate = new Gate({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
-  const callerOf = (user: string | null): ReturnType<Gate['callerOf']> =>
+  const gate = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
+  const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
     gate.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
   const login: LoginOptions = {
     mechanisms: ['PLAIN', 'SCRAM-SHA-512'],

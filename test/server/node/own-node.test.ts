@@ -17,7 +17,7 @@ test("a controller describes its configuration under Kafka's names and obeys the
   });
   const node = ownNode(config, logger);
   rmSync(dir, { recursive: true });
-  expect(node.settings).toEqual(
+  expect(node.configs).toEqual(
     expect.arrayContaining([
       { name: 'node.id', value: '1', isDefault: false },
       { name: 'num.partitions', value: '3', isDefault: false },

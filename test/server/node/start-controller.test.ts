@@ -12,7 +12,7 @@ import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
-import { BOUNDS } from '../../../src/server/node/bounds.ts';
+import { LIMIT_DESCRIPTIONS } from '../../../src/server/node/limit-descriptions.ts';
 import type { Logger } from '../../../src/server/node/logger.ts';
 import { startController } from '../../../src/server/node/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -53,7 +53,7 @@ test('a running controller has exactly the documented limits', async () => {
   const running = await startController({ config, logger: SILENT });
   const bounds = running.bounds();
   await running.stop('a test');
-  expect(bounds.map(({ name }) => name)).toEqual(Object.keys(BOUNDS));
+  expect(bounds.map(({ name }) => name)).toEqual(Object.keys(LIMIT_DESCRIPTIONS));
   const limits = Object.fromEntries(bounds.map(({ name, limit }) => [name, limit]));
   const { maxWaitingCommands, maxUncommittedBytes, maxFollowStreams } = config.limits;
   expect(limits).toMatchObject({

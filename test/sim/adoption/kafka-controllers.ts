@@ -5,13 +5,13 @@
 import { assert, must } from '../../../src/base/assert.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Random } from '../../../src/base/random.ts';
-import { writeForKafka, writeKafkaBallot } from '../../../src/cli/migration/kafka-controller.ts';
+import { writeForKafka, writeKafkaQuorumState } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, segmentPath } from '../../../src/engine/storage/layout.ts';
+import { allSingles } from '../../../src/metadata/expand-record.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
-import { allSingles } from '../../../src/metadata/unfold-record.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { type Entry, kafkaVoter, segmentBytes } from '../../cli/migration/kafka-log-files.ts';
 import type { Broker } from '../restore/broker.ts';
@@ -83,7 +83,7 @@ export class KafkaControllers implements Controllers {
     assert(!found.inTransaction, 'controllers are stopped between transactions');
     const members = voters.map(({ kafka }) => kafka);
     const newEpoch = epoch(1 + Math.max(...members.map(epochOf)));
-    writeKafkaBallot(leader, newEpoch, NODE_IDS.map(kafkaVoter));
+    writeKafkaQuorumState(leader, newEpoch, NODE_IDS.map(kafkaVoter));
     const record = { kind: 'LeaderChange', leaderId, voters: [], grantingVoters: [] } as const;
     append(leader, found.end.offset, [{ epoch: newEpoch, record }]);
     for (const follower of members.slice(1)) copyFiles(leader, follower, LOG_DIRECTORY);

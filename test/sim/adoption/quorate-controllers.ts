@@ -48,11 +48,11 @@ export class QuorateControllers implements Controllers {
   }
 
   run(command: Command): void {
-    let isAnswered = false;
+    let hasReplied = false;
     this.#active().submit(command, () => {
-      isAnswered = true;
+      hasReplied = true;
     });
-    this.#playUntil(`the response to ${command.kind}`, () => isAnswered);
+    this.#playUntil(`the response to ${command.kind}`, () => hasReplied);
   }
 
   passTime(ms: number): void {

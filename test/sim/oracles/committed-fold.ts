@@ -4,11 +4,11 @@
  */
 import { messageOf } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
+import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { violations } from '../../../src/metadata/invariants.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { type MetadataRecord, offsetSpan } from '../../../src/metadata/records.ts';
 import { transactionMarkOf } from '../../../src/metadata/transaction-filter.ts';
-import { unfoldRecord } from '../../../src/metadata/unfold-record.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
 import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
 import type { EqualImages } from './equal-images.ts';
@@ -131,7 +131,7 @@ export class CommittedFold extends Oracle {
   ): void {
     let offset = baseOffset;
     for (const record of records) {
-      const singles = unfoldRecord(record).map((single, index): PlacedRecord => {
+      const singles = expandRecord(record).map((single, index): PlacedRecord => {
         return { record: single, offset: offset + index, epoch, appendTimeMs, unitStart };
       });
       for (const law of this.#before) for (const placed of singles) law.before(placed, this.state);

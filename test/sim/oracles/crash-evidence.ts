@@ -60,7 +60,7 @@ interface Term {
 
 export type BrokerKey = Pick<BrokerRegistration, 'brokerId' | 'brokerEpoch'>;
 
-/** Reports no violation by itself. `BrokerLife` asks it about each fencing. */
+/** Reports no violation by itself. `BrokerProcessState` asks it about each fencing. */
 export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly disconnectTimeoutMs: number }> {
   readonly id = 'M10';
   readonly law = 'a broker counts as crashed only on evidence';

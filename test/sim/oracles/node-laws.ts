@@ -181,8 +181,8 @@ export class OwedAnswers extends Oracle<{ readonly now: () => number; readonly r
     debts.idleSinceMs ??= this.given.now();
     for (const question of debts.open.values()) {
       const sinceMs = Math.max(question.askedMs, debts.idleSinceMs, node.pausedUntilMs);
-      const patienceMs = ANSWER_SLACK_MS + (isRead(question.command) ? this.#readPatienceMs : 0);
-      if (this.given.now() - sinceMs > patienceMs)
+      const timeoutMs = ANSWER_SLACK_MS + (isRead(question.command) ? this.#readPatienceMs : 0);
+      if (this.given.now() - sinceMs > timeoutMs)
         this.#fail(question, `leads no more since ${debts.idleSinceMs.toFixed(1)} ms`);
     }
   }
@@ -250,8 +250,8 @@ export class CutOffLeaders extends Oracle<{ readonly now: () => number; readonly
       this.#terms.set(node.id, term);
     }
     const timeouts = others === 1 && voters.length === 3 ? 2 : 3;
-    const patienceMs = timeouts * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
-    const oldest = this.given.now() - patienceMs;
+    const timeoutMs = timeouts * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
+    const oldest = this.given.now() - timeoutMs;
     // It could do nothing during a pause.
     const sinceMs = Math.max(term.sinceMs, node.pausedUntilMs);
     if (sinceMs >= oldest) return;

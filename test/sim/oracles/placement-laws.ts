@@ -1,4 +1,5 @@
 import { isReservedDirectoryId } from '../../../src/base/uuid.ts';
+import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import {
   DIRECTORY_LOST,
@@ -6,7 +7,6 @@ import {
   DIRECTORY_UNASSIGNED,
 } from '../../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
-import { unfoldRecord } from '../../../src/metadata/unfold-record.ts';
 import { allPartitions, type PlacedRecord, RecordLaw } from './oracle.ts';
 
 /** In the simulator, the controller chooses all replicas. */
@@ -140,7 +140,7 @@ export class LostDirectories extends RecordLaw {
   }
 
   #checkUntouched(broker: number, records: readonly MetadataRecord[], state: MetadataState): void {
-    for (const record of records.flatMap((bulk) => [...unfoldRecord(bulk)])) {
+    for (const record of records.flatMap((bulk) => [...expandRecord(bulk)])) {
       if (record.kind !== 'PartitionChange') continue;
       const topic = state.topics.byId(record.topicId);
       if (topic === undefined || !hasDirectory(broker, topic.rowOf(record.partition), state)) continue;

@@ -4,7 +4,7 @@ import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { isAllowed } from '../../../src/metadata/security/authorize.ts';
 import type { Acl, AclOperation } from '../../../src/metadata/security/security-records.ts';
 import type { AclFilter, Command, Replies } from '../../../src/schema/commands/commands.ts';
-import { AclJudge } from '../../../src/server/access/acl-judge.ts';
+import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
 import { TRIED } from '../chore-schema.ts';
 import { during } from './contents.ts';
 import { type Answer, type PlacedRecord, RecordLaw } from './oracle.ts';
@@ -116,7 +116,7 @@ export class Security extends RecordLaw<{ readonly now: () => number; readonly m
 
   /** Super users may do everything, even if an ACL denies it. Others may do what ACLs allow. */
   #checkJudge(state: MetadataState): void {
-    const judge = new AclJudge(() => state);
+    const judge = new AclAuthorizer(() => state);
     const [topic, host] = ['topic-1', '10.0.0.1'];
     const command = { kind: 'DeleteTopics', topics: [{ name: topic }] } as const;
     const operation = state.topics.byName(topic) === undefined ? 'DESCRIBE' : 'DELETE';
@@ -162,7 +162,7 @@ function answerProblem(
     case 'DescribeAcls':
       return difference(
         (reply as Replies['DescribeAcls']).acls.map(aclText),
-        lists.acls.filter((acl) => isMeant(command.filter, acl)).map(aclText),
+        lists.acls.filter((acl) => matchesFilter(command.filter, acl)).map(aclText),
       );
     case 'DescribeClientQuotas': {
       // The simulator requests all of them.
@@ -184,7 +184,7 @@ function answerProblem(
     case 'DeleteAcls': {
       const { results } = reply as Replies['DeleteAcls'];
       for (const [index, filter] of command.filters.entries()) {
-        const meant = lists.acls.filter((acl) => isMeant(filter, acl)).map(aclText);
+        const meant = lists.acls.filter((acl) => matchesFilter(filter, acl)).map(aclText);
         const problem = difference((results[index]?.acls ?? []).map(aclText), meant);
         if (problem !== null) return problem;
         const stays = meant.find((text) => held.every(({ acls }) => acls.some((acl) => aclText(acl) === text)));
@@ -262,7 +262,7 @@ function difference(said: readonly string[], there: readonly string[]): string |
 }
 
 /** Whether the filter matches the ACL. */
-function isMeant(filter: AclFilter, acl: Acl): boolean {
+function matchesFilter(filter: AclFilter, acl: Acl): boolean {
   const { resourceName: name, patternType, ...others } = filter;
   const isLike = (Object.keys(others) as (keyof typeof others)[]).every(
     (field) => others[field] === null || others[field] === acl[field],

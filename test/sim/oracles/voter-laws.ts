@@ -110,7 +110,7 @@ export class ChangesInTurn extends Oracle<{ readonly now: () => number; readonly
   readonly id = 'R11';
   readonly law =
     'voters change when the change before is committed, a majority is heard of, and who comes had all there was lately';
-  readonly #patienceMs = PATIENCE * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
+  readonly #timeoutMs = PATIENCE * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
   readonly #terms = new Map<NodeId, Term>();
 
   override died(node: NodeId): void {
@@ -153,7 +153,7 @@ export class ChangesInTurn extends Oracle<{ readonly now: () => number; readonly
           `${before.votersOffset}, and what it knows to be committed is ${highWatermark}`,
       );
     const isHeard = (voter: NodeId): boolean =>
-      voter === id || (term.heard.get(voter) ?? Number.NEGATIVE_INFINITY) >= this.given.now() - this.#patienceMs;
+      voter === id || (term.heard.get(voter) ?? Number.NEGATIVE_INFINITY) >= this.given.now() - this.#timeoutMs;
     const silent = raft.voters.flatMap((voter) => (isHeard(voter.id) ? [] : [voter.id]));
     if (2 * silent.length >= raft.voters.length)
       this.fail(`node ${id} leads epoch ${epoch} and writes voters of whom [${silent.join()}] are silent`);
@@ -162,7 +162,7 @@ export class ChangesInTurn extends Oracle<{ readonly now: () => number; readonly
   }
 
   #checkNewcomer(leader: NodeId, newcomer: Voter, { ends, asked, epoch }: Term): void {
-    const sinceMs = this.given.now() - this.#patienceMs;
+    const sinceMs = this.given.now() - this.#timeoutMs;
     const least = ends.findLast((past) => past.sinceMs <= sinceMs) ?? ends[0];
     const most = asked.get(nameOf(newcomer)) ?? -1;
     if (least !== undefined && most < least.end)
@@ -175,7 +175,7 @@ export class ChangesInTurn extends Oracle<{ readonly now: () => number; readonly
   #noteEnd(term: Term, end: number): void {
     if (term.ends.at(-1)?.end === end) return;
     term.ends.push({ sinceMs: this.given.now(), end });
-    const sinceMs = this.given.now() - this.#patienceMs;
+    const sinceMs = this.given.now() - this.#timeoutMs;
     const kept = term.ends.findLastIndex((past) => past.sinceMs <= sinceMs);
     if (kept > 0) term.ends = term.ends.slice(kept);
   }

@@ -1,9 +1,9 @@
 /** Passes saved metadata through the storage code of `snapshot restore` and `quorum recover`, and reads the result. */
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { baseSnapshotId } from '../../../src/engine/storage/base-snapshot.ts';
-import { foldDirectory } from '../../../src/engine/storage/folded-directory.ts';
 import { type FormatRequest, formatDirectory, restoreDirectory } from '../../../src/engine/storage/format.ts';
 import { planRecovery, recoverQuorum } from '../../../src/engine/storage/recover-quorum.ts';
+import { replayDirectory } from '../../../src/engine/storage/replayed-directory.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { named } from '../../controller/requests.ts';
@@ -19,7 +19,7 @@ export function restoredState(saved: MetadataState, trustIsr: boolean): Metadata
   const from = { offset: offset(saved.appliedEndOffset), epoch: SAVED_EPOCH };
   const base = { id: baseSnapshotId(from), state: saved, lastContainedLogTimestampMs: 0, restore: { from, trustIsr } };
   restoreDirectory(disk, { ...formatRequest(saved), base });
-  return foldDirectory(disk).state;
+  return replayDirectory(disk).state;
 }
 
 /** The state after `quorum recover` on a voter whose epoch is `missedElections` ahead of its log. */
@@ -28,8 +28,8 @@ export function recoveredState(saved: MetadataState, missedElections: number, tr
   const id = { offset: offset(saved.appliedEndOffset), epoch: SAVED_EPOCH };
   const base = { id, state: saved, lastContainedLogTimestampMs: 0, tail: [] };
   formatDirectory(disk, { ...formatRequest(saved), base, lastEpoch: epoch(SAVED_EPOCH + missedElections) });
-  recoverQuorum(disk, planRecovery(foldDirectory(disk), [simEndpoint(1)]), 0, trustIsr);
-  return foldDirectory(disk).state;
+  recoverQuorum(disk, planRecovery(replayDirectory(disk), [simEndpoint(1)]), 0, trustIsr);
+  return replayDirectory(disk).state;
 }
 
 function formatRequest({ features: { metadataVersion } }: MetadataState): FormatRequest {

@@ -17,16 +17,16 @@ import type {
 } from '../../../src/engine/driver/ports.ts';
 import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import {
-  decodeAnswerFrame,
   decodeCommandFrame,
-  encodeAnswerFrame,
+  decodeResultFrame,
   encodeCommandFrame,
+  encodeResultFrame,
 } from '../../../src/schema/command-frames.ts';
 import { type Command, isBrokerCommand } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { followRequest } from '../../../src/schema/follow-messages.ts';
 import { changeVoters } from '../../../src/schema/quorum-requests.ts';
-import { type Asker, askedBy } from '../../../src/server/access/requester.ts';
+import { askedBy, type CallerIdentity } from '../../../src/server/access/requester.ts';
 import type { Turns } from '../../../src/server/kafka/turns.ts';
 import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { deliver, framing } from './follow-frames.ts';
@@ -63,7 +63,7 @@ export interface RpcTap {
 /** For events that are not messages in the product. */
 const EMPTY = new Uint8Array(0);
 
-const SOMEBODY: Asker = { name: null, isAnonymous: false, isSuper: false };
+const SOMEBODY: CallerIdentity = { name: null, isAnonymous: false, isSuper: false };
 
 /** After this many messages, a follower must confirm that it has read them. */
 const FOLLOW_WINDOW = 4;
@@ -196,7 +196,7 @@ export class RpcConnection {
   }
 
   /** `done` is called at most once, and never after the connection was lost or closed. `who` is the authenticated client. */
-  call(command: Command, done: (result: CommandResult) => void, who: Asker = SOMEBODY): void {
+  call(command: Command, done: (result: CommandResult) => void, who: CallerIdentity = SOMEBODY): void {
     const stream = isBrokerCommand(command) ? 'session' : 'commands';
     this.#hasSentForBroker ||= stream === 'session';
     const number = ++this.#calls;
@@ -209,9 +209,9 @@ export class RpcConnection {
       const answer = (result: CommandResult): void => {
         this.#broker?.noteResult(command, result);
         if (this.#served?.process.alive === true) settled(result);
-        const frame = encodeAnswerFrame(number, result);
+        const frame = encodeResultFrame(number, result);
         const take = (): void => {
-          const answered = only(decodeAnswerFrame(stream, frame));
+          const answered = only(decodeResultFrame(stream, frame));
           this.#tap.carried({ number, result }, answered);
           done(answered.result);
         };

@@ -69,7 +69,7 @@ export interface PullFrom {
   readonly lastEpoch: number | null;
 }
 
-export type PullAnswer =
+export type PullResult =
   | { readonly kind: 'entries'; readonly entries: Uint8Array; readonly highWatermark: number }
   | { readonly kind: 'diverging'; readonly end: EpochEnd }
   | { readonly kind: 'refused'; readonly failure: LogFailure };
@@ -91,7 +91,7 @@ export class Leader {
   #isRecovering: boolean;
   /** The ISR that was asked for, until its fate is known. */
   #wanted: readonly number[] | null = null;
-  #nextIsrLookMs = 0;
+  #nextIsrCheckMs = 0;
   #highWatermark: number;
 
   constructor(
@@ -165,7 +165,7 @@ export class Leader {
   }
 
   /** What there is to say to a follower at this position, as often as it is asked. */
-  answerPull(from: PullFrom): PullAnswer {
+  handlePull(from: PullFrom): PullResult {
     const diverging = this.#divergence(from);
     if (diverging !== null) return { kind: 'diverging', end: diverging };
     const entries = this.#log.read(from.offset, this.#log.endOffset, this.#options.maxReadBytes);
@@ -211,7 +211,7 @@ export class Leader {
   /** The controller has refused the ISR change: for sure, it is not in force. */
   isrRefused(nowMs: number): void {
     this.#wanted = null;
-    this.#nextIsrLookMs = nowMs + AFTER_REFUSAL_MS;
+    this.#nextIsrCheckMs = nowMs + AFTER_REFUSAL_MS;
     this.#advance(nowMs);
   }
 
@@ -291,7 +291,7 @@ export class Leader {
   /** P3. */
   #expandIsr(brokerId: number, follower: FollowerProgress, nowMs: number): void {
     const { endOffset, brokerEpoch } = follower;
-    if (this.#wanted !== null || this.#isr.includes(brokerId) || nowMs < this.#nextIsrLookMs) return;
+    if (this.#wanted !== null || this.#isr.includes(brokerId) || nowMs < this.#nextIsrCheckMs) return;
     const hasAll = endOffset !== null && endOffset >= this.#highWatermark && endOffset >= this.#epochStartOffset;
     if (hasAll && this.#keepsPace(follower, nowMs) && this.#ports.isAlive(brokerId, brokerEpoch))
       this.#wantIsr([...this.#isr, brokerId]);
@@ -303,7 +303,7 @@ export class Leader {
   }
 
   #shrinkIsr(nowMs: number): void {
-    if (this.#wanted !== null || nowMs < this.#nextIsrLookMs) return;
+    if (this.#wanted !== null || nowMs < this.#nextIsrCheckMs) return;
     const stays = this.#isr.filter((id) => {
       const follower = this.#followers.get(id);
       return follower === undefined || this.#keepsPace(follower, nowMs);

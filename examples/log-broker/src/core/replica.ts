@@ -12,8 +12,8 @@ import {
   type LeaderPorts,
   type LedPartition,
   type ProduceOrder,
-  type PullAnswer,
   type PullFrom,
+  type PullResult,
 } from './leader.ts';
 import { type LogFailure, logFailure } from './log-error.ts';
 import type { ReplicaOptions } from './options.ts';
@@ -94,15 +94,15 @@ export class Replica {
     return this.#role.kind === 'leader' ? this.#role.leader.read(offset, maxBytes) : this.#notLeader();
   }
 
-  /** A pull has arrived. null: it counts; ask `answerPull` what there is to say. */
+  /** A pull has arrived. null: it counts; ask `handlePull` what there is to say. */
   notePull(pull: Pull, nowMs: number): LogFailure | null {
     const leader = this.#leaderFor(pull);
     return leader instanceof Leader ? leader.notePull(pull, nowMs) : leader;
   }
 
-  answerPull(pull: Pull): PullAnswer {
+  handlePull(pull: Pull): PullResult {
     const leader = this.#leaderFor(pull);
-    return leader instanceof Leader ? leader.answerPull(pull) : { kind: 'refused', failure: leader };
+    return leader instanceof Leader ? leader.handlePull(pull) : { kind: 'refused', failure: leader };
   }
 
   /** The log has flushed more. */

@@ -53,7 +53,7 @@ export class StateComparison {
   }
 
   /** The newest difference that has not ended; null: there is none. */
-  judge(members: readonly ComparedMember[]): StateAlarm | null {
+  compare(members: readonly ComparedMember[]): StateAlarm | null {
     const offsets = [...this.#held.keys()].sort((a, b) => b - a);
     const open: StateAlarm[] = [];
     offsets.forEach((offset, age) => {

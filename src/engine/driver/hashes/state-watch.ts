@@ -23,9 +23,9 @@ export class StateWatch {
   readonly hashes: StateHashes;
   readonly #comparison = new StateComparison();
   /** The hashes that the last answered fetch had sent, and in which epoch. */
-  #told = { version: 0, epoch: 0 };
+  #lastSent = { version: 0, epoch: 0 };
   /** The fetch with new hashes that has no answer yet. */
-  #telling: { readonly correlationId: CorrelationId; readonly version: number; readonly epoch: number } | null = null;
+  #inFlight: { readonly correlationId: CorrelationId; readonly version: number; readonly epoch: number } | null = null;
   /** The leader's own hashes that were compared, and in which epoch. */
   #compared = { version: 0, epoch: 0 };
   /** The newest version of this node's hashes that has been logged. */
@@ -68,7 +68,7 @@ export class StateWatch {
       to,
       endpoints,
       correlationId,
-      this.#outgoing(correlationId, this.levels.told(request)),
+      this.#outgoing(correlationId, this.levels.withLevels(request)),
     );
   }
 
@@ -82,7 +82,7 @@ export class StateWatch {
         this.levels.heard(request);
       },
       response: (from, correlationId, response) => {
-        this.#answered(correlationId, response);
+        this.#onResponse(correlationId, response);
         inbox.response(from, correlationId, response);
       },
     };
@@ -90,17 +90,17 @@ export class StateWatch {
 
   #outgoing(correlationId: CorrelationId, request: RaftRequest): RaftRequest {
     const { kept, version } = this.hashes;
-    const isTold = this.#told.version === version && this.#told.epoch === request.epoch;
-    if (request.kind !== 'Fetch' || isTold || kept.length === 0) return request;
-    this.#telling = { correlationId, version, epoch: request.epoch };
+    const isUpToDate = this.#lastSent.version === version && this.#lastSent.epoch === request.epoch;
+    if (request.kind !== 'Fetch' || isUpToDate || kept.length === 0) return request;
+    this.#inFlight = { correlationId, version, epoch: request.epoch };
     return { ...request, stateHashes: kept };
   }
 
-  #answered(correlationId: CorrelationId, response: RaftResponse): void {
-    const telling = this.#telling;
-    if (telling?.correlationId !== correlationId) return;
-    this.#telling = null;
-    if (response.error === 'NONE' && response.epoch === telling.epoch) this.#told = telling;
+  #onResponse(correlationId: CorrelationId, response: RaftResponse): void {
+    const inFlight = this.#inFlight;
+    if (inFlight?.correlationId !== correlationId) return;
+    this.#inFlight = null;
+    if (response.error === 'NONE' && response.epoch === inFlight.epoch) this.#lastSent = inFlight;
   }
 
   /** Called after consensus has processed the request: if its sender can be a member, it is one now. */
@@ -117,7 +117,7 @@ export class StateWatch {
     const { self } = raftOptions;
     this.#comparison.note(self.id, self.directoryId, this.hashes.kept);
     const before = this.#alarm;
-    const alarm = this.#comparison.judge(membersOf(this.#context));
+    const alarm = this.#comparison.compare(membersOf(this.#context));
     this.#alarm = alarm;
     if (alarm !== null && JSON.stringify(alarm) !== JSON.stringify(before))
       report('error', 'states-differ', { message: stateAlarmText(alarm, self.id), ...alarm });

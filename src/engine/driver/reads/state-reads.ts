@@ -9,18 +9,19 @@
  *   Q3  each question is answered exactly once
  *   Q4  the leader is asked after the question has arrived: a question does not join a request that is already under way
  */
-import { Bound, type BoundUse } from '../../../base/bound.ts';
+
 import { sometimes } from '../../../base/coverage.ts';
 import { type Failure, failure } from '../../../base/error.ts';
 import { type Offset, offset, ZERO_OFFSET } from '../../../base/ids.ts';
-import type { Answer } from '../../../controller/answer-steps.ts';
+import { type BoundUse, Limiter } from '../../../base/limiter.ts';
+import type { ReadReply } from '../../../controller/query-steps.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
 import type { CommandResult } from '../../../schema/descriptions.ts';
 import { notController } from '../command-queue.ts';
 import type { DriverContext } from '../context.ts';
 import { type Done, failed, lost } from '../pending-replies.ts';
-import type { AnswerParts } from '../ports.ts';
-import { LongAnswer, shortAnswer } from './long-answer.ts';
+import type { ReplyParts } from '../ports.ts';
+import { RunningQuery, runShortQuery } from './running-query.ts';
 
 /** Only the active controller knows why a broker is fenced and when it last heard from it. */
 export function isForFollowers({ kind }: ReadCommand): boolean {
@@ -31,20 +32,20 @@ interface WaitingRead {
   readonly command: ReadCommand;
   readonly deadlineMs: number;
   readonly done: Done;
-  readonly parts: AnswerParts | null;
+  readonly parts: ReplyParts | null;
   /** The answer takes more than one step. */
   isLong: boolean;
   /** The offset up to which this node must have applied the log. 'unknown': the leader must be asked; 'asked': it has been. */
   from: Offset | 'unknown' | 'asked';
   /** null: there is no answer yet. */
-  answer: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
+  result: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
 }
 
-type ReadFrom = NonNullable<Answer['readFrom']>;
+type ReadFrom = NonNullable<ReadReply['readFrom']>;
 
 interface LongRead {
   readonly read: WaitingRead;
-  readonly answer: LongAnswer;
+  readonly result: RunningQuery;
   readonly readFrom: ReadFrom;
 }
 
@@ -55,19 +56,19 @@ export class StateReads {
   #waiting: WaitingRead[] = [];
   /** The long answer that is being made; other long ones wait. */
   #long: LongRead | null = null;
-  readonly #bound: Bound;
+  readonly #limiter: Limiter;
 
   constructor(context: DriverContext) {
     this.#context = context;
-    this.#bound = new Bound('waiting_reads', context.options.limits.maxWaitingCommands);
+    this.#limiter = new Limiter('waiting_reads', context.options.limits.maxWaitingCommands);
   }
 
   get size(): number {
     return this.#waiting.length;
   }
 
-  bound(): BoundUse {
-    return this.#bound.use(this.size);
+  limitUse(): BoundUse {
+    return this.#limiter.use(this.size);
   }
 
   /** When the oldest question times out. */
@@ -76,16 +77,16 @@ export class StateReads {
   }
 
   /** Takes a question. It is answered at once only if too many are waiting. */
-  submit(command: ReadCommand, done: Done, parts: AnswerParts | null = null): void {
+  submit(command: ReadCommand, done: Done, parts: ReplyParts | null = null): void {
     const { options, now } = this.#context;
-    if (!this.#bound.admits(this.size)) {
-      const message = `${this.#bound.limit} questions are waiting at this controller already; try again in a moment`;
+    if (!this.#limiter.admits(this.size)) {
+      const message = `${this.#limiter.limit} questions are waiting at this controller already; try again in a moment`;
       done(failed(failure('OVERLOADED', message)));
       return;
     }
     const from = command.consistency === 'local' ? ZERO_OFFSET : 'unknown';
     const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
-    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, answer: null });
+    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, result: null });
   }
 
   /** Asks the leader if need be, then makes answers until `untilMs`, at least one. Returns whether there may be more to make now. */
@@ -96,8 +97,8 @@ export class StateReads {
     if (state.openTransactionOffset !== null) return false;
     const appliedThrough = this.#appliedThrough();
     for (const read of this.#waiting) {
-      if (read.answer !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
-      this.#answer(read, appliedThrough);
+      if (read.result !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
+      this.#respond(read, appliedThrough);
       if (this.#context.now().monotonicMs >= untilMs) return true;
     }
     while (this.#longStep(appliedThrough)) if (this.#context.now().monotonicMs >= untilMs) return true;
@@ -108,29 +109,29 @@ export class StateReads {
   #longStep(appliedThrough: Offset): boolean {
     this.#long ??= this.#beginLong(appliedThrough);
     if (this.#long === null) return false;
-    const { read, answer, readFrom } = this.#long;
-    const reply = answer.step();
+    const { read, result, readFrom } = this.#long;
+    const reply = result.step();
     if (reply === null) return true;
-    read.answer = { stateEndOffset: answer.stateEndOffset, result: resultOf(reply, readFrom) };
+    read.result = { stateEndOffset: result.stateEndOffset, result: resultOf(reply, readFrom) };
     this.#endLong();
     return true;
   }
 
   #beginLong(appliedThrough: Offset): LongRead | null {
-    const read = this.#waiting.find((each) => each.isLong && each.answer === null && hasReached(each, appliedThrough));
+    const read = this.#waiting.find((each) => each.isLong && each.result === null && hasReached(each, appliedThrough));
     if (read === undefined) return null;
     const { state, controller } = this.#context.machine();
-    const answer = new LongAnswer(controller, state, read.command, this.#context.now(), read.parts);
-    return { read, answer, readFrom: this.#readFrom(appliedThrough) };
+    const result = new RunningQuery(controller, state, read.command, this.#context.now(), read.parts);
+    return { read, result, readFrom: this.#readFrom(appliedThrough) };
   }
 
   #endLong(): void {
-    this.#long?.answer.end();
+    this.#long?.result.end();
     this.#long = null;
   }
 
   /** The leader has said how far this node must have applied the log; null: no leader can say. */
-  told(readOffset: Offset | null): void {
+  onReadOffset(readOffset: Offset | null): void {
     this.#isAsking = false;
     if (readOffset === null) {
       const { leader } = this.#context;
@@ -148,7 +149,7 @@ export class StateReads {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const read of waiting) {
-      if (read.answer !== null && read.answer.stateEndOffset <= stableOffset) read.done(read.answer.result);
+      if (read.result !== null && read.result.stateEndOffset <= stableOffset) read.done(read.result.result);
       else if (read.deadlineMs <= nowMs) read.done(TOO_LATE);
       else this.#waiting.push(read);
     }
@@ -159,8 +160,8 @@ export class StateReads {
   rolledBack(): void {
     this.#endLong();
     for (const read of this.#waiting) {
-      if (read.answer !== null) sometimes('driver: local answer made anew after a roll back');
-      read.answer = null;
+      if (read.result !== null) sometimes('driver: local answer made anew after a roll back');
+      read.result = null;
     }
   }
 
@@ -196,12 +197,12 @@ export class StateReads {
     return active.active ? offset(state.appliedEndOffset) : standby.appliedThrough;
   }
 
-  #answer(read: WaitingRead, appliedThrough: Offset): void {
+  #respond(read: WaitingRead, appliedThrough: Offset): void {
     const { state, controller } = this.#context.machine();
-    const reply = shortAnswer(controller, read.command, this.#context.now());
+    const reply = runShortQuery(controller, read.command, this.#context.now());
     if (reply === null) read.isLong = true;
     else
-      read.answer = {
+      read.result = {
         stateEndOffset: state.appliedEndOffset,
         result: resultOf(reply, this.#readFrom(appliedThrough)),
       };
@@ -213,7 +214,7 @@ export class StateReads {
   }
 }
 
-function resultOf(reply: Answer | Failure, readFrom: ReadFrom): CommandResult {
+function resultOf(reply: ReadReply | Failure, readFrom: ReadFrom): CommandResult {
   if ('code' in reply) return failed(reply);
   return { kind: 'reply', reply: { ...reply, readFrom } };
 }

@@ -73,12 +73,12 @@ export class SnapshotReceiving {
     if (transfer === null || transfer.isFinishing || compareOffsetAndEpoch(transfer.file.id, id) !== 0) return;
     const { file } = transfer;
     try {
-      if (position !== file.size) throw misfit(`a piece at byte ${position} where ${file.size} belongs`);
-      if (sizeBytes !== (transfer.sizeBytes ?? sizeBytes)) throw misfit(`its size has become ${sizeBytes}`);
+      if (position !== file.size) throw mismatch(`a piece at byte ${position} where ${file.size} belongs`);
+      if (sizeBytes !== (transfer.sizeBytes ?? sizeBytes)) throw mismatch(`its size has become ${sizeBytes}`);
       transfer.sizeBytes = sizeBytes;
       file.add(bytes);
-      if (file.size > sizeBytes) throw misfit(`${file.size} bytes of ${sizeBytes}`);
-      if (bytes.length === 0 && file.size < sizeBytes) throw misfit(`it ends at byte ${file.size} of ${sizeBytes}`);
+      if (file.size > sizeBytes) throw mismatch(`${file.size} bytes of ${sizeBytes}`);
+      if (bytes.length === 0 && file.size < sizeBytes) throw mismatch(`it ends at byte ${file.size} of ${sizeBytes}`);
       if (file.size === sizeBytes) this.#finish(transfer);
       else this.#askMs = this.#context.clock.monotonicMs();
     } catch (thrown) {
@@ -150,6 +150,6 @@ export class SnapshotReceiving {
   }
 }
 
-function misfit(what: string): QuorateError {
+function mismatch(what: string): QuorateError {
   return new QuorateError('MALFORMED_MESSAGE', `what the leader sends does not fit together: ${what}`);
 }

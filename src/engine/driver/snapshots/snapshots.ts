@@ -1,20 +1,20 @@
 /**
  * A node's snapshots: taken of its own state, received from the leader, sent to others, and loaded as the new state.
- * Combines `snapshot-taker.ts`, `snapshot-store.ts`, `snapshot-receiving.ts` and `state-loading.ts`.
+ * Combines `snapshot-generator.ts`, `snapshot-store.ts`, `snapshot-receiving.ts` and `state-loading.ts`.
  */
 import { type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
 import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
 import { controlRecordsOf } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
+import { SnapshotGenerator } from './snapshot-generator.ts';
 import { SnapshotReceiving } from './snapshot-receiving.ts';
 import { SnapshotStore } from './snapshot-store.ts';
-import { SnapshotTaker } from './snapshot-taker.ts';
 import { loadStateInSteps } from './state-loading.ts';
 
 export class Snapshots {
   readonly store: SnapshotStore;
-  readonly taker: SnapshotTaker;
+  readonly generator: SnapshotGenerator;
   readonly receiving: SnapshotReceiving;
   readonly #context: DriverContext;
   /** The received snapshot that is being loaded as the new state; null: there is none. */
@@ -23,7 +23,7 @@ export class Snapshots {
   constructor(context: DriverContext) {
     this.#context = context;
     this.store = new SnapshotStore(context, context.snapshots);
-    this.taker = new SnapshotTaker(context, this.store);
+    this.generator = new SnapshotGenerator(context, this.store);
     this.receiving = new SnapshotReceiving(context, (id, head, sizeBytes) =>
       context.guard(() => this.#install(id, head, sizeBytes)),
     );
@@ -31,13 +31,13 @@ export class Snapshots {
 
   /** When to check again if nothing else happens. */
   get nextDeadlineMs(): number {
-    return Math.min(this.taker.nextDeadlineMs, this.receiving.nextDeadlineMs, this.store.nextDeadlineMs);
+    return Math.min(this.generator.nextDeadlineMs, this.receiving.nextDeadlineMs, this.store.nextDeadlineMs);
   }
 
   /** Works until `untilMs`. Returns whether there is more to do at once. */
   run(untilMs: number, stableOffset: Offset): boolean {
     const atBatchEnd = this.#context.machine().state.openTransactionOffset === null && this.#loading === null;
-    const more = this.taker.run(untilMs, stableOffset, atBatchEnd);
+    const more = this.generator.run(untilMs, stableOffset, atBatchEnd);
     this.receiving.run();
     const stateEnd = Math.min(stableOffset, this.#context.machine().state.appliedEndOffset);
     this.store.tidy(this.#loading?.id.offset ?? offset(stateEnd));
@@ -53,7 +53,7 @@ export class Snapshots {
     if (generation !== null) {
       // Nothing may be read from the old log any more.
       machine().standby.stop();
-      this.taker.abandon();
+      this.generator.abandon();
       log.restartAt(id, generation);
       const loading = { id };
       this.#loading = loading;

@@ -9,7 +9,7 @@ import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   bodyIsIntact,
-  misfit,
+  mismatch,
   type Predecessor,
   tryReadBatchHeader,
 } from '../../../schema/bytes/batch.ts';
@@ -36,7 +36,7 @@ export function scanBatch(file: ChunkedFile, position: number, before: Predecess
   const bytes = file.at(position, header.length);
   if (bytes.length < header.length) return 'a batch is cut off';
   if (!bodyIsIntact(bytes, 0, header)) return 'the checksum of a batch is wrong';
-  return misfit(header, before) ?? { header, bytes };
+  return mismatch(header, before) ?? { header, bytes };
 }
 
 /** What is known about a segment besides its bytes. */

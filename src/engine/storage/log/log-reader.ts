@@ -14,7 +14,7 @@ import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   bodyIsIntact,
-  misfit,
+  mismatch,
   type Predecessor,
   readBatchHeader,
   tryReadBatchHeader,
@@ -104,7 +104,7 @@ function pick(
 function misplaced(header: BatchHeader, before: Predecessor, floor: IndexedBatch): string | null {
   const isIndexed = header.baseOffset === floor.offset && floor.bodyCrc !== 0;
   if (isIndexed && header.bodyCrc !== floor.bodyCrc) return 'another batch than the one that was written there';
-  return misfit(header, before);
+  return mismatch(header, before);
 }
 
 /**

@@ -79,7 +79,7 @@ export class LogWriter {
   #filesRefused = false;
   #cleanMarker: boolean;
   /** Files to remove, in this order. */
-  #doomed: string[] = [];
+  #toDelete: string[] = [];
   /** The last segment must be shortened on disk. */
   #cutWanted = false;
   /** The generation has changed: the durable end must be reported for the new one. */
@@ -145,9 +145,9 @@ export class LogWriter {
 
   /** Cuts the files to `endOffset`, which is at `position` of the segment with that index. A report follows at the end. */
   cutDisk(endOffset: Offset, segmentIndex: number, position: number): void {
-    for (const segment of this.segments.splice(segmentIndex + 1).reverse()) this.#doomed.push(segment.path);
+    for (const segment of this.segments.splice(segmentIndex + 1).reverse()) this.#toDelete.push(segment.path);
     this.segments[segmentIndex]?.cut(endOffset, position);
-    if (this.#doomed.length > 0) sometimes('storage: cut removes a segment');
+    if (this.#toDelete.length > 0) sometimes('storage: cut removes a segment');
     this.#cutWanted = true;
   }
 
@@ -158,7 +158,7 @@ export class LogWriter {
 
   /** Removes the first `count` segments. */
   removeOldest(count: number): void {
-    for (const segment of this.segments.splice(0, count)) this.#doomed.push(segment.path);
+    for (const segment of this.segments.splice(0, count)) this.#toDelete.push(segment.path);
     this.#advance();
   }
 
@@ -166,7 +166,7 @@ export class LogWriter {
   restartAt(offset: Offset, generation: number): void {
     this.cutPending(0 as Offset, generation);
     if (this.#rolling !== null) this.#rolling.wanted = false;
-    for (const segment of this.segments.splice(0).reverse()) this.#doomed.push(segment.path);
+    for (const segment of this.segments.splice(0).reverse()) this.#toDelete.push(segment.path);
     this.#cutWanted = false;
     this.#durableEnd = offset;
     this.#advance();
@@ -183,7 +183,7 @@ export class LogWriter {
   /** Begins the next job, if there is one and none is running (log-writer 1). */
   #advance(): void {
     if (this.#busy || this.#stopped) return;
-    const files = this.#doomed.length > 0 || this.#cutWanted;
+    const files = this.#toDelete.length > 0 || this.#cutWanted;
     const write = this.#flushWanted && this.#pending.length > 0;
     if (this.#filesRefused) {
       if (this.#closing !== null) this.#finish(this.#closing);
@@ -205,21 +205,21 @@ export class LogWriter {
   /** Removes and cuts files. Each removal is durable before the next, so that no crash leaves a gap between segments. */
   #changeFiles(): void {
     const ops: DiskOp[] = [];
-    for (const path of this.#doomed) ops.push({ kind: 'remove', path }, FLUSH_LOG_DIRECTORY);
+    for (const path of this.#toDelete) ops.push({ kind: 'remove', path }, FLUSH_LOG_DIRECTORY);
     const segment = this.segments.at(-1);
     const { size } = segment ?? { size: 0 };
     if (this.#cutWanted && segment !== undefined) {
       ops.push({ kind: 'truncate', path: segment.path, size }, { kind: 'flush', path: segment.path });
       segment.allocated = size;
     }
-    const doomed = this.#doomed;
-    this.#doomed = [];
+    const toDelete = this.#toDelete;
+    this.#toDelete = [];
     this.#cutWanted = false;
     this.#run(
       ops,
       () => {},
       () => {
-        this.#doomed = [...doomed, ...this.#doomed];
+        this.#toDelete = [...toDelete, ...this.#toDelete];
         this.#cutWanted = true;
         this.#refuseFiles();
       },
@@ -233,11 +233,11 @@ export class LogWriter {
 
   /** Reports a truncation: later, like everything else. */
   #report(): void {
-    const told = (): void => {
+    const written = (): void => {
       this.#reportWanted = false;
       this.#events.onPersisted(this.#generation, this.#durableEnd);
     };
-    this.#run([], told, () => this.#noSpace());
+    this.#run([], written, () => this.#noSpace());
   }
 
   /** Writes a group, or first reserves space for one; false: there is no space. */
@@ -263,14 +263,14 @@ export class LogWriter {
 
   #writeGroup(segment: Segment): void {
     const { size: position, endOffset: startOffset } = segment;
-    const room = Math.min(
+    const available = Math.min(
       segment.allocated,
       Math.max(this.#options.segmentBytes, segment.size + firstLength(this.#pending)),
     );
     const batches: CachedBatch[] = [];
     for (const batch of this.#pending) {
       const isLarge = batches.length > 0 && segment.size - position >= MAX_GROUP_BYTES;
-      if (isLarge || segment.size + batch.bytes.length > room) break;
+      if (isLarge || segment.size + batch.bytes.length > available) break;
       stampDurableEnd(batch.bytes, this.#durableEnd);
       segment.add(batch.baseOffset, batch.endOffset, batch.bytes.length, batch.bodyCrc);
       batches.push(batch);
@@ -325,13 +325,13 @@ export class LogWriter {
       if (rolling.wanted) this.segments.push(new Segment(baseOffset, to, this.#options.indexIntervalBytes));
       else {
         sometimes('storage: new segment no longer wanted');
-        this.#doomed.unshift(path);
+        this.#toDelete.unshift(path);
       }
     };
     const failed = (): void => {
       this.#rolling = null;
       // An incomplete segment must be removed: after a later truncation, its name could be wrong.
-      this.#doomed.unshift(path);
+      this.#toDelete.unshift(path);
       this.#noSpace();
     };
     this.#run(ops, created, failed);

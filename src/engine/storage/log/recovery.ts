@@ -218,7 +218,7 @@ class Scan {
     while (problem === null) problem = this.#batch(file, segment, isLast);
     this.bytes += segment.size;
     if (file.nextNonZero(segment.size) === null) return;
-    this.#judge(file, segment.size, problem, isLast);
+    this.#classifyDamage(file, segment.size, problem, isLast);
     sometimes('storage: torn tail cut');
     this.cutBytes += file.size - segment.size;
     segment.allocated = segment.size;
@@ -268,7 +268,7 @@ class Scan {
   }
 
   /** Throws unless the bad bytes at `position` may be an incomplete end (recovery 1). */
-  #judge(file: ChunkedFile, position: number, problem: string, isLast: boolean): void {
+  #classifyDamage(file: ChunkedFile, position: number, problem: string, isLast: boolean): void {
     const format = foreignFormat(file.at(position, BATCH_HEADER_BYTES));
     // Data in an unknown format is not an incomplete end.
     if (format !== null) throw fromLaterRelease(file.path, position, format);

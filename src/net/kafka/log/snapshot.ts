@@ -3,8 +3,8 @@
  * each. Equal files give equal bytes.
  */
 
+import { allSingles } from '../../../metadata/expand-record.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
-import { allSingles } from '../../../metadata/unfold-record.ts';
 import { SnapshotDecoder, type SnapshotHead } from '../../../schema/bytes/snapshot.ts';
 import { BatchWriter } from './batch.ts';
 import { addControlRecord } from './control-records.ts';

@@ -1,7 +1,7 @@
 /** Converts a stored batch to Kafka's format: one batch becomes one batch with the same offsets. */
 import type { Epoch, Offset } from '../../../base/ids.ts';
+import { allSingles } from '../../../metadata/expand-record.ts';
 import type { SingleRecord } from '../../../metadata/records.ts';
-import { allSingles } from '../../../metadata/unfold-record.ts';
 import { decodeBatch, readBatchHeader } from '../../../schema/bytes/batch.ts';
 import { BatchWriter } from './batch.ts';
 import { addControlRecord } from './control-records.ts';

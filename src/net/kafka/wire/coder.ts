@@ -12,7 +12,7 @@ export interface Coder {
   read(reader: WireReader): unknown;
   write(writer: WireWriter, value: unknown): void;
   /** The smallest size of a value, against which an array's length is checked. */
-  readonly leastBytes: number;
+  readonly minBytes: number;
   /** The default of a field of this type. */
   readonly zero: unknown;
   isZero(value: unknown): boolean;
@@ -25,30 +25,30 @@ const NO_ELEMENTS: readonly unknown[] = Object.freeze([]);
 /** Types of a fixed size. */
 const FIXED = {
   bool: {
-    leastBytes: 1,
+    minBytes: 1,
     zero: false,
     read: (from) => from.boolean(),
     write: (to, value) => to.boolean(value === true),
   },
-  int8: { leastBytes: 1, zero: 0, read: (from) => from.int8(), write: (to, value) => to.int8(value as number) },
-  int16: { leastBytes: 2, zero: 0, read: (from) => from.int16(), write: (to, value) => to.int16(value as number) },
-  uint16: { leastBytes: 2, zero: 0, read: (from) => from.uint16(), write: (to, value) => to.uint16(value as number) },
-  int32: { leastBytes: 4, zero: 0, read: (from) => from.int32(), write: (to, value) => to.int32(value as number) },
-  uint32: { leastBytes: 4, zero: 0, read: (from) => from.uint32(), write: (to, value) => to.uint32(value as number) },
-  int64: { leastBytes: 8, zero: 0, read: (from) => from.int64(), write: (to, value) => to.int64(value as number) },
+  int8: { minBytes: 1, zero: 0, read: (from) => from.int8(), write: (to, value) => to.int8(value as number) },
+  int16: { minBytes: 2, zero: 0, read: (from) => from.int16(), write: (to, value) => to.int16(value as number) },
+  uint16: { minBytes: 2, zero: 0, read: (from) => from.uint16(), write: (to, value) => to.uint16(value as number) },
+  int32: { minBytes: 4, zero: 0, read: (from) => from.int32(), write: (to, value) => to.int32(value as number) },
+  uint32: { minBytes: 4, zero: 0, read: (from) => from.uint32(), write: (to, value) => to.uint32(value as number) },
+  int64: { minBytes: 8, zero: 0, read: (from) => from.int64(), write: (to, value) => to.int64(value as number) },
   timestamp: {
-    leastBytes: 8,
+    minBytes: 8,
     zero: 0,
     read: (from) => from.timestamp(),
     write: (to, value) => to.int64(value as number),
   },
   float64: {
-    leastBytes: 8,
+    minBytes: 8,
     zero: 0,
     read: (from) => from.float64(),
     write: (to, value) => to.float64(value as number),
   },
-  uuid: { leastBytes: 16, zero: ZERO_UUID, read: (from) => from.uuid(), write: (to, value) => to.uuid(value as Uuid) },
+  uuid: { minBytes: 16, zero: ZERO_UUID, read: (from) => from.uuid(), write: (to, value) => to.uuid(value as Uuid) },
 } satisfies Record<string, Omit<Coder, 'isZero'>>;
 
 /** The coder of a single value. `flexible`: lengths are compact; `nullable`: null is allowed. */
@@ -105,12 +105,12 @@ export class EncodedList<T> {
 
 /** An array of elements that `element` reads. */
 export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean): Coder {
-  const leastBytes = Math.max(1, element.leastBytes);
+  const minBytes = Math.max(1, element.minBytes);
   return {
     read: (reader) => {
       const length = readLength(reader, flexible);
       if (length < 0) return nullOf(reader, length, nullable);
-      reader.expectElements(length, leastBytes);
+      reader.expectElements(length, minBytes);
       if (length === 0) return NO_ELEMENTS;
       const values: unknown[] = [];
       try {
@@ -139,7 +139,7 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
         throw thrown instanceof FieldError ? thrown.within(`[${i}]`) : thrown;
       }
     },
-    leastBytes: flexible ? 1 : 4,
+    minBytes: flexible ? 1 : 4,
     zero: NO_ELEMENTS,
     isZero: (value) => (value as readonly unknown[]).length === 0,
   };
@@ -154,7 +154,7 @@ export function nullableCoder(struct: Coder): Coder {
       writer.int8(value === null ? -1 : 1);
       if (value !== null) struct.write(writer, value);
     },
-    leastBytes: 1,
+    minBytes: 1,
   };
 }
 
@@ -169,7 +169,7 @@ function textCoder(flexible: boolean, nullable: boolean): Coder {
       else if (flexible) writer.compactText(value as string);
       else writer.text(value as string);
     },
-    leastBytes: flexible ? 1 : 2,
+    minBytes: flexible ? 1 : 2,
     zero: '',
     isZero: (value) => value === '',
   };
@@ -196,7 +196,7 @@ function bytesCoder(flexible: boolean, nullable: boolean): Coder {
       writeLength(writer, (value as Uint8Array).length, flexible);
       writer.data(value as Uint8Array);
     },
-    leastBytes: flexible ? 1 : 4,
+    minBytes: flexible ? 1 : 4,
     zero: NOTHING,
     isZero: (value) => (value as Uint8Array).length === 0,
   };

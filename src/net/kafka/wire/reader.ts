@@ -131,9 +131,9 @@ export class WireReader {
     return text ?? this.fail('a text is not UTF-8', at);
   }
 
-  /** Checks that an array can have `count` elements of at least `leastBytes` each, before memory is allocated for them. */
-  expectElements(count: number, leastBytes: number): void {
-    if (count > this.left / leastBytes) this.fail(`${count} elements do not fit the ${this.left} bytes left`);
+  /** Checks that an array can have `count` elements of at least `minBytes` each, before memory is allocated for them. */
+  expectElements(count: number, minBytes: number): void {
+    if (count > this.left / minBytes) this.fail(`${count} elements do not fit the ${this.left} bytes left`);
     this.#elementsLeft -= count;
     if (this.#elementsLeft < 0) this.fail('the message has too many elements');
   }

@@ -47,7 +47,7 @@ function structCoder(schema: Schema, version: number, flexible: boolean): Coder 
   return {
     read: structReader(defaults, plain, flexible ? tagged : null),
     write: structWriter(plain, flexible ? tagged : null),
-    leastBytes: plain.reduce((sum, { coder }) => sum + coder.leastBytes, flexible ? 1 : 0),
+    minBytes: plain.reduce((sum, { coder }) => sum + coder.minBytes, flexible ? 1 : 0),
     zero: defaults,
     isZero: (value) => present.every((field) => field.isDefault((value as Values)[field.name])),
   };

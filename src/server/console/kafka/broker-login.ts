@@ -7,7 +7,7 @@ import type { SaslMechanism } from '../../../base/sasl.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';
-import type { BrokerLogin } from '../../brokers/broker-questions.ts';
+import type { BrokerLogin } from '../../brokers/broker-queries.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 
 const WITH_PASSWORDS = ['SASL_SSL', 'SASL_PLAINTEXT'];

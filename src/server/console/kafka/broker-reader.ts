@@ -14,8 +14,8 @@ import {
 import { QuorateError } from '../../../base/error.ts';
 import { naturalOrder } from '../../../base/natural-order.ts';
 import type { BrokerConnections } from '../../brokers/broker-connections.ts';
-import type { BrokerAddress } from '../../brokers/broker-questions.ts';
-import type { Told } from '../api.ts';
+import type { BrokerAddress } from '../../brokers/broker-queries.ts';
+import type { WithCommandLine } from '../api.ts';
 import { classicMembers, consumerGroupDescribe } from './group-members.ts';
 import type {
   GroupDetail,
@@ -41,7 +41,7 @@ const NONE = -1;
 const { READ_COMMITTED, READ_UNCOMMITTED } = FetchIsolationLevels;
 
 /** An answer of the console without the fields that the controller adds. */
-type Found<Answer> = Omit<Answer, keyof Told>;
+type Found<Response> = Omit<Response, keyof WithCommandLine>;
 
 /** A group, and the broker that knows its members and offsets. */
 interface ListedGroup {
@@ -89,7 +89,7 @@ export class BrokerReader {
   }
 
   async #listed(): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
-    const { answers, silent } = await this.#brokers.all(async (coordinator) => {
+    const { answers: responses, silent } = await this.#brokers.all(async (coordinator) => {
       const { groups } = await this.#brokers.ask(coordinator, listGroupsV5, [], []);
       return groups.map(({ groupId: id, groupState: state, groupType }) => ({
         id,
@@ -98,7 +98,7 @@ export class BrokerReader {
         coordinator,
       }));
     });
-    return { groups: answers.flat().sort((a, b) => naturalOrder(a.id, b.id)), silent };
+    return { groups: responses.flat().sort((a, b) => naturalOrder(a.id, b.id)), silent };
   }
 
   async #known(groups: readonly ListedGroup[]): Promise<readonly Found<GroupDetail>[]> {
@@ -226,7 +226,7 @@ export class BrokerReader {
       const leader = this.#leaderOf(place, topics);
       if (leader !== undefined) byLeader.set(leader, [...(byLeader.get(leader) ?? []), place]);
     }
-    const told = await Promise.all(
+    const responses = await Promise.all(
       [...byLeader].map(async ([leader, led]) => {
         const asked = byTopic(led).map(({ name, partitions }) => ({
           name,
@@ -235,16 +235,18 @@ export class BrokerReader {
         return (await this.#brokers.ask(leader, listOffsetsV8, NONE, isolation, asked)).topics;
       }),
     );
-    const found = partitionsIn(told.flat()).filter(([, { errorCode }]) => errorCode === 0);
+    const found = partitionsIn(responses.flat()).filter(([, { errorCode }]) => errorCode === 0);
     return new Map(found.map(([place, { offset }]) => [keyOf(place), Number(offset)]));
   }
 
   /** The size of the largest replica of each partition, by {@link keyOf}. */
   async #bytes(places: readonly Place[]): Promise<ReadonlyMap<string, number>> {
     const asked = byTopic(places);
-    const { answers } = await this.#brokers.all((broker) => this.#brokers.ask(broker, describeLogDirsV4, asked));
+    const { answers: responses } = await this.#brokers.all((broker) =>
+      this.#brokers.ask(broker, describeLogDirsV4, asked),
+    );
     const sizes = new Map<string, number>();
-    const all = answers.flatMap(({ results }) => results.flatMap(({ topics }) => topics));
+    const all = responses.flatMap(({ results }) => results.flatMap(({ topics }) => topics));
     for (const [place, { partitionSize }] of partitionsIn(all))
       sizes.set(keyOf(place), Math.max(sizes.get(keyOf(place)) ?? 0, Number(partitionSize)));
     return sizes;

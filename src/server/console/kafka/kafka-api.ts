@@ -1,5 +1,5 @@
 /** The JSON under /api/kafka: what Kafka's brokers tell, with the rights of the person who looks. Types only, as in `../api.ts`. */
-import type { AsOf, Page, Told } from '../api.ts';
+import type { AsOf, Page, WithCommandLine } from '../api.ts';
 
 /** GET /api/kafka/groups?text=…&offset=0&limit=100 */
 export interface GroupList extends Page<GroupRow> {
@@ -21,7 +21,7 @@ export interface GroupRow {
 }
 
 /** GET /api/kafka/groups/:id */
-export interface GroupDetail extends Told {
+export interface GroupDetail extends WithCommandLine {
   readonly group: GroupRow;
   readonly members: readonly GroupMember[];
   readonly partitions: readonly GroupPartition[];
@@ -63,7 +63,7 @@ export interface TopicSize {
 }
 
 /** GET /api/kafka/messages/:topic/:partition?before=OFFSET&limit=20 */
-export interface MessagePage extends Told {
+export interface MessagePage extends WithCommandLine {
   readonly start: number;
   /** The high watermark. */
   readonly end: number;

@@ -4,7 +4,7 @@ import { shellWord } from '../../../base/shell-word.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import { addressText } from '../../../config/address.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
-import type { BrokerLogin } from '../../brokers/broker-questions.ts';
+import type { BrokerLogin } from '../../brokers/broker-queries.ts';
 import { BrokerThread } from '../../brokers/broker-thread.ts';
 import type { ConfigReport } from '../../brokers/config-reader.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
@@ -23,7 +23,7 @@ const MAX_PARTITIONS = 5_000;
 /** Kafka's tools for groups that are not consumer groups, by type. */
 const GROUP_TOOLS: Readonly<Record<string, string>> = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' };
 
-type Asker = Pick<HttpRequest, 'login'>;
+type SessionRequest = Pick<HttpRequest, 'login'>;
 
 export class KafkaViews {
   readonly #node: ConsoleNode;
@@ -35,17 +35,17 @@ export class KafkaViews {
   }
 
   /** Parameters `text`, `offset`, `limit`. */
-  async groups(query: Query, asker: Asker): Promise<GroupList> {
+  async groups(query: Query, request: SessionRequest): Promise<GroupList> {
     const { offset, limit } = query.page();
-    const login = this.#loginOf(asker);
+    const login = this.#loginOf(request);
     const asked = { text: query.text('text'), offset, limit: Math.min(limit, MAX_GROUPS) };
     const found = await this.#thread.ask(login, 'groups', asked);
     return { asOf: asOf(this.#node), ...found, command: toolLine(login, 'kafka-consumer-groups', '--list') };
   }
 
   /** Throws RESOURCE_NOT_FOUND. */
-  async group(id: string, asker: Asker): Promise<GroupDetail> {
-    const login = this.#loginOf(asker);
+  async group(id: string, request: SessionRequest): Promise<GroupDetail> {
+    const login = this.#loginOf(request);
     const found = await this.#thread.ask(login, 'group', { id });
     if (found === null) throw new QuorateError('RESOURCE_NOT_FOUND', `there is no group '${id}'`);
     const tool = GROUP_TOOLS[found.group.type] ?? 'kafka-consumer-groups';
@@ -54,25 +54,25 @@ export class KafkaViews {
   }
 
   /** Sizes of the topics on one page of the list. */
-  async sizes(topics: readonly Pick<TopicRow, 'name' | 'partitions'>[], asker: Asker): Promise<TopicSizes> {
+  async sizes(topics: readonly Pick<TopicRow, 'name' | 'partitions'>[], request: SessionRequest): Promise<TopicSizes> {
     const few: { name: string; partitions: number }[] = [];
-    let room = MAX_PARTITIONS;
+    let remaining = MAX_PARTITIONS;
     for (const { name, partitions } of topics) {
-      room -= partitions;
-      if (room >= 0) few.push({ name, partitions });
+      remaining -= partitions;
+      if (remaining >= 0) few.push({ name, partitions });
     }
-    return { asOf: asOf(this.#node), topics: await this.#thread.ask(this.#loginOf(asker), 'sizes', { topics: few }) };
+    return { asOf: asOf(this.#node), topics: await this.#thread.ask(this.#loginOf(request), 'sizes', { topics: few }) };
   }
 
   /** Parameters `before`, `limit`. Throws UNKNOWN_TOPIC_OR_PARTITION. */
-  async messages(topic: string, partition: number, query: Query, asker: Asker): Promise<MessagePage> {
+  async messages(topic: string, partition: number, query: Query, request: SessionRequest): Promise<MessagePage> {
     const { state } = this.#node.driver.inspect();
     const count = state.topics.byName(topic)?.partitionCount ?? 0;
     if (partition >= count)
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     const limit = query.number('limit', 1, MAX_MESSAGES) ?? DEFAULT_MESSAGES;
     const before = query.number('before');
-    const login = this.#loginOf(asker);
+    const login = this.#loginOf(request);
     const found = await this.#thread.ask(login, 'messages', { topic, partition, before, limit });
     if (found === null)
       throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `partition ${partition} of topic ${topic} has no leader now`);
@@ -82,10 +82,10 @@ export class KafkaViews {
   }
 
   /** What the brokers report about one resource; a text: why they do not; null: they are not Kafka's. */
-  async configs(resource: ConfigResource, asker: Asker): Promise<readonly ConfigReport[] | string | null> {
+  async configs(resource: ConfigResource, request: SessionRequest): Promise<readonly ConfigReport[] | string | null> {
     if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
     return orWhy(async () => {
-      const login = this.#loginOf(asker);
+      const login = this.#loginOf(request);
       const { resourceType, resourceName } = resource;
       // Only a broker itself describes its settings.
       const brokers = login.brokers.filter(({ id }) => resourceType !== 'BROKER' || `${id}` === resourceName);
@@ -94,7 +94,7 @@ export class KafkaViews {
     });
   }
 
-  #loginOf({ login }: Asker): BrokerLogin {
+  #loginOf({ login }: SessionRequest): BrokerLogin {
     const { brokers } = this.#node.driver.inspect().state;
     if (brokers.clusterKind() === 'native')
       throw new QuorateError('UNSUPPORTED_VERSION', 'this cluster has native brokers: only Kafka brokers tell this');

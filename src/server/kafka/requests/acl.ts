@@ -27,31 +27,31 @@ const SECURITY_DISABLED = {
 type WireAcl = RequestBody<'CreateAcls'>['creations'][number];
 type WireFilter = RequestBody<'DeleteAcls'>['filters'][number];
 
-export const createAcls: Handler<'CreateAcls'> = ({ body }, context, answer) => {
+export const createAcls: Handler<'CreateAcls'> = ({ body }, context, respond) => {
   if (!context.node.takesAcls) {
-    answer({ results: body.creations.map(() => SECURITY_DISABLED) });
+    respond({ results: body.creations.map(() => SECURITY_DISABLED) });
     return;
   }
   const read = body.creations.map(aclOf);
   const acls = read.filter((acl): acl is Acl => !('code' in acl));
   run(context, { kind: 'CreateAcls', acls, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? acls.map(() => ({ failure: problem }))).values();
-    answer({
+    respond({
       results: read.map((acl) => problemOf('code' in acl ? acl : (results.next().value?.failure ?? null))),
     });
   });
 };
 
-export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, answer) => {
+export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, respond) => {
   if (!context.node.takesAcls) {
-    answer({ filterResults: body.filters.map(() => ({ ...SECURITY_DISABLED, matchingAcls: [] })) });
+    respond({ filterResults: body.filters.map(() => ({ ...SECURITY_DISABLED, matchingAcls: [] })) });
     return;
   }
   const read = body.filters.map(filterOf);
   const filters = read.filter((filter): filter is AclFilter => !('code' in filter));
   run(context, { kind: 'DeleteAcls', filters, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? []).values();
-    answer({
+    respond({
       filterResults: read.map((filter) => {
         if ('code' in filter) return { ...problemOf(filter), matchingAcls: [] };
         if (reply === null) return { ...problemOf(problem), matchingAcls: [] };
@@ -62,14 +62,14 @@ export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, answer) => 
   });
 };
 
-export const describeAcls: Handler<'DescribeAcls'> = (request, context, answer) => {
+export const describeAcls: Handler<'DescribeAcls'> = (request, context, respond) => {
   if (!context.node.takesAcls) {
-    answer({ ...SECURITY_DISABLED, resources: [] });
+    respond({ ...SECURITY_DISABLED, resources: [] });
     return;
   }
   const filter = filterOf(request.body);
   if ('code' in filter) {
-    answer({ ...problemOf(filter), resources: [] });
+    respond({ ...problemOf(filter), resources: [] });
     return;
   }
   askForList(
@@ -78,7 +78,7 @@ export const describeAcls: Handler<'DescribeAcls'> = (request, context, answer) 
     context,
     { kind: 'DescribeAcls', filter },
     ({ acls }) => resourcesOf(acls),
-    (list, problem) => answer({ ...problemOf(problem), resources: list.asField() }),
+    (list, problem) => respond({ ...problemOf(problem), resources: list.asField() }),
   );
 };
 

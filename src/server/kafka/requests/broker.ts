@@ -6,7 +6,7 @@ import type { AlterPartitionCommand, AlterPartitionReply } from '../../../schema
 import { kafkaError } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
 
-export const registerBroker: Handler<'BrokerRegistration'> = ({ body }, context, answer) => {
+export const registerBroker: Handler<'BrokerRegistration'> = ({ body }, context, respond) => {
   const command = {
     kind: 'RegisterBroker',
     brokerKind: 'kafka',
@@ -29,11 +29,11 @@ export const registerBroker: Handler<'BrokerRegistration'> = ({ body }, context,
     previousBrokerEpoch: body.previousBrokerEpoch < 0 ? null : body.previousBrokerEpoch,
   } as const;
   run(context, command, (reply, failure) => {
-    answer({ errorCode: kafkaError(failure), brokerEpoch: reply?.brokerEpoch ?? -1 });
+    respond({ errorCode: kafkaError(failure), brokerEpoch: reply?.brokerEpoch ?? -1 });
   });
 };
 
-export const brokerHeartbeat: Handler<'BrokerHeartbeat'> = ({ body }, context, answer) => {
+export const brokerHeartbeat: Handler<'BrokerHeartbeat'> = ({ body }, context, respond) => {
   const command = {
     kind: 'BrokerHeartbeat',
     brokerId: body.brokerId,
@@ -45,17 +45,17 @@ export const brokerHeartbeat: Handler<'BrokerHeartbeat'> = ({ body }, context, a
     offlineLogDirs: body.offlineLogDirs,
     cordonedLogDirs: body.cordonedLogDirs,
   } as const;
-  run(context, command, (reply, failure) => answer({ errorCode: kafkaError(failure), ...reply }));
+  run(context, command, (reply, failure) => respond({ errorCode: kafkaError(failure), ...reply }));
 };
 
-export const allocateProducerIds: Handler<'AllocateProducerIds'> = ({ body }, context, answer) => {
+export const allocateProducerIds: Handler<'AllocateProducerIds'> = ({ body }, context, respond) => {
   const { brokerId, brokerEpoch } = body;
   run(context, { kind: 'AllocateProducerIds', brokerId, brokerEpoch }, (reply, failure) =>
-    answer({ errorCode: kafkaError(failure), ...reply }),
+    respond({ errorCode: kafkaError(failure), ...reply }),
   );
 };
 
-export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, context, answer) => {
+export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, context, respond) => {
   const directories = body.directories.map(({ id, topics }) => ({
     directoryId: id,
     topics: topics.map(({ topicId, partitions }) => ({
@@ -66,7 +66,7 @@ export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, 
   const { brokerId, brokerEpoch } = body;
   run(context, { kind: 'AssignReplicasToDirs', brokerId, brokerEpoch, directories }, (reply, failure) => {
     const results = reply?.directories ?? [];
-    answer({
+    respond({
       errorCode: kafkaError(failure),
       directories: results.map(({ directoryId, topics }) => ({
         id: directoryId,
@@ -82,7 +82,7 @@ export const assignReplicasToDirs: Handler<'AssignReplicasToDirs'> = ({ body }, 
   });
 };
 
-export const alterPartition: Handler<'AlterPartition'> = ({ body }, context, answer) => {
+export const alterPartition: Handler<'AlterPartition'> = ({ body }, context, respond) => {
   const topics: AlterPartitionCommand['topics'] = body.topics.map(({ topicId, partitions }) => ({
     topicId,
     partitions: partitions.map((partition) => ({
@@ -98,7 +98,7 @@ export const alterPartition: Handler<'AlterPartition'> = ({ body }, context, ans
   }));
   const { brokerId, brokerEpoch } = body;
   run(context, { kind: 'AlterPartition', brokerId, brokerEpoch, topics }, (reply, failure) => {
-    answer({ errorCode: kafkaError(failure), topics: reply === null ? [] : alteredTopics(reply) });
+    respond({ errorCode: kafkaError(failure), topics: reply === null ? [] : alteredTopics(reply) });
   });
 };
 

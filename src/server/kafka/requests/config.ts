@@ -15,7 +15,7 @@ import type {
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
-import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnSettings } from './own-node.ts';
+import { alterLoggers, BROKER_LOGGER, describeLoggers, withOwnConfigs } from './own-node.ts';
 
 const OPERATIONS: readonly ConfigOperation[] = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
 
@@ -25,14 +25,14 @@ interface Named {
   readonly resourceName: string;
 }
 
-export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, answer) => {
+export const alterConfigs: Handler<'AlterConfigs'> = ({ body }, context, respond) => {
   const { known, unknown, loggers } = sorted(body.resources);
   run(context, { kind: 'AlterConfigs', resources: known, validateOnly: body.validateOnly }, (reply, problem) =>
-    answer({ responses: [...responses(known, reply, problem), ...[...unknown, ...loggers].map(ofUnknownType)] }),
+    respond({ responses: [...responses(known, reply, problem), ...[...unknown, ...loggers].map(ofUnknownType)] }),
   );
 };
 
-export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ body }, context, answer) => {
+export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ body }, context, respond) => {
   const { known, unknown, loggers } = sorted(body.resources);
   const ofLoggers = loggers.map((logger) =>
     resultOf(logger, alterLoggers(context, logger.resourceName, logger.configs, body.validateOnly)),
@@ -45,7 +45,7 @@ export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ bo
   });
   const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'there is no such operation on a setting'));
   run(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
-    answer({
+    respond({
       responses: [...responses(resources, reply, problem), ...ofInvalid, ...unknown.map(ofUnknownType), ...ofLoggers],
     }),
   );
@@ -64,7 +64,7 @@ function changesOf(configs: readonly Change[]): readonly ConfigChange[] | null {
   return changes;
 }
 
-export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, answer) => {
+export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, respond) => {
   const { body } = request;
   const { known, unknown, loggers } = sorted(body.resources);
   const ofLoggers = loggers.map((logger) => {
@@ -80,18 +80,18 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, an
   }));
   const documented = body.includeDocumentation ? ({ includeDocumentation: true } as const) : {};
   const own = String(context.service.status().nodeId);
-  const told = (configs: readonly ConfigDescription[], asked: (typeof resources)[number] | undefined) => {
+  const describe = (configs: readonly ConfigDescription[], asked: (typeof resources)[number] | undefined) => {
     const isBroker = asked?.resourceType === 'BROKER';
     const all = configs.map((config) => described(config, body, isBroker && asked.resourceName === ''));
     return isBroker && asked.resourceName === own
-      ? withOwnSettings(all, context.node, asked.names, body.includeSynonyms)
+      ? withOwnConfigs(all, context.node, asked.names, body.includeSynonyms)
       : all;
   };
   const resultsOf = (part: Pick<Replies['DescribeConfigs'], 'resources'>, first: number): readonly Result[] =>
     part.resources.map(({ resourceType, resourceName, result }, at) => ({
       resourceType: CONFIG_RESOURCE_TYPES[resourceType],
       resourceName,
-      configs: 'code' in result ? [] : told(result.configs, resources[first + at]),
+      configs: 'code' in result ? [] : describe(result.configs, resources[first + at]),
       ...problemOf('code' in result ? result : null),
     }));
   const command = { kind: 'DescribeConfigs', resources, ...documented } as const;
@@ -99,7 +99,7 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, an
     if (result !== null) list.add(resultsOf({ resources: resources.map((resource) => ({ result, ...resource })) }, 0));
     list.add(ofLoggers);
     list.add(unknown.map((resource) => ({ ...ofUnknownType(resource), configs: [] })));
-    answer({ results: list.asField() });
+    respond({ results: list.asField() });
   });
 };
 

@@ -13,7 +13,7 @@ const UPGRADE_TYPES: Readonly<Record<number, FeatureUpgradeType>> = {
   3: 'UNSAFE_DOWNGRADE',
 };
 
-export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, context, answer) => {
+export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, context, sendResponse) => {
   const updates = body.featureUpdates.flatMap(({ feature, maxVersionLevel, upgradeType, allowDowngrade }) => {
     const type = apiVersion === 0 && allowDowngrade ? 'SAFE_DOWNGRADE' : UPGRADE_TYPES[upgradeType];
     return type === undefined ? [] : [{ feature, maxVersionLevel, upgradeType: type }];
@@ -21,7 +21,7 @@ export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, 
   const respond = (why: Failure): void => {
     const problem = problemOf(why);
     // Up to version 1, the answer has a result for each feature.
-    answer({ ...problem, results: body.featureUpdates.map(({ feature }) => ({ feature, ...problem })) });
+    sendResponse({ ...problem, results: body.featureUpdates.map(({ feature }) => ({ feature, ...problem })) });
   };
   const command = { kind: 'UpdateFeatures', updates, validateOnly: body.validateOnly } as const;
   if (updates.length === body.featureUpdates.length) run(context, command, (_reply, problem) => respond(problem));
@@ -29,7 +29,7 @@ export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, 
 };
 
 /** The features in the answer to ApiVersions, which every client requests first. */
-export function featuresTold({ service }: Context, apiVersion: number): Partial<ResponseFields<'ApiVersions'>> {
+export function reportedFeatures({ service }: Context, apiVersion: number): Partial<ResponseFields<'ApiVersions'>> {
   const { levels, endOffset } = service.finalizedFeatures();
   const kraft = SUPPORTED_FEATURES.get(KRAFT_VERSION)?.max ?? 0;
   return {

@@ -6,12 +6,12 @@ import type { Handler } from '../serving.ts';
 import { refusedAsTooOld } from './feature.ts';
 import { leaderFor } from './fetch.ts';
 
-type AnswerPartition = ResponseFields<'FetchSnapshot'>['topics'][number]['partitions'][number];
+type ResponsePartition = ResponseFields<'FetchSnapshot'>['topics'][number]['partitions'][number];
 
-export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, answer) => {
+export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, sendResponse) => {
   const status = context.service.status();
   if (body.clusterId !== null && body.clusterId !== status.clusterId) {
-    answer({ errorCode: ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID, topics: [] });
+    sendResponse({ errorCode: ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID, topics: [] });
     return;
   }
   const [topic] = body.topics;
@@ -19,14 +19,14 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, answe
   const id = partition?.snapshotId;
   // A broker that names no snapshot was not offered one.
   if (topic === undefined || partition === undefined || id === undefined || id.endOffset < 0 || id.epoch < 0) {
-    answer(null);
+    sendResponse(null);
     return;
   }
-  const respond = (errorCode: number, piece: Partial<AnswerPartition> = {}): void => {
+  const respond = (errorCode: number, piece: Partial<ResponsePartition> = {}): void => {
     const { currentLeader, nodeEndpoints } = leaderFor(context, body.replicaId);
     const empty = { snapshotId: id, size: 0, position: partition.position, unalignedRecords: new Uint8Array() };
     const partitions = [{ index: partition.partition, errorCode, currentLeader, ...empty, ...piece }];
-    answer({ errorCode: ERROR_NUMBERS.NONE, topics: [{ name: topic.name, partitions }], nodeEndpoints });
+    sendResponse({ errorCode: ERROR_NUMBERS.NONE, topics: [{ name: topic.name, partitions }], nodeEndpoints });
   };
   if (status.role !== 'leader' || partition.currentLeaderEpoch !== status.epoch) {
     const isOld = partition.currentLeaderEpoch < status.epoch;
@@ -37,7 +37,7 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, answe
   context.follower.brokerId = body.replicaId;
   context.follower.snapshot(wanted, Math.max(0, partition.position), Math.max(1, body.maxBytes), (piece) => {
     if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
-    else if (refusedAsTooOld(context, piece.metadataVersion)) answer(null);
+    else if (refusedAsTooOld(context, piece.metadataVersion)) sendResponse(null);
     else respond(ERROR_NUMBERS.NONE, { size: piece.sizeBytes, unalignedRecords: piece.bytes });
   });
 };

@@ -31,12 +31,12 @@ const HELD_RETRY_MS = 50;
 
 const NOTHING = new Uint8Array();
 
-type AnswerPartition = ResponseFields<'Fetch'>['responses'][number]['partitions'][number];
+type ResponsePartition = ResponseFields<'Fetch'>['responses'][number]['partitions'][number];
 
-export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, answer) => {
+export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendResponse) => {
   const status = context.service.status();
   if (body.clusterId !== null && body.clusterId !== status.clusterId) {
-    answer({ errorCode: ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID, responses: [] });
+    sendResponse({ errorCode: ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID, responses: [] });
     return;
   }
   const [topic, ...others] = body.topics;
@@ -44,65 +44,65 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, answer) =
   const isLog = topic?.topicId === LOG_TOPIC_ID || (apiVersion < 13 && topic?.topic === LOG_TOPIC);
   // This is the only log here. Clients that request anything else are not brokers that follow it.
   if (topic === undefined || partition === undefined || !isLog || others.length + more.length > 0) {
-    answer(null);
+    sendResponse(null);
     return;
   }
   if (partition.fetchOffset < 0 || partition.lastFetchedEpoch < 0) {
     context.refused('a Fetch from no place in the log');
-    answer(null);
+    sendResponse(null);
     return;
   }
   if (refusedAsTooOld(context, finalizedVersion(context))) {
-    answer(null);
+    sendResponse(null);
     return;
   }
   const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
   context.broker.identify(replicaId);
-  const respond: Question['respond'] = (errorCode, content = {}) => {
+  const respond: PendingFetch['respond'] = (errorCode, content = {}) => {
     const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId);
     const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };
     const partitions = [{ partitionIndex: partition.partition, errorCode, currentLeader, ...empty, ...content }];
-    answer({ responses: [{ topic: topic.topic, topicId: topic.topicId, partitions }], nodeEndpoints });
+    sendResponse({ responses: [{ topic: topic.topic, topicId: topic.topicId, partitions }], nodeEndpoints });
   };
   const untilMs = context.turns.nowMs() + Math.min(Math.max(0, body.maxWaitMs), MAX_WAIT_MS);
   const maxBytes = Math.max(1, body.maxBytes);
-  serve(context, { replicaId, partition, untilMs, maxBytes, respond, disconnect: () => answer(null) });
+  serve(context, { replicaId, partition, untilMs, maxBytes, respond, disconnect: () => sendResponse(null) });
 };
 
 /** A valid Fetch of the metadata log. */
-interface Question {
+interface PendingFetch {
   readonly replicaId: number;
   readonly partition: RequestBody<'Fetch'>['topics'][number]['partitions'][number];
   /** When it must be answered, by the monotonic clock. */
   readonly untilMs: number;
   readonly maxBytes: number;
-  readonly respond: (errorCode: number, content?: Partial<AnswerPartition>) => void;
+  readonly respond: (errorCode: number, content?: Partial<ResponsePartition>) => void;
   readonly disconnect: () => void;
 }
 
-function serve(context: Context, question: Question): void {
+function serve(context: Context, fetch: PendingFetch): void {
   if (context.isOver()) return;
   const status = context.service.status();
-  if (!leadsFor(question, status)) {
-    sendToLeader(context, question, status);
+  if (!leadsFor(fetch, status)) {
+    sendToLeader(context, fetch, status);
     return;
   }
   const { follower, positions, turns } = context;
-  const { replicaId, untilMs, maxBytes } = question;
-  const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = question.partition;
+  const { replicaId, untilMs, maxBytes } = fetch;
+  const { fetchOffset, lastFetchedEpoch, replicaDirectoryId } = fetch.partition;
   const position = { offset: offset(fetchOffset), epoch: epoch(lastFetchedEpoch) };
   const admission = context.admitFetch?.(replicaId, position, status.epoch);
   if (admission?.kind === 'hold') {
     // Without a high watermark, the broker does not apply its own copy of the metadata either.
-    if (turns.nowMs() >= untilMs) question.respond(ERROR_NUMBERS.NONE);
-    else turns.after(HELD_RETRY_MS, () => serve(context, question));
+    if (turns.nowMs() >= untilMs) fetch.respond(ERROR_NUMBERS.NONE);
+    else turns.after(HELD_RETRY_MS, () => serve(context, fetch));
     return;
   }
   if (replicaId >= 0) positions.note(replicaId, replicaDirectoryId, fetchOffset, status.stableOffset);
   const stopWaiting = turns.after(Math.max(0, untilMs - turns.nowMs()), () => {
     follower.giveUp();
-    if (admission?.kind === 'snapshot') question.respond(ERROR_NUMBERS.NONE);
-    else sendRecords(context, question, []);
+    if (admission?.kind === 'snapshot') fetch.respond(ERROR_NUMBERS.NONE);
+    else sendRecords(context, fetch, []);
   });
   const take = (followed: Followed): void => {
     const unreadable = followed.kind === 'batches' ? lastUnreadable(context, followed.batches) : null;
@@ -111,11 +111,11 @@ function serve(context: Context, question: Question): void {
       return;
     }
     stopWaiting();
-    if (followed.kind === 'batches') sendRecords(context, question, followed.batches);
+    if (followed.kind === 'batches') sendRecords(context, fetch, followed.batches);
     else if (followed.kind === 'snapshot')
-      question.respond(ERROR_NUMBERS.NONE, { snapshotId: { endOffset: followed.id.offset, epoch: followed.id.epoch } });
+      fetch.respond(ERROR_NUMBERS.NONE, { snapshotId: { endOffset: followed.id.offset, epoch: followed.id.epoch } });
     // A position that is not in this log is solved by a snapshot, any other problem by a new connection.
-    else question.disconnect();
+    else fetch.disconnect();
   };
   follower.brokerId = replicaId;
   if (admission?.kind === 'snapshot') follower.replaceNow(offset(admission.minOffset), maxBytes, take);
@@ -129,30 +129,29 @@ function lastUnreadable(context: Context, batches: readonly KafkaBatch[]): Kafka
 }
 
 /** Whether this node leads in the epoch that the broker knows. */
-function leadsFor({ partition }: Question, status: NodeStatus): boolean {
+function leadsFor({ partition }: PendingFetch, status: NodeStatus): boolean {
   return status.role === 'leader' && partition.currentLeaderEpoch === status.epoch;
 }
 
-function sendRecords(context: Context, question: Question, batches: readonly KafkaBatch[]): void {
+function sendRecords(context: Context, fetch: PendingFetch, batches: readonly KafkaBatch[]): void {
   // The broker would refuse records of a newer epoch than it knows.
-  if (!leadsFor(question, context.service.status())) question.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
-  else if (refusedAsTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion))))
-    question.disconnect();
+  if (!leadsFor(fetch, context.service.status())) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
+  else if (refusedAsTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion)))) fetch.disconnect();
   else {
-    const highWatermark = batches.at(-1)?.endOffset ?? question.partition.fetchOffset;
-    question.respond(ERROR_NUMBERS.NONE, { highWatermark, records: concatenated(batches.map(({ bytes }) => bytes)) });
+    const highWatermark = batches.at(-1)?.endOffset ?? fetch.partition.fetchOffset;
+    fetch.respond(ERROR_NUMBERS.NONE, { highWatermark, records: concatenated(batches.map(({ bytes }) => bytes)) });
   }
 }
 
-function sendToLeader(context: Context, question: Question, status: NodeStatus): void {
+function sendToLeader(context: Context, fetch: PendingFetch, status: NodeStatus): void {
   const { turns } = context;
-  const { currentLeaderEpoch } = question.partition;
+  const { currentLeaderEpoch } = fetch.partition;
   const isLeaving = status.leader?.id === status.nodeId && status.role !== 'leader';
   // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and again.
-  if (isLeaving && turns.nowMs() < question.untilMs) turns.after(LEAVING_RETRY_MS, () => serve(context, question));
-  else if (currentLeaderEpoch < status.epoch) question.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
-  else if (currentLeaderEpoch > status.epoch) question.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);
-  else question.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
+  if (isLeaving && turns.nowMs() < fetch.untilMs) turns.after(LEAVING_RETRY_MS, () => serve(context, fetch));
+  else if (currentLeaderEpoch < status.epoch) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
+  else if (currentLeaderEpoch > status.epoch) fetch.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);
+  else fetch.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
 }
 
 interface NamedLeader {

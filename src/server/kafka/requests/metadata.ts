@@ -9,7 +9,7 @@
 
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
-import { isContinued } from '../../../controller/answer-steps.ts';
+import { isContinued } from '../../../controller/query-steps.ts';
 import type { SecurityProtocol } from '../../../metadata/records.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../../net/kafka/wire/coder.ts';
@@ -31,7 +31,7 @@ type MetadataTopic = ResponseFields<'Metadata'>['topics'][number];
 type MetadataPartition = MetadataTopic['partitions'][number];
 type Described = DescribeTopicsReply['topics'][number];
 
-export const metadata: Handler<'Metadata'> = (request, context, answer) => {
+export const metadata: Handler<'Metadata'> = (request, context, respond) => {
   const { body, apiVersion } = request;
   const isAll = body.topics === null || (apiVersion === 0 && body.topics.length === 0);
   const selectors = isAll
@@ -50,7 +50,7 @@ export const metadata: Handler<'Metadata'> = (request, context, answer) => {
         // A client that may describe no topic gets an empty list, as from a broker.
         const seesNothing = isAll && failure?.code === 'CLUSTER_AUTHORIZATION_FAILED';
         const errorCode = kafkaError(seesNothing ? null : failure);
-        answer({ errorCode, brokers: nodes, clusterId, controllerId, topics: topics.end() });
+        respond({ errorCode, brokers: nodes, clusterId, controllerId, topics: topics.end() });
       },
     );
   });

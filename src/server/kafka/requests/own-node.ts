@@ -21,14 +21,14 @@ type Changes = RequestBody<'IncrementalAlterConfigs'>['resources'][number]['conf
 type Described = ResponseFields<'DescribeConfigs'>['results'][number]['configs'];
 
 /** Adds the settings in this controller's configuration to those of a node. Dynamic settings take precedence. `names`: only these; null: all. */
-export function withOwnSettings(
+export function withOwnConfigs(
   configs: Described,
-  { settings }: OwnNode,
+  { configs: ownConfigs }: OwnNode,
   names: readonly string[] | null,
   includeSynonyms: boolean,
 ): Described {
   const merged = new Map(configs.map((config) => [config.name, config]));
-  for (const { name, value, isDefault } of settings) {
+  for (const { name, value, isDefault } of ownConfigs) {
     if (names !== null && !names.includes(name)) continue;
     if (merged.get(name)?.configSource === CONFIG_SOURCES.DYNAMIC_BROKER_CONFIG) continue;
     const configSource = CONFIG_SOURCES[isDefault ? 'DEFAULT_CONFIG' : 'STATIC_BROKER_CONFIG'];

@@ -13,11 +13,11 @@ import { finalizedVersion } from './feature.ts';
 import { LOG_TOPIC } from './fetch.ts';
 import { brokerNodes } from './metadata.ts';
 
-export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, answer) => {
+export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, respond) => {
   service.describeQuorum((result) => {
     if ('code' in result) {
       if (isNotLeading(result)) notLeading?.();
-      answer({ ...problemOf(result), topics: [] });
+      respond({ ...problemOf(result), topics: [] });
       return;
     }
     const { leaderId, leaderEpoch, highWatermark, voters, observers } = result;
@@ -30,7 +30,7 @@ export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, p
       currentVoters: voters.map(replicaOf),
       observers: [...observers.map(replicaOf), ...positions.all()],
     };
-    answer({
+    respond({
       errorCode: ERROR_NUMBERS.NONE,
       topics: [{ topicName: LOG_TOPIC, partitions: [partition] }],
       nodes: voters.map(({ id, endpoints }) => ({ nodeId: id, listeners: listenersOfKafka(endpoints) })),
@@ -54,11 +54,11 @@ function replicaOf(replica: ReplicaDescription) {
   };
 }
 
-export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, answer) => {
+export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, sendResponse) => {
   const { clusterId } = context.service.status();
   const { endpointType } = body;
   const respond = (problem: Failure | null, controllerId = -1, brokers: readonly Member[] = []): void =>
-    answer({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
+    sendResponse({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
   if (endpointType === CONTROLLERS) {
     context.service.describeQuorum((result) => {
       if ('code' in result) respond(result);
@@ -83,15 +83,15 @@ function controllers({ voters }: QuorumDescription, { listenerName }: Context): 
   });
 }
 
-export const unregisterBroker: Handler<'UnregisterBroker'> = ({ body }, context, answer) => {
-  run(context, { kind: 'UnregisterBroker', brokerId: body.brokerId }, (_reply, failure) => answer(problemOf(failure)));
+export const unregisterBroker: Handler<'UnregisterBroker'> = ({ body }, context, respond) => {
+  run(context, { kind: 'UnregisterBroker', brokerId: body.brokerId }, (_reply, failure) => respond(problemOf(failure)));
 };
 
 // Changes of the voters by Kafka's tools. Only Quorate's controllers can become voters, and each advertises its own addresses.
 
-export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, answer) => {
+export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, respond) => {
   const { clusterId, voterId: id, voterDirectoryId: directoryId, listeners } = body;
-  const done = (problem: Failure | null): void => answer(problemOf(problem));
+  const done = (problem: Failure | null): void => respond(problemOf(problem));
   context.service.describeQuorum((quorum) => {
     if ('code' in quorum) {
       if (isNotLeading(quorum)) context.notLeading?.();
@@ -106,21 +106,21 @@ export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, answer)
   });
 };
 
-export const removeRaftVoter: Handler<'RemoveRaftVoter'> = ({ body }, context, answer) => {
+export const removeRaftVoter: Handler<'RemoveRaftVoter'> = ({ body }, context, respond) => {
   const { clusterId, voterId: id, voterDirectoryId: directoryId } = body;
-  change(context, clusterId, { kind: 'remove', id, directoryId }, (problem) => answer(problemOf(problem)));
+  change(context, clusterId, { kind: 'remove', id, directoryId }, (problem) => respond(problemOf(problem)));
 };
 
 /** The first level at which Kafka's controllers support the request. */
 const CONTROLLER_UNREGISTRATION = 33;
 
 /** Controllers are not registered here. Kafka's tool gets the same answer as for an unknown one there. */
-export const unregisterController: Handler<'UnregisterController'> = ({ body }, context, answer) => {
+export const unregisterController: Handler<'UnregisterController'> = ({ body }, context, respond) => {
   const level = finalizedVersion(context);
   const tooLow = `that needs metadata.version ${CONTROLLER_UNREGISTRATION}; the cluster has ${level}`;
   const unknown = `controller ${body.controllerId} has no registration: Quorate's controllers need none`;
-  if (level < CONTROLLER_UNREGISTRATION) answer(problemOf(failure('UNSUPPORTED_VERSION', tooLow)));
-  else answer(problemOf(failure('CONTROLLER_ID_NOT_REGISTERED', unknown)));
+  if (level < CONTROLLER_UNREGISTRATION) respond(problemOf(failure('UNSUPPORTED_VERSION', tooLow)));
+  else respond(problemOf(failure('CONTROLLER_ID_NOT_REGISTERED', unknown)));
 };
 
 function change(

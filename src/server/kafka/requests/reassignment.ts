@@ -2,14 +2,14 @@
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
 
-export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, answer) => {
+export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'> = ({ body }, context, respond) => {
   const { allowReplicationFactorChange } = body;
   const topics = body.topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => ({ partition: partitionIndex, replicas })),
   }));
   run(context, { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange }, (reply, failure) =>
-    answer({
+    respond({
       allowReplicationFactorChange,
       ...problemOf(failure),
       responses: (reply?.topics ?? []).map(({ name, partitions }) => ({
@@ -23,7 +23,7 @@ export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'>
   );
 };
 
-export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = (request, context, answer) => {
+export const listPartitionReassignments: Handler<'ListPartitionReassignments'> = (request, context, respond) => {
   const topics =
     request.body.topics?.map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })) ?? null;
   askForList(
@@ -36,6 +36,6 @@ export const listPartitionReassignments: Handler<'ListPartitionReassignments'> =
         name,
         partitions: partitions.map(({ partition, ...replicas }) => ({ partitionIndex: partition, ...replicas })),
       })),
-    (list, problem) => answer({ ...problemOf(problem), topics: list.asField() }),
+    (list, problem) => respond({ ...problemOf(problem), topics: list.asField() }),
   );
 };

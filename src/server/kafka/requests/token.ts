@@ -26,10 +26,10 @@ function typeAndName(principal: string): { readonly type: string; readonly name:
   return { type: principal.slice(0, colon), name: principal.slice(colon + 1) };
 }
 
-export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }, context, answer) => {
-  const asker = requesterOf(context);
+export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }, context, respond) => {
+  const caller = requesterOf(context);
   const { ownerPrincipalType, ownerPrincipalName, renewers, maxLifetimeMs } = body;
-  const requester = asker?.principal ?? context.origin.principal ?? ANONYMOUS;
+  const requester = caller?.principal ?? context.origin.principal ?? ANONYMOUS;
   const owner = ownerPrincipalName ? `${ownerPrincipalType ?? 'User'}:${ownerPrincipalName}` : requester;
   const principals = {
     principalType: typeAndName(owner).type,
@@ -39,8 +39,8 @@ export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }
   };
   const times = { issueTimestampMs: NO_TIME, expiryTimestampMs: NO_TIME, maxTimestampMs: NO_TIME };
   const refuse = (errorCode: number): void =>
-    answer({ errorCode, ...principals, ...times, tokenId: '', hmac: new Uint8Array(0) });
-  if (asker === null) {
+    respond({ errorCode, ...principals, ...times, tokenId: '', hmac: new Uint8Array(0) });
+  if (caller === null) {
     refuse(ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED);
     return;
   }
@@ -50,11 +50,11 @@ export const createDelegationToken: Handler<'CreateDelegationToken'> = ({ body }
     renewers: renewers.map(({ principalType, principalName }) => `${principalType}:${principalName}`),
     maxLifetimeMs: maxLifetimeMs > 0 ? maxLifetimeMs : null,
     validateOnly: false,
-    requester: asker,
+    requester: caller,
   } as const;
   run(context, command, (reply, failure) => {
     if (reply === null) refuse(tokenError(failure));
-    else answer({ errorCode: ERROR_NUMBERS.NONE, ...principals, ...reply.token, hmac: reply.hmac });
+    else respond({ errorCode: ERROR_NUMBERS.NONE, ...principals, ...reply.token, hmac: reply.hmac });
   });
 };
 
@@ -65,27 +65,27 @@ function change(
   hmac: Uint8Array,
   periodMs: number | null,
   context: Context,
-  answer: (fields: { readonly errorCode: number; readonly expiryTimestampMs: number }) => void,
+  respond: (fields: { readonly errorCode: number; readonly expiryTimestampMs: number }) => void,
 ): void {
   const requester = requesterOf(context);
   if (requester === null) {
-    answer({ errorCode: ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: NO_TIME });
+    respond({ errorCode: ERROR_NUMBERS.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: NO_TIME });
     return;
   }
   // Copied, because the message is released with the request.
   const command = { kind, token: { hmac: hmac.slice() }, periodMs, validateOnly: false, requester } as const;
   run(context, command, (reply, problem) => {
     const result = reply?.result ?? problem;
-    if ('code' in result) answer({ errorCode: tokenError(result), expiryTimestampMs: NO_TIME });
-    else answer({ errorCode: ERROR_NUMBERS.NONE, expiryTimestampMs: result.expiryTimestampMs });
+    if ('code' in result) respond({ errorCode: tokenError(result), expiryTimestampMs: NO_TIME });
+    else respond({ errorCode: ERROR_NUMBERS.NONE, expiryTimestampMs: result.expiryTimestampMs });
   });
 }
 
-export const renewDelegationToken: Handler<'RenewDelegationToken'> = ({ body }, context, answer) => {
-  change('RenewDelegationToken', body.hmac, body.renewPeriodMs > 0 ? body.renewPeriodMs : null, context, answer);
+export const renewDelegationToken: Handler<'RenewDelegationToken'> = ({ body }, context, respond) => {
+  change('RenewDelegationToken', body.hmac, body.renewPeriodMs > 0 ? body.renewPeriodMs : null, context, respond);
 };
 
-export const expireDelegationToken: Handler<'ExpireDelegationToken'> = ({ body }, context, answer) => {
+export const expireDelegationToken: Handler<'ExpireDelegationToken'> = ({ body }, context, respond) => {
   const { hmac, expiryTimePeriodMs } = body;
-  change('ExpireDelegationToken', hmac, expiryTimePeriodMs < 0 ? null : expiryTimePeriodMs, context, answer);
+  change('ExpireDelegationToken', hmac, expiryTimePeriodMs < 0 ? null : expiryTimePeriodMs, context, respond);
 };

@@ -14,7 +14,7 @@ interface Cursor {
   readonly partitionIndex: number;
 }
 
-export const describeTopicPartitions: Handler<'DescribeTopicPartitions'> = ({ body }, context, answer) => {
+export const describeTopicPartitions: Handler<'DescribeTopicPartitions'> = ({ body }, context, respond) => {
   const limit = Math.min(Math.max(1, body.responsePartitionLimit), MAX_PARTITIONS);
   const from = body.cursor;
   const isLeft = (name: string): boolean => from === null || name >= from.topicName;
@@ -26,7 +26,7 @@ export const describeTopicPartitions: Handler<'DescribeTopicPartitions'> = ({ bo
         { kind: 'DescribeTopics', topics: names.map((name) => ({ name })), consistency: 'local' },
         () => new Page(from, limit, new Set(nodes.map(({ nodeId }) => nodeId))),
         (page, part) => page.add(part),
-        ({ topics, next }) => answer({ topics, nextCursor: next ?? (after === undefined ? null : startOf(after)) }),
+        ({ topics, next }) => respond({ topics, nextCursor: next ?? (after === undefined ? null : startOf(after)) }),
       ),
     );
   if (body.topics.length > 0) {
@@ -56,11 +56,11 @@ class Page {
   next: Cursor | null = null;
   readonly #from: Cursor | null;
   readonly #up: ReadonlySet<number>;
-  #room: number;
+  #remaining: number;
 
   constructor(from: Cursor | null, limit: number, up: ReadonlySet<number>) {
     this.#from = from;
-    this.#room = limit;
+    this.#remaining = limit;
     this.#up = up;
   }
 
@@ -68,28 +68,28 @@ class Page {
   add(part: DescribeTopicsReply): void {
     for (const topic of part.topics) {
       if (this.next !== null) return;
-      const told = topicOf(topic, this.#up);
-      const topicName = told.name ?? '';
+      const entry = topicOf(topic, this.#up);
+      const topicName = entry.name ?? '';
       const earlier = this.topics.at(-1)?.name === topicName ? this.topics.pop() : undefined;
-      if (earlier === undefined && this.#room === 0) {
+      if (earlier === undefined && this.#remaining === 0) {
         this.next = startOf(topicName);
         return;
       }
       const first = topicName === this.#from?.topicName ? this.#from.partitionIndex : 0;
       const described = 'code' in topic ? [] : topic.partitions;
       const partitions = [...(earlier?.partitions ?? [])];
-      for (const [at, partition] of told.partitions.entries()) {
+      for (const [at, partition] of entry.partitions.entries()) {
         const { partitionIndex, offlineReplicas = [] } = partition;
         if (partitionIndex < first) continue;
-        if (this.#room === 0) {
+        if (this.#remaining === 0) {
           this.next = { topicName, partitionIndex };
           break;
         }
-        this.#room--;
+        this.#remaining--;
         const { elr = [], lastKnownElr = [] } = described[at] ?? {};
         partitions.push({ eligibleLeaderReplicas: elr, lastKnownElr, ...partition, offlineReplicas });
       }
-      this.topics.push({ ...told, partitions });
+      this.topics.push({ ...entry, partitions });
     }
   }
 }

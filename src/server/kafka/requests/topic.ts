@@ -19,7 +19,7 @@ const DELETION_DISABLED_SINCE = 3;
 /** The first version in which the answer to CreateTopics contains the settings of the new topics. */
 const CONFIGS_SINCE = 5;
 
-export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersion }, context, answer) => {
+export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersion }, context, respond) => {
   const topics = body.topics.map((topic) => ({
     name: topic.name,
     partitions: topic.numPartitions,
@@ -48,7 +48,7 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
       return { ...created, numPartitions, replicationFactor, configs };
     };
     const results = reply?.topics ?? topics.map(({ name }) => ({ name, result: failure }));
-    answer({ throttleTimeMs: reply?.throttleMs ?? 0, topics: results.map(resultOf) });
+    respond({ throttleTimeMs: reply?.throttleMs ?? 0, topics: results.map(resultOf) });
   };
   run(context, command, done, areInternal ? 'broker' : undefined);
 };
@@ -70,7 +70,7 @@ function configsOf(
   }));
 }
 
-export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersion }, context, answer) => {
+export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersion }, context, respond) => {
   const topics: TopicSelector[] = [
     ...body.topicNames.map((name) => ({ name })),
     ...body.topics.map(({ name, topicId }) => (name === null ? { topicId } : { name })),
@@ -82,7 +82,7 @@ export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersi
       : problem;
   run(context, { kind: 'DeleteTopics', topics, client }, (reply, failure) => {
     const results = reply?.topics ?? topics.map((topic) => ({ name: null, topicId: null, ...topic, failure }));
-    answer({
+    respond({
       throttleTimeMs: reply?.throttleMs ?? 0,
       responses: results.map(({ name, topicId, failure: problem }) => ({
         name,
@@ -93,7 +93,7 @@ export const deleteTopics: Handler<'DeleteTopics'> = ({ body, clientId, apiVersi
   });
 };
 
-export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, apiVersion }, context, answer) => {
+export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, apiVersion }, context, respond) => {
   const topics = body.topics.map(({ name, count, assignments }) => ({
     name,
     count,
@@ -103,7 +103,7 @@ export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, 
   const command = { kind: 'CreatePartitions', topics, validateOnly: body.validateOnly, client } as const;
   run(context, command, (reply, failure) => {
     const results = reply?.topics ?? topics.map(({ name }) => ({ name, failure }));
-    answer({
+    respond({
       throttleTimeMs: reply?.throttleMs ?? 0,
       results: results.map(({ name, failure: problem }) => ({ name, ...problemOf(problem) })),
     });
@@ -112,7 +112,7 @@ export const createPartitions: Handler<'CreatePartitions'> = ({ body, clientId, 
 
 type Elected = ResponseFields<'ElectLeaders'>['replicaElectionResults'][number]['partitionResult'][number];
 
-export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, answer) => {
+export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, respond) => {
   const partitions =
     body.topicPartitions?.flatMap(({ topic, partitions: numbers }) =>
       numbers.map((partition) => ({ topic, partition })),
@@ -127,6 +127,6 @@ export const electLeaders: Handler<'ElectLeaders'> = ({ body }, context, answer)
       byTopic.set(topic, results);
     }
     const replicaElectionResults = [...byTopic].map(([topic, partitionResult]) => ({ topic, partitionResult }));
-    answer({ errorCode: kafkaError(failure), replicaElectionResults });
+    respond({ errorCode: kafkaError(failure), replicaElectionResults });
   });
 };

@@ -19,7 +19,7 @@ const UNSUPPORTED_SASL_MECHANISM = 33;
 type WireEntity = RequestBody<'AlterClientQuotas'>['entries'][number]['entity'];
 type QuotaChange = AlterClientQuotasCommand['entries'][number];
 
-export const alterClientQuotas: Handler<'AlterClientQuotas'> = ({ body }, context, answer) => {
+export const alterClientQuotas: Handler<'AlterClientQuotas'> = ({ body }, context, respond) => {
   const read = body.entries.map(({ entity, ops }): QuotaChange | Failure => {
     const known = entityOf(entity);
     if ('code' in known) return known;
@@ -28,7 +28,7 @@ export const alterClientQuotas: Handler<'AlterClientQuotas'> = ({ body }, contex
   const entries = read.filter((entry): entry is QuotaChange => !('code' in entry));
   run(context, { kind: 'AlterClientQuotas', entries, validateOnly: body.validateOnly }, (reply, problem) => {
     const results = (reply?.results ?? entries.map(() => ({ failure: problem }))).values();
-    answer({
+    respond({
       entries: read.map((entry, at) => ({
         ...problemOf('code' in entry ? entry : (results.next().value?.failure ?? null)),
         // Kafka's order.
@@ -48,7 +48,7 @@ function entityOf(parts: WireEntity): QuotaEntity | Failure {
   return entity;
 }
 
-export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = ({ body }, context, answer) => {
+export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = ({ body }, context, respond) => {
   /** Users with an unknown mechanism, and its number. */
   const unknown = new Map<string, number>();
   const mechanismOf = (name: string, number: number): ScramMechanism | null => {
@@ -76,7 +76,7 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
   run(context, command, (reply, problem) => {
     const users = [...new Set([...command.deletions, ...command.upsertions].map(({ name }) => name))];
     const results = reply?.results ?? users.map((user) => ({ user, failure: problem }));
-    answer({
+    respond({
       results: [
         ...results.map(({ user, failure: each }) => ({ user, ...problemOf(each) })),
         ...[...unknown].map(([user, number]) => ({
@@ -89,7 +89,7 @@ export const alterUserScramCredentials: Handler<'AlterUserScramCredentials'> = (
   });
 };
 
-export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials'> = (request, context, answer) => {
+export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials'> = (request, context, respond) => {
   const { body } = request;
   const users = body.users === null || body.users.length === 0 ? null : body.users.map(({ name }) => name);
   askForList(
@@ -98,7 +98,7 @@ export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials
     context,
     { kind: 'DescribeUserScramCredentials', users },
     (part) => part.users.map(describedUser),
-    (list, problem) => answer({ ...problemOf(problem), results: list.asField() }),
+    (list, problem) => respond({ ...problemOf(problem), results: list.asField() }),
   );
 };
 

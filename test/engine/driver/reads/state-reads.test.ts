@@ -256,7 +256,7 @@ describe('reads at a follower, driven step by step', () => {
     const [first, second] = [node.ask(PROVEN), node.ask(PROVEN)];
     node.turn();
     expect([node.asked, namesIn(first[0])]).toEqual([1, 'nothing yet']);
-    node.reads.told(offset(7));
+    node.reads.onReadOffset(offset(7));
     node.turn();
     expect(namesIn(first[0])).toBe('nothing yet');
     Object.assign(node, { stable: 7, applied: 7, appliedThrough: 7, topics: ['new'] });
@@ -272,10 +272,10 @@ describe('reads at a follower, driven step by step', () => {
     node.turn();
     const late = node.ask(PROVEN);
     node.turn();
-    node.reads.told(offset(5));
+    node.reads.onReadOffset(offset(5));
     node.turn();
     expect([namesIn(early[0]), namesIn(late[0]), node.asked]).toEqual(['a at 5', 'nothing yet', 2]);
-    node.reads.told(offset(5));
+    node.reads.onReadOffset(offset(5));
     node.turn();
     expect(namesIn(late[0])).toBe('a at 5');
   });
@@ -285,7 +285,7 @@ describe('reads at a follower, driven step by step', () => {
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, openTransactionOffset: 3 });
     const [proven, local] = [node.ask(PROVEN), node.ask(LOCAL)];
     node.turn();
-    node.reads.told(null);
+    node.reads.onReadOffset(null);
     expect([namesIn(proven[0]), namesIn(local[0])]).toEqual(['NOT_CONTROLLER', 'nothing yet']);
     expect(node.reads.size).toBe(1);
   });
@@ -303,7 +303,7 @@ describe('reads at a follower, driven step by step', () => {
     Object.assign(node, { stable: 5, applied: 5, appliedThrough: 5, topics: ['a', 'b'] });
     const read = node.ask(PROVEN);
     node.turn();
-    node.reads.told(offset(6));
+    node.reads.onReadOffset(offset(6));
     node.hasLeader = false;
     Object.assign(node, { active: true, applied: 8, stable: 8 });
     node.turn();
@@ -314,7 +314,7 @@ describe('reads at a follower, driven step by step', () => {
     const node = new HandMade();
     const read = node.ask(PROVEN);
     node.turn();
-    node.reads.told(offset(6));
+    node.reads.onReadOffset(offset(6));
     node.nowMs = 100;
     node.turn();
     expect(namesIn(read[0])).toBe('REQUEST_TIMED_OUT');

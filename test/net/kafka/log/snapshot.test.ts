@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { unfoldRecord } from '../../../../src/metadata/unfold-record.ts';
+import { expandRecord } from '../../../../src/metadata/expand-record.ts';
 import { metadataRecordOf } from '../../../../src/net/kafka/log/convert-records.ts';
 import { type DecodedKafkaBatch, readBatches } from '../../../../src/net/kafka/log/read-batches.ts';
 import { SnapshotConversion } from '../../../../src/net/kafka/log/snapshot.ts';
@@ -49,7 +49,7 @@ it('converts a snapshot in chunks of any size to a header, the same records and 
         expect(batches[0]?.records[0]?.fields).toMatchObject({ lastContainedLogTimestamp: 1_797_558_605_982 });
         expect(batches.at(-1)?.records.map(({ name }) => name)).toEqual(['SnapshotFooterRecord']);
         const records = batches.flatMap((batch) => (batch.control ? [] : batch.records.map(metadataRecordOf)));
-        expect(records).toEqual(slices.flat().flatMap(unfoldRecord));
+        expect(records).toEqual(slices.flat().flatMap(expandRecord));
       },
     ),
   );

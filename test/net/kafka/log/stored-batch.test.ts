@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
+import { expandRecord } from '../../../../src/metadata/expand-record.ts';
 import type { MetadataRecord, PartitionsRecord, SingleRecord } from '../../../../src/metadata/records.ts';
 import { QUOTA_ENTITY_TYPES } from '../../../../src/metadata/security/security-records.ts';
-import { unfoldRecord } from '../../../../src/metadata/unfold-record.ts';
 import { metadataRecordOf } from '../../../../src/net/kafka/log/convert-records.ts';
 import { readBatches } from '../../../../src/net/kafka/log/read-batches.ts';
 import { convertBatch, convertWholeBatch } from '../../../../src/net/kafka/log/stored-batch.ts';
@@ -53,7 +53,7 @@ it.each([21, 25, 33])('converts any records at metadata.version %i and keeps the
   fc.assert(
     fc.property(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), (records) => {
       const converted = convertWholeBatch(sealedRecords(records, metadataVersion));
-      const singles = records.flatMap(unfoldRecord);
+      const singles = records.flatMap(expandRecord);
       const baseOffset = BASE_OFFSET;
       expect(converted).toMatchObject({
         baseOffset,

@@ -11,7 +11,7 @@ import {
 } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
 import { BrokerConnections } from '../../../../src/server/brokers/broker-connections.ts';
-import type { BrokerAddress } from '../../../../src/server/brokers/broker-questions.ts';
+import type { BrokerAddress } from '../../../../src/server/brokers/broker-queries.ts';
 import { BrokerReader } from '../../../../src/server/console/kafka/broker-reader.ts';
 import { consumerGroupDescribe } from '../../../../src/server/console/kafka/group-members.ts';
 

@@ -1,0 +1,76 @@
+/** Problems of partitions and brokers, the worst first. Pure. */
+import type { Overview, PartitionRow } from '../../../src/server/console/api.ts';
+import { counted } from './amounts.ts';
+
+type Problem = NonNullable<PartitionRow['trouble']>;
+
+/** What can be wrong with a partition, the worst first: its name in answers, its text, and its colour. */
+export const PROBLEMS: readonly (readonly [name: Problem, text: string, tone: string])[] = [
+  ['offline', 'offline', 'bad'],
+  ['underMinIsr', 'under min ISR', 'bad'],
+  ['recovering', 'recovering', 'warn'],
+  ['underReplicated', 'under-replicated', 'warn'],
+  ['notPreferred', 'not preferred', ''],
+];
+
+export interface Alert {
+  readonly count: number;
+  /** Follows the count: `partitions offline`. */
+  readonly what: string;
+  readonly meaning: string;
+  /** Lists the partitions or brokers concerned. */
+  readonly href: string;
+  readonly tone: 'bad' | 'warn';
+}
+
+/** Problems of the verdict that are left out, because the counts of the overview are newer. */
+export const COUNTED_PROBLEMS: ReadonlySet<string> = new Set([
+  'offline-partitions',
+  'under-min-isr-partitions',
+  'under-replicated-partitions',
+  'broker-fenced',
+]);
+
+export function alertsOf({ partitions, brokers }: Overview): readonly Alert[] {
+  const { offline, underMinIsr, underReplicated } = partitions;
+  const all: readonly Alert[] = [
+    {
+      count: offline,
+      what: `${partition(offline)} offline`,
+      meaning: 'No replica in sync is alive, so nobody can read or write there.',
+      href: '/topics?only=offline',
+      tone: 'bad',
+    },
+    {
+      count: underMinIsr,
+      what: `${partition(underMinIsr)} may refuse writes`,
+      meaning: 'Fewer replicas are in sync than min.insync.replicas asks for, so writes with acks=all can fail.',
+      href: '/topics?only=under-min-isr',
+      tone: 'bad',
+    },
+    {
+      count: brokers.fenced,
+      what: `${brokers.fenced === 1 ? 'broker' : 'brokers'} fenced`,
+      meaning: 'Fenced brokers lead no partitions and serve no clients.',
+      href: '/brokers?state=fenced',
+      tone: 'bad',
+    },
+    {
+      count: underReplicated,
+      what: `${partition(underReplicated)} with replicas out of sync`,
+      meaning: 'If further brokers fail, these partitions go offline sooner.',
+      href: '/topics?only=under-replicated',
+      tone: 'warn',
+    },
+  ];
+  return all.filter(({ count }) => count > 0);
+}
+
+/** `3 partitions offline` */
+export function nameOf({ count, what }: Alert): string {
+  return counted(count, what, what);
+}
+
+function partition(count: number): string {
+  return count === 1 ? 'partition' : 'partitions';
+}

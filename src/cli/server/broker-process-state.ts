@@ -1,0 +1,116 @@
+/**
+ * Decides whether the Kafka broker of a node is ready, and what happens when its process ends. Times are passed in.
+ *
+ * Invariants:
+ * 1. It is ready only while the running process has opened its listeners, and the controllers know it as unfenced.
+ * 2. After repeated crashes it must first stay up for a while.
+ * 3. A broker that has served is always started again: the quorum still needs the controller beside it.
+ * 4. A broker that has never served is given up after a few starts. A start that timed out while the controllers had no
+ *    leader does not count, or the first nodes of a cluster would be gone before the last one comes.
+ */
+
+const FIRST_PAUSE_MS = 1_000;
+const MAX_PAUSE_MS = 60_000;
+/** After a broker has run this long, the next pause is the first one again. */
+const SETTLED_MS = 60_000;
+export const MAX_FAILED_STARTS = 3;
+/** How long it must stay up after a second crash. This doubles with each further one. */
+const STAY_UP_MS = 30_000;
+const MAX_STAY_UP_MS = 300_000;
+/** Crashes are forgotten after this long without one. */
+const FORGET_MS = 900_000;
+
+/** What the controllers say about a broker. */
+export type Registration =
+  | {
+      readonly kind: 'registered';
+      readonly brokerEpoch: number;
+      readonly fenced: boolean;
+      readonly inControlledShutdown: boolean;
+    }
+  | { readonly kind: 'unregistered' }
+  /** They cannot say at the moment. */
+  | { readonly kind: 'unavailable'; readonly why: string }
+  /** They have never responded to this program. They may be Kafka's own, or need a login that only Java has. */
+  | { readonly kind: 'unknown' };
+
+type Phase =
+  | { readonly kind: 'starting'; readonly startedMs: number; readonly formerEpoch: number | null }
+  | { readonly kind: 'up'; readonly startedMs: number; readonly readyMs: number }
+  | { readonly kind: 'ended' };
+
+export class BrokerProcessState {
+  readonly #registrationTimeoutMs: number;
+  #phase: Phase = { kind: 'ended' };
+  /** How the last process ended; null: none has. */
+  #lastEnd: string | null = null;
+  #hasServed = false;
+  #failedStarts = 0;
+  #crashes = 0;
+  #crashedMs = Number.NEGATIVE_INFINITY;
+  #pauseMs = FIRST_PAUSE_MS;
+
+  /** `registrationTimeoutMs`: how long the broker waits for the controllers before it ends. */
+  constructor(registrationTimeoutMs: number) {
+    this.#registrationTimeoutMs = registrationTimeoutMs;
+  }
+
+  /** The process runs, and has not finished its start. */
+  get isStarting(): boolean {
+    return this.#phase.kind === 'starting';
+  }
+
+  noteStart(registration: Registration, nowMs: number): void {
+    const formerEpoch = registration.kind === 'registered' ? registration.brokerEpoch : null;
+    this.#phase = { kind: 'starting', startedMs: nowMs, formerEpoch };
+  }
+
+  /** Notes that the listeners accept connections. This ends the start once the controllers know the new process. */
+  noteListening(registration: Registration, nowMs: number): void {
+    const phase = this.#phase;
+    if (phase.kind !== 'starting' || registrationProblem(registration) !== null) return;
+    if (registration.kind === 'registered' && registration.brokerEpoch === phase.formerEpoch) return;
+    const stayUpMs = this.#crashes < 2 ? 0 : Math.min(STAY_UP_MS * 2 ** (this.#crashes - 2), MAX_STAY_UP_MS);
+    this.#phase = { kind: 'up', startedMs: phase.startedMs, readyMs: nowMs + stayUpMs };
+    this.#hasServed = true;
+  }
+
+  /** Notes that the process has ended by itself. Returns the pause before the next start; null: give up. */
+  noteEnd(how: string, registration: Registration, nowMs: number): number | null {
+    const phase = this.#phase;
+    const ranMs = phase.kind === 'ended' ? 0 : nowMs - phase.startedMs;
+    this.#phase = { kind: 'ended' };
+    this.#lastEnd = how;
+    if (phase.kind === 'up') {
+      this.#crashes = nowMs - this.#crashedMs > FORGET_MS ? 1 : this.#crashes + 1;
+      this.#crashedMs = nowMs;
+    }
+    const hasNoLeader = registration.kind === 'unavailable' || registration.kind === 'unknown';
+    const hasWaited = hasNoLeader && ranMs >= this.#registrationTimeoutMs;
+    if (!this.#hasServed && !hasWaited && ++this.#failedStarts >= MAX_FAILED_STARTS) return null;
+    const pauseMs = ranMs >= SETTLED_MS ? FIRST_PAUSE_MS : this.#pauseMs;
+    this.#pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
+    return pauseMs;
+  }
+
+  /** Why the broker is not ready, as a clause; null: it is ready. */
+  problem(registration: Registration, nowMs: number): string | null {
+    const phase = this.#phase;
+    if (phase.kind === 'ended') return `the broker ${this.#lastEnd ?? 'has not been started'}`;
+    if (phase.kind === 'starting') {
+      const waits = registration.kind === 'unavailable' ? `, and waits for the controllers: ${registration.why}` : '';
+      return `the broker is starting${waits}${this.#lastEnd === null ? '' : `; before, it ${this.#lastEnd}`}`;
+    }
+    const problem = registrationProblem(registration);
+    if (problem !== null || nowMs >= phase.readyMs) return problem;
+    return `the broker has crashed ${this.#crashes} times, and has not stayed up for long enough since`;
+  }
+}
+
+function registrationProblem(registration: Registration): string | null {
+  if (registration.kind === 'unknown') return null;
+  if (registration.kind === 'unavailable') return `the broker may be fenced: ${registration.why}`;
+  if (registration.kind === 'unregistered') return 'the broker is not registered';
+  if (registration.fenced) return 'the broker is fenced';
+  return registration.inControlledShutdown ? 'the broker is shutting down' : null;
+}

@@ -1,0 +1,64 @@
+/**
+ * Finds problems of the quorum from the directories that controllers report: an empty one, another one than the
+ * voter's, two leaders. Pure.
+ */
+
+import { majorityOf } from '../../raft/majority.ts';
+import type { ControllerDescription, ReplicaDescription } from '../../schema/descriptions.ts';
+import type { SurveyedController } from './survey.ts';
+
+const EMPTIED = 'docs/disaster.md, "A majority was emptied"';
+
+interface ReachableController {
+  readonly address: string;
+  readonly status: ControllerDescription;
+}
+
+function reachable(controllers: readonly SurveyedController[]): ReachableController[] {
+  return controllers.flatMap(({ address, status }) => (typeof status === 'string' ? [] : [{ address, status }]));
+}
+
+/** What to do if the quorum has no leader. */
+export function adviceWithoutLeader(controllers: readonly SurveyedController[]): string {
+  const statuses = reachable(controllers).map(({ status }) => status);
+  const empty = statuses.filter(({ logEndOffset }) => logEndOffset === 0);
+  const full = statuses.filter(({ logEndOffset }) => logEndOffset > 0);
+  if (empty.length > 0 && full.length > 0) {
+    const have = full.map(({ nodeId, logEndOffset }) => `${nodeId} (up to offset ${logEndOffset})`);
+    const what = `${named(empty)} ${empty.length === 1 ? 'is' : 'are'} empty, and only ${have.join(' and ')} ${full.length === 1 ? 'has' : 'have'} a log of this cluster`;
+    return `${what}: empty controllers elect no leader beside it; see ${EMPTIED}`;
+  }
+  const silent = controllers.filter(({ status }) => typeof status === 'string');
+  const advice = 'try again in a moment, then see why in their logs (quorum-stands-still)';
+  if (silent.length === 0) return `all run: ${advice}`;
+  if (full.length >= majorityOf(controllers.length)) return `that takes a moment: ${advice}`;
+  const first = 'a first leader is elected without those that stay silent for 10 s';
+  const isNew = full.length === 0 ? `; those that answer are empty, as on the first day: ${first}` : '';
+  return `start ${silent.map(({ id, address }) => (id === null ? address : `${id} (${address})`)).join(' and ')}${isNew}`;
+}
+
+/** Why a voter does not fetch although its process answers, if its directory shows that; null: it does not. */
+export function directoryProblem(voter: ReplicaDescription, status: ControllerDescription): string | null {
+  const { directoryId, id } = voter;
+  if (directoryId === null && status.logEndOffset > 0) {
+    const what = `it has another log under this cluster id, up to offset ${status.logEndOffset}`;
+    return `${what}: one of the two clusters was formed anew, on empty directories; see ${EMPTIED}`;
+  }
+  if (directoryId === null || directoryId === status.directoryId) return null;
+  const what = `it runs on directory ${status.directoryId}, and ${directoryId} is the one that votes`;
+  return `${what}: if that one is lost, quorum replace-controller --controller-id ${id} gives its vote to the new one`;
+}
+
+/** Reports two quorums with one cluster id; null: there is at most one leader. */
+export function severalLeaders(controllers: readonly SurveyedController[]): string | null {
+  const leaders = reachable(controllers).filter(({ status }) => status.active);
+  if (leaders.length < 2) return null;
+  const they = leaders.map(({ address, status }) => `${status.nodeId} (${address}) in epoch ${status.epoch}`);
+  const what = `controllers ${they.join(' and ')} lead at the same time`;
+  return `${what}: if that is still so in a few seconds, there are two clusters under one cluster id; stop the one that was begun by mistake`;
+}
+
+function named(statuses: readonly ControllerDescription[]): string {
+  const ids = statuses.map(({ nodeId }) => nodeId);
+  return `${ids.length === 1 ? 'controller' : 'controllers'} ${ids.join(' and ')}`;
+}

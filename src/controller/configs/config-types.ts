@@ -1,0 +1,178 @@
+/**
+ * Settings and the types of their values, with Kafka's rules for reading them from text: spaces around a value are ignored.
+ * For an invalid value, each type says what is allowed.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import { sortedByKey } from '../../base/text-order.ts';
+import type { ConfigType } from '../../schema/commands/commands.ts';
+
+/** The values that a setting accepts. */
+export interface ConfigValues {
+  readonly type: ConfigType;
+  /** What is allowed, if the value is invalid; otherwise null. */
+  readonly problemOf: (value: string) => string | null;
+}
+
+/** A setting of topics, brokers, groups or client metrics. */
+export interface ConfigDefinition {
+  readonly values: ConfigValues;
+  /** null: there is no default. */
+  readonly defaultValue: string | null;
+  /** What it does, as a sentence. */
+  readonly what: string;
+  /** The brokers' setting that applies if this one is not set; null: there is none. */
+  readonly brokerConfig: string | null;
+}
+
+/** Settings by name, in ascending order. */
+export type ConfigDefinitions = ReadonlyMap<string, ConfigDefinition>;
+
+export function defineConfig(
+  values: ConfigValues,
+  defaultValue: string | null,
+  { what, brokerConfig = null }: { readonly what: string; readonly brokerConfig?: string | null },
+): ConfigDefinition {
+  return { values, defaultValue, what, brokerConfig };
+}
+
+export function definitionsOf(definitions: Readonly<Record<string, ConfigDefinition>>): ConfigDefinitions {
+  return new Map(sortedByKey(Object.entries(definitions)));
+}
+
+/** Why the setting cannot have this value, or null. */
+export function valueProblem(name: string, value: string, { problemOf }: ConfigValues): Failure | null {
+  const wanted = problemOf(value);
+  if (wanted === null) return null;
+  return failure('INVALID_CONFIG', `'${value}' is no value for '${name}': it must be ${wanted}`);
+}
+
+/** The failure for a setting without a value. `wayOut`: how the client gets its default instead. */
+export function missingValue(name: string, wayOut: 'delete it' | 'leave it out'): Failure {
+  return failure('INVALID_CONFIG', `the setting '${name}' has no value; ${wayOut} to get its default`);
+}
+
+/** Describes the accepted values, with the message for a value that no type accepts. */
+export function wantedOf({ problemOf }: ConfigValues): string {
+  const wanted = problemOf(' , ') ?? 'any text';
+  return wanted.replace(/( of at least -9223372036854775808)? that fits 64 bits/, '');
+}
+
+const MAX_INT = 2_147_483_647;
+const MAX_LONG = 9_223_372_036_854_775_807n;
+
+export function int(min: number = -MAX_INT - 1, max: number = MAX_INT): ConfigValues {
+  return intOf([min, max]);
+}
+
+/** A whole number in one of several ranges. */
+export function intOf(...ranges: readonly (readonly [number, number])[]): ConfigValues {
+  const text = ranges.map(([min, max]) => (min === max ? `${min}` : `${min} to ${max}`)).join(' or ');
+  return {
+    type: 'INT',
+    problemOf: (value) => {
+      const number = parseWhole(value);
+      const fits = number !== null && ranges.some(([min, max]) => number >= min && number <= max);
+      return fits ? null : `a whole number, ${text}`;
+    },
+  };
+}
+
+export function long(min: bigint = -MAX_LONG - 1n): ConfigValues {
+  return {
+    type: 'LONG',
+    problemOf: (value) => {
+      const number = parseWhole(value);
+      const fits = number !== null && number >= min && number <= MAX_LONG;
+      return fits ? null : `a whole number of at least ${min} that fits 64 bits`;
+    },
+  };
+}
+
+function parseWhole(value: string): bigint | null {
+  return /^[+-]?[0-9]{1,20}$/.test(value.trim()) ? BigInt(value.trim().replace(/^\+/, '')) : null;
+}
+
+export const BOOLEAN: ConfigValues = {
+  type: 'BOOLEAN',
+  problemOf: (value) => {
+    const text = value.trim().toLowerCase();
+    return text === 'true' || text === 'false' ? null : 'true or false';
+  },
+};
+
+/** A number from 0 to 1. */
+export const RATIO: ConfigValues = {
+  type: 'DOUBLE',
+  problemOf: (value) => {
+    const text = value.trim();
+    const fits = /^([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?$/.test(text) && Number(text) <= 1;
+    return fits ? null : 'a number from 0 to 1';
+  },
+};
+
+/** A number, also in Java's notation, such as 1.5E3. */
+export const NUMBER: ConfigValues = {
+  type: 'DOUBLE',
+  problemOf: (value) => {
+    const fits = /^[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?$/.test(value.trim());
+    return fits ? null : 'a number';
+  },
+};
+
+/** A secret, which is never shown. */
+export const SECRET: ConfigValues = { type: 'PASSWORD', problemOf: () => null };
+
+export const TEXT: ConfigValues = { type: 'STRING', problemOf: () => null };
+
+export function oneOf(...allowed: readonly string[]): ConfigValues {
+  return {
+    type: 'STRING',
+    problemOf: (value) => (allowed.includes(value.trim()) ? null : `one of ${allowed.join(', ')}`),
+  };
+}
+
+/** A comma-separated list. An empty text is an empty list. */
+export function listOf(...allowed: readonly string[]): ConfigValues {
+  return {
+    type: 'LIST',
+    problemOf: (value) => {
+      const fits = itemsOf(value).every((item) => allowed.includes(item));
+      return fits ? null : `a comma-separated list of ${allowed.join(', ')}`;
+    },
+  };
+}
+
+/** Accepts only values that both accept. */
+export function both(first: ConfigValues, second: ConfigValues): ConfigValues {
+  return { type: first.type, problemOf: (value) => first.problemOf(value) ?? second.problemOf(value) };
+}
+
+export const ANY_LIST: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) => (itemsOf(value).includes('') ? 'a comma-separated list without empty items' : null),
+};
+
+/** A list without duplicates. */
+export const DISTINCT_LIST: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) => {
+    const items = itemsOf(value);
+    const fits = ANY_LIST.problemOf(value) === null && new Set(items).size === items.length;
+    return fits ? null : 'a comma-separated list without empty items and without any item twice';
+  },
+};
+
+/** Replicas whose replication is throttled. */
+export const THROTTLED_REPLICAS: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) => {
+    const items = itemsOf(value);
+    const fits = items.every((item) => /^[0-9]+:[0-9]+$/.test(item)) || (items.length === 1 && items[0] === '*');
+    return fits ? null : "empty, '*' or a list like 0:1,0:2 of partition:broker";
+  },
+};
+
+/** The items of a list, split as in Kafka. */
+export function itemsOf(value: string): readonly string[] {
+  return value.trim() === '' ? [] : value.split(',').map((item) => item.trim());
+}

@@ -1,0 +1,75 @@
+/** The effective value of topic settings that the controller uses: the topic's own, the brokers' default, or the static one. */
+import type { BrokersView } from '../../metadata/brokers.ts';
+import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { ELR_FEATURE } from '../../metadata/features.ts';
+import type { ControllerContext } from '../context.ts';
+import type { ControllerOptions } from '../options.ts';
+import type { Election, ElectionRules } from '../partitions/partition-change.ts';
+
+/** The settings that the controller itself uses. */
+export const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
+export const UNCLEAN_LEADER_ELECTION = 'unclean.leader.election.enable';
+
+/** The source of settings: the present state, or the state after a unit. */
+export interface ReplicationContext {
+  readonly options: Pick<ControllerOptions, 'minInsyncReplicas' | 'uncleanLeaderElection'>;
+  readonly state: { readonly configs: Pick<ConfigsView, 'valueOf'> };
+}
+
+/** Whether partitions have eligible leader replicas besides the ISR. */
+export function elrEnabled(context: Pick<ControllerContext, 'state'>): boolean {
+  return context.state.features.levelOf(ELR_FEATURE) > 0;
+}
+
+/** The topic's min.insync.replicas. */
+export function minInsyncReplicas(context: ReplicationContext, topicName: string): number {
+  const value = dynamicValue(context, topicName, MIN_INSYNC_REPLICAS);
+  return value === null ? context.options.minInsyncReplicas : Number(value);
+}
+
+/**
+ * How many replicas must be in sync so that brokers take writes with acks=all. Kafka's brokers never ask for more than the partition
+ * has; native ones may.
+ */
+export function neededInSync(brokers: Pick<BrokersView, 'clusterKind'>, minIsr: number, replicas: number): number {
+  return replicas < minIsr && brokers.clusterKind() === 'kafka' ? replicas : minIsr;
+}
+
+/** Whether the topic prefers losing records to staying without a leader. */
+export function electsUncleanly(context: ReplicationContext, topicName: string): boolean {
+  const value = dynamicValue(context, topicName, UNCLEAN_LEADER_ELECTION);
+  return value === null ? context.options.uncleanLeaderElection : value.trim().toLowerCase() === 'true';
+}
+
+/** What decides between a clean and an unclean election. */
+export interface ElectionContext extends ReplicationContext {
+  readonly options: ReplicationContext['options'] & Pick<ControllerOptions, 'requestsLogEnds'>;
+  readonly state: ReplicationContext['state'] & { readonly brokers: Pick<BrokersView, 'clusterKind'> };
+}
+
+/** Whether the controller asks the brokers for their log ends. Native brokers have no request for that. */
+export function canRequestLogEnds({ options, state }: ElectionContext): boolean {
+  return options.requestsLogEnds && state.brokers.clusterKind() === 'kafka';
+}
+
+/**
+ * The election that follows when a partition of this topic changes. Where brokers report their log ends, an unclean
+ * election comes later, in `log-end-elections.ts`.
+ */
+export function electionFor(context: ElectionContext, topicName: string): Election {
+  return electsUncleanly(context, topicName) && !canRequestLogEnds(context) ? 'UNCLEAN' : 'ONLINE';
+}
+
+/** The rules for elections in this topic. */
+export function rulesFor(
+  context: ControllerContext,
+  topicName: string,
+  isAcceptable: ElectionRules['isAcceptable'],
+): ElectionRules {
+  return { elrEnabled: elrEnabled(context), minIsr: minInsyncReplicas(context, topicName), isAcceptable };
+}
+
+function dynamicValue(context: Pick<ReplicationContext, 'state'>, topicName: string, name: string): string | null {
+  const { configs } = context.state;
+  return configs.valueOf('TOPIC', topicName, name) ?? configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name);
+}

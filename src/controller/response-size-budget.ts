@@ -1,0 +1,79 @@
+/**
+ * Limits the size of an answer.
+ *
+ * Invariants:
+ * 1. It counts the minimum that each item takes on the wire, so nothing is rejected that could have been sent.
+ * 2. It counts before anything is collected, so a question never takes more memory than an answer that can be sent.
+ */
+import { type Failure, failure } from '../base/error.ts';
+import type { BrokerRegistration } from '../metadata/brokers.ts';
+import type { Topic } from '../metadata/topics.ts';
+import type { ConfigDescription } from '../schema/commands/commands.ts';
+
+/** A uuid with its tag and length. Each topic and each directory has one. */
+const UUID_BYTES = 18;
+/** The tag and length of a part, or the tag and value of a number. */
+const PART_BYTES = 2;
+/** The tag and length of a partition and of its replica list. */
+const PARTITION_BYTES = PART_BYTES + PART_BYTES;
+/** The broker id and the directory of a replica. */
+const REPLICA_BYTES = 1 + UUID_BYTES;
+const TOPIC_BYTES = PART_BYTES + UUID_BYTES + PART_BYTES;
+
+export class ResponseSizeBudget {
+  readonly #maxBytes: number;
+  #bytes = 0;
+
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
+
+  /** Reserves room for a topic with its settings, but without its partitions. Returns why there is none, or null. */
+  refusesTopic({ name }: Topic, configs: Iterable<readonly [string, string]>): Failure | null {
+    let bytes = name.length;
+    for (const [key, value] of configs) bytes += PART_BYTES + key.length + value.length;
+    return this.#refuses(TOPIC_BYTES + bytes);
+  }
+
+  /** Reserves room for a partition, or returns why there is none. */
+  refusesPartition(replicas: number): Failure | null {
+    return this.#refuses(PARTITION_BYTES + replicas * REPLICA_BYTES);
+  }
+
+  /** Reserves room for a partition with a reassignment, or returns why there is none. */
+  refusesReassignment(replicas: number): Failure | null {
+    return this.#refuses(PARTITION_BYTES + replicas);
+  }
+
+  /** Reserves room for a broker, or returns why there is none. */
+  refusesBroker({ listeners, features, logDirs }: BrokerRegistration): Failure | null {
+    let bytes = PART_BYTES + UUID_BYTES * (1 + logDirs.length);
+    for (const { name, host } of listeners) bytes += PART_BYTES + name.length + host.length;
+    for (const { name } of features) bytes += PART_BYTES + name.length;
+    return this.#refuses(bytes);
+  }
+
+  /** Reserves room for these settings, or returns why there is none. */
+  refusesSettings(configs: readonly ConfigDescription[]): Failure | null {
+    let bytes = PART_BYTES;
+    for (const { name, synonyms } of configs) {
+      bytes += PART_BYTES + name.length;
+      for (const synonym of synonyms) bytes += PART_BYTES + synonym.name.length + (synonym.value?.length ?? 0);
+    }
+    return this.#refuses(bytes);
+  }
+
+  /** Reserves room for an item that consists of these texts, or returns why there is none. */
+  refusesTexts(texts: readonly string[]): Failure | null {
+    let bytes = PART_BYTES;
+    for (const text of texts) bytes += PART_BYTES + text.length;
+    return this.#refuses(bytes);
+  }
+
+  #refuses(bytes: number): Failure | null {
+    this.#bytes += bytes;
+    if (this.#bytes <= this.#maxBytes) return null;
+    const what = `the answer would have more than the ${this.#maxBytes} bytes that an answer may have`;
+    return failure('MESSAGE_TOO_LARGE', `${what}; ask for less at a time, or follow the metadata`);
+  }
+}

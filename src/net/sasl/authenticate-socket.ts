@@ -1,0 +1,73 @@
+/**
+ * Logs a client of ours in before it uses gRPC: on the same connection, with the SASL messages of Kafka's clients. So
+ * the server knows the user of each connection, whatever protocol follows.
+ */
+import type { Socket } from 'node:net';
+import { QuorateError } from '../../base/error.ts';
+import type { SaslUser } from '../../base/sasl.ts';
+import { decodeResponse, encodeRequest } from '../kafka/wire/frames.ts';
+import { authenticate } from './client-exchange.ts';
+
+const SIZE_BYTES = 4;
+/** Responses are far shorter. */
+const MAX_RESPONSE_BYTES = 64 * 1024;
+const CLIENT_ID = 'quorate';
+
+/** Resolves when the socket is ready for another protocol. Rejects with a QuorateError if the server refuses the user or disconnects. */
+export async function authenticateOn(socket: Socket, user: SaslUser): Promise<void> {
+  let count = 0;
+  const handshake = encodeRequest('SaslHandshake', 1, count, CLIENT_ID, { mechanism: user.mechanism });
+  const { body } = decodeResponse('SaslHandshake', 1, await asked(socket, handshake));
+  if (body.errorCode !== 0) {
+    const known = body.mechanisms.length === 0 ? 'none' : body.mechanisms.join(', ');
+    throw refused(`the controller does not take passwords by ${user.mechanism}; it takes: ${known}`);
+  }
+  await authenticate(user, async (message) => {
+    const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
+    const response = decodeResponse('SaslAuthenticate', 1, await asked(socket, request)).body;
+    if (response.errorCode !== 0) throw refused(response.errorMessage ?? `error ${response.errorCode}`);
+    return response.authBytes;
+  });
+}
+
+function refused(why: string): QuorateError {
+  return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
+}
+
+function asked(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
+  const size = Buffer.alloc(SIZE_BYTES);
+  size.writeInt32BE(request.length);
+  socket.write(Buffer.concat([size, request]));
+  return new Promise((resolve, reject) => {
+    const stop = (): void => {
+      socket.off('readable', read).off('close', gone).off('error', gone);
+    };
+    const fail = (why: string): void => {
+      stop();
+      reject(new QuorateError('UNREACHABLE', why));
+    };
+    const gone = (): void => fail('the other side ended the connection: does its listener take passwords?');
+    let length: number | null = null;
+    const read = (): void => {
+      if (length === null) {
+        const head: Buffer | null = socket.read(SIZE_BYTES);
+        if (head === null) return;
+        length = head.length < SIZE_BYTES ? 0 : head.readInt32BE();
+        if (length < SIZE_BYTES || length > MAX_RESPONSE_BYTES) {
+          fail('the other side does not take passwords');
+          return;
+        }
+      }
+      const frame: Buffer | null = socket.read(length);
+      if (frame === null) return;
+      if (frame.length < length) {
+        gone();
+        return;
+      }
+      stop();
+      resolve(frame);
+    };
+    socket.on('readable', read).on('close', gone).on('error', gone);
+    read();
+  });
+}

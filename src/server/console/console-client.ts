@@ -1,0 +1,101 @@
+/**
+ * Sends each question to a controller that can answer it: this one if possible, else others, through the client. If no leader is known,
+ * questions for the leader fail at once.
+ */
+
+import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import type { HealthAdmin } from '../../client/health/health-admin.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import type { Command, Replies } from '../../schema/commands/commands.ts';
+import type {
+  CommandResult,
+  ControllerDescription,
+  ElectionHistory,
+  LeadershipTransfer,
+  Origin,
+  QuorumDescription,
+} from '../../schema/descriptions.ts';
+import { type ConsoleNode, leaderOf } from './console-node.ts';
+import type { OwnClient } from './own-client.ts';
+
+/** Controllers that do not answer within this time are shown as silent. */
+const TIMEOUT_MS = 1_000;
+/** Commands may wait for other commands, and for a majority of the disks. */
+const COMMAND_TIMEOUT_MS = 10_000;
+
+export class ConsoleClient implements HealthAdmin {
+  readonly node: ConsoleNode;
+  readonly client: OwnClient;
+
+  constructor(node: ConsoleNode, client: OwnClient) {
+    this.node = node;
+    this.client = client;
+  }
+
+  /** Whether this controller leads. */
+  get leads(): boolean {
+    return this.node.driver.inspect().raft.role === 'leader';
+  }
+
+  /** Runs a command on the active controller. `origin`: who asked for it. */
+  async execute<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
+    if (!this.leads) {
+      this.#mustKnowLeader();
+      return this.client.get().execute(command, { timeoutMs: COMMAND_TIMEOUT_MS });
+    }
+    const result = await new Promise<CommandResult>((done) => this.node.service.submit(command, done, origin));
+    if (result.kind === 'failed') throw errorOf(result.failure);
+    return result.reply as Replies[C['kind']];
+  }
+
+  /** Returns the new leader. */
+  async transferLeadership(to: number | null, dryRun: boolean, origin: Origin): Promise<LeadershipTransfer> {
+    if (!this.leads) {
+      this.#mustKnowLeader();
+      return this.client.get().transferLeadership(to, { dryRun, timeoutMs: COMMAND_TIMEOUT_MS });
+    }
+    return resultOf<LeadershipTransfer>((done) => this.node.service.transferLeadership(to, dryRun, done, origin));
+  }
+
+  async describeQuorum(): Promise<QuorumDescription> {
+    if (this.leads) return this.describeQuorumHere();
+    this.#mustKnowLeader();
+    const quorum = await this.client.get().describeQuorum({ timeoutMs: TIMEOUT_MS });
+    this.client.learn(quorum.observers.flatMap(({ endpoints }) => quorateAddresses(endpoints)));
+    return quorum;
+  }
+
+  /** What this controller knows. Only the leader knows the progress of the others. */
+  describeQuorumHere(): Promise<QuorumDescription> {
+    return resultOf<QuorumDescription>((done) => this.node.service.describeQuorum(done, 'local'));
+  }
+
+  async describeCluster({ address }: { readonly address: string }): Promise<ControllerDescription> {
+    if (this.#isOwn(address)) return this.node.describe();
+    return this.client.get().describeCluster({ address, timeoutMs: TIMEOUT_MS });
+  }
+
+  async describeElectionHistory({ address }: { readonly address: string }): Promise<ElectionHistory> {
+    if (!this.#isOwn(address)) return this.client.get().describeElectionHistory({ address, timeoutMs: TIMEOUT_MS });
+    return { nodeId: this.node.config.nodeId, wallMs: Date.now(), changes: this.node.history.changes };
+  }
+
+  #isOwn(address: string): boolean {
+    return quorateAddresses(this.node.config.endpoints).includes(address);
+  }
+
+  #mustKnowLeader(): void {
+    if (leaderOf(this.node) === null) throw new QuorateError('UNREACHABLE', 'no leader is known here');
+  }
+}
+
+/** Waits for a call of the service, and throws its failure. */
+async function resultOf<T extends object>(call: (done: (result: T | Failure) => void) => void): Promise<T> {
+  return succeeded(await new Promise<T | Failure>(call));
+}
+
+/** Throws the failure in a reply about one thing. */
+export function unlessFailed<T extends object>(result: T | undefined): Exclude<T, Failure> {
+  if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer is empty');
+  return succeeded(result);
+}

@@ -1,0 +1,32 @@
+/**
+ * The names of a controller's limits, and what each one counts (see docs/settings.md). Metrics and log lines use the same names. The names
+ * are stable, and a test compares this list with a running controller.
+ */
+export const LIMIT_DESCRIPTIONS = {
+  waiting_commands: 'Commands that wait to be processed or committed (limits.maxWaitingCommands).',
+  waiting_heartbeats: 'Heartbeats that wait to be processed (limits.maxWaitingCommands).',
+  uncommitted_bytes:
+    'Bytes of records that are not committed yet (limits.maxUncommittedBytes). Further commands fail with UNCOMMITTED_TAIL_FULL.',
+  waiting_reads: "Reads that wait until this controller's state is new enough (limits.maxWaitingCommands).",
+  follow_streams: 'Brokers and other clients that follow the metadata (limits.maxFollowStreams).',
+  snapshot_pieces: 'Pieces of snapshots that are being read for other controllers. They ask again.',
+  parked_fetches: 'Fetches that wait at the leader for new records. Only those of observers are rejected.',
+  observers: 'Observers that the leader keeps track of.',
+  read_offset_questions: 'Requests of followers that wait at the leader, so that they can answer reads.',
+  requests_per_peer: 'Requests to another controller that wait or have no answer yet.',
+  connections: 'Connections in all protocols. An idle one is closed for each further one.',
+  connection_bytes: 'Bytes of unfinished requests and unread responses. The connections that hold the most are closed.',
+  kafka_connections: "Connections by Kafka's protocol. An idle one is closed for each further one.",
+  http_connections: 'Connections of browsers, Prometheus and probes. An idle one is closed for each further one.',
+  event_streams: 'Open pages of the console.',
+  http_logins: 'Logins over HTTP whose passwords are being checked.',
+  raft_streams: 'Streams from other controllers.',
+  raft_requests_per_stream: 'Requests without a delivered answer on such a stream. The stream is closed.',
+  command_streams: 'Streams of commands from clients.',
+  commands_per_stream: 'Commands without an answer on such a stream.',
+  answer_bytes_per_stream:
+    'Bytes of answers on such a stream that the client has not read. Further reads are rejected.',
+  unary_calls: 'Unary gRPC calls without an answer.',
+  unary_answer_bytes: 'Bytes of answers to unary calls that clients have not read. Further reads are rejected.',
+  health_watchers: "Clients that watch a controller's health by gRPC.",
+} as const;

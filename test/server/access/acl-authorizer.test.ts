@@ -1,0 +1,297 @@
+/** Who may do what when ACLs decide. */
+
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { Uuid } from '../../../src/base/uuid.ts';
+import { AclTable } from '../../../src/metadata/security/acls.ts';
+import type { Acl } from '../../../src/metadata/security/security-records.ts';
+import type { Command, NewTopic, Reply } from '../../../src/schema/commands/commands.ts';
+import { AclAuthorizer, type AclSource } from '../../../src/server/access/acl-authorizer.ts';
+import { Authorizer, type Caller } from '../../../src/server/access/authorizer.ts';
+import { askedBy } from '../../../src/server/access/requester.ts';
+import { heartbeatCommand } from '../../fixtures/records.ts';
+
+const ORDERS = 'kNKVMSSPSBCWNs_EbeSDVA' as Uuid;
+const RULES = {
+  roles: { controller: ['User:controller-*'], broker: ['User:broker-{brokerId}'], admin: ['User:dave'], readOnly: [] },
+  principalRules: [],
+  superUsers: ['User:root'],
+};
+
+let acls: AclTable;
+let lines: string[];
+/** How often the judge has looked at the controller's state. */
+let looks: number;
+beforeEach(() => {
+  looks = 0;
+  acls = new AclTable();
+  lines = [];
+});
+
+/** `anonymous`: who clients without a certificate are; null: the listener asks for one. */
+function callerOf(name: string | null, anonymous: string | null = 'User:ANONYMOUS', allowsIfNoAcl = false): Caller {
+  const topics = {
+    byId: (id: Uuid) => (id === ORDERS ? { name: 'orders' } : undefined),
+    byName: (name: string) => (name === 'missing' ? undefined : {}),
+  };
+  const source = (): AclSource => {
+    looks++;
+    return { acls, topics };
+  };
+  const judge = new AclAuthorizer(source, allowsIfNoAcl);
+  const gate = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)), {
+    aclAuthorizer: judge,
+    anonymous,
+  });
+  const connected = gate.callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null });
+  return name === null ? connected : connected.onBehalfOf(name, '10.0.0.1');
+}
+
+function allow(acl: Partial<Acl>): void {
+  const some = {
+    resourceType: 'TOPIC',
+    resourceName: 'orders',
+    patternType: 'LITERAL',
+    principal: 'User:alice',
+  } as const;
+  const any = { host: '*', operation: 'ALL', permissionType: 'ALLOW' } as const;
+  acls.add({ ...some, ...any, ...acl, id: `${acls.size}` as Uuid });
+}
+
+const mayDo = (name: string | null, command: Command): boolean => callerOf(name).refusal(command) === null;
+
+function creation(...names: readonly string[]): Command {
+  const topic: Omit<NewTopic, 'name'> = { partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
+  return { kind: 'CreateTopics', topics: names.map((name) => ({ name, ...topic })), validateOnly: false };
+}
+
+const HEARTBEAT: Command = heartbeatCommand({ brokerId: 7, brokerEpoch: 1, metadataEndOffset: 0 });
+
+describe('authorization by ACLs', () => {
+  test('shows metadata secrets to cluster members, but not to clients that may only describe', () => {
+    const isTold = (name: string): boolean => callerOf(name).canReadSecrets;
+    expect(['User:root', 'User:controller-1', 'User:broker-7', 'User:alice'].map(isTold)).toEqual([
+      true,
+      true,
+      true,
+      false,
+    ]);
+    allow({ operation: 'DESCRIBE', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+    expect(isTold('User:alice')).toBe(false);
+    allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+    expect(isTold('User:alice')).toBe(true);
+  });
+
+  test('a broker admitted because the cluster has no ACL also receives the secrets', () => {
+    const broker = callerOf(null, undefined, true);
+    expect(broker.refusal(HEARTBEAT)).toBeNull();
+    expect(broker.canReadSecrets).toBe(true);
+    allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+    expect(broker.refusal(HEARTBEAT)).not.toBeNull();
+    expect(broker.canReadSecrets).toBe(false);
+  });
+
+  test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
+    const message = callerOf('User:alice').refusal(creation('orders'))?.message;
+    expect(message).toMatch(/no ACL allows User:alice at 10.0.0.1 the operation CREATE on TOPIC orders/);
+    expect(lines).toEqual([message]);
+    allow({ operation: 'CREATE' });
+    expect(mayDo('User:alice', creation('orders'))).toBe(true);
+    expect(mayDo('User:alice', creation('orders', 'others'))).toBe(false);
+    allow({ operation: 'CREATE', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+    expect(mayDo('User:alice', creation('orders', 'others'))).toBe(true);
+    expect(mayDo('User:bob', creation('orders'))).toBe(false);
+  });
+
+  test('does not issue a delegation token to a client that has not authenticated', () => {
+    const command = { kind: 'CreateDelegationToken', renewers: [], maxLifetimeMs: null, validateOnly: false } as const;
+    const refused = (caller: Caller): boolean =>
+      caller.refusal(askedBy(caller, { ...command, owner: 'User:tools' })) !== null;
+    expect(refused(callerOf('User:tools'))).toBe(false);
+    expect(refused(callerOf(null, 'User:tools'))).toBe(true);
+  });
+
+  test('allows access to a resource without ACLs only if the configuration says so', () => {
+    const alice = callerOf('User:alice', undefined, true);
+    expect(mayDo('User:alice', creation('orders'))).toBe(false);
+    expect(alice.refusal(creation('orders'))).toBeNull();
+    allow({ principal: 'User:bob' });
+    allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', principal: 'User:bob' });
+    expect(alice.refusal(creation('orders'))).not.toBeNull();
+    expect(alice.refusal(creation('others'))).toBeNull();
+  });
+
+  test('does not look up the state once per topic for a command with many topics', () => {
+    const names = Array.from({ length: 1000 }, (_, at) => `t${at}`);
+    expect(callerOf('User:alice').allowed(creation(...names))).toMatchObject({ command: { topics: [] } });
+    expect(looks).toBeLessThanOrEqual(2);
+  });
+
+  test('authorizes each topic or resource of a command separately and keeps the order of the results', () => {
+    allow({ patternType: 'PREFIXED', resourceName: 'o' });
+    allow({ resourceType: 'GROUP', resourceName: 'readers' });
+    const names = ['x', 'orders', 'y', 'others'];
+    const validateOnly = false;
+    const resources = [
+      { resourceType: 'BROKER', resourceName: '1' },
+      ...names.map((resourceName) => ({ resourceType: 'TOPIC', resourceName }) as const),
+      { resourceType: 'GROUP', resourceName: 'writers' },
+      { resourceType: 'GROUP', resourceName: 'readers' },
+    ] as const;
+    const commands: readonly Command[] = [
+      creation(...names),
+      { kind: 'DeleteTopics', topics: [...names.map((name) => ({ name })), { topicId: ORDERS }] },
+      { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) },
+      { kind: 'CreatePartitions', topics: names.map((name) => ({ name, count: 2, assignments: null })), validateOnly },
+      { kind: 'AlterConfigs', resources: resources.map((each) => ({ ...each, configs: [] })), validateOnly },
+      { kind: 'IncrementalAlterConfigs', resources: resources.map((each) => ({ ...each, configs: [] })), validateOnly },
+      { kind: 'DescribeConfigs', resources: resources.map((each) => ({ ...each, names: null })) },
+    ];
+    const told = commands.map((command) => {
+      const part = callerOf('User:alice').allowed(command);
+      if ('code' in part) throw new Error(part.message);
+      const list = 'resources' in command ? 'resources' : 'topics';
+      const left = (part.command as unknown as Record<string, object[]>)[list] ?? [];
+      const done = { kind: command.kind, [list]: left.map((_, at) => ({ done: at })) } as unknown as Reply;
+      const all = (part.completion()(done) as unknown as Record<string, object[]>)[list] ?? [];
+      return all.map((entry) =>
+        /"done":\d|"code":"\w+/.exec(JSON.stringify(entry))?.[0].replace(/"(code|done)":"?/, ''),
+      );
+    });
+    const [refused, noGroup, noCluster] = ['TOPIC', 'GROUP', 'CLUSTER'].map((what) => `${what}_AUTHORIZATION_FAILED`);
+    const topics = [refused, '0', refused, '1'];
+    const settings = [noCluster, ...topics, noGroup, '2'];
+    expect(told).toEqual([topics, [...topics, '2'], topics, topics, settings, settings, settings]);
+  });
+
+  describe('a topic that an ACL denies', () => {
+    const names = ['orders', 'secret'];
+    const topics = names.map((name) => ({ name, topicId: ORDERS, partitions: 1 }));
+    beforeEach(() => {
+      allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
+      allow({ resourceName: 'secret', permissionType: 'DENY' });
+    });
+
+    /** The answer, when the controller does and shows everything that is left of the command. */
+    const answered = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
+      const part = callerOf(name).allowed(command);
+      if ('code' in part) throw new Error(part.message);
+      return part.completion()(reply(part.command));
+    };
+
+    test('does not appear in any list', () => {
+      const list = (name: string) => answered(name, { kind: 'ListTopics' }, () => ({ kind: 'ListTopics', topics }));
+      expect(list('User:alice')).toMatchObject({ topics: [{ name: 'orders' }] });
+      expect(list('User:root')).toMatchObject({ topics: names.map((name) => ({ name })) });
+      const described = names.map((name) => ({ name, topicId: ORDERS, partitions: [], configs: [] }));
+      const all: Command = { kind: 'DescribeTopics', topics: null };
+      const kind = 'DescribeTopics';
+      expect(answered('User:alice', all, () => ({ kind, topics: described }))).toMatchObject({
+        topics: [{ name: 'orders' }],
+      });
+      const moves = names.map((name) => ({ name, partitions: [] }));
+      for (const asked of [null, moves]) {
+        const question: Command = { kind: 'ListPartitionReassignments', topics: asked };
+        const answer = answered('User:alice', question, () => ({ kind: question.kind, topics: moves }) as Reply);
+        expect(answer).toMatchObject({ topics: [{ name: 'orders' }] });
+      }
+      const elected = names.map((topic) => ({ topic, partition: 0, failure: null }));
+      const election: Command = { kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null };
+      expect(answered('User:alice', election, () => ({ kind: 'ElectLeaders', partitions: elected }))).toMatchObject({
+        partitions: [{ topic: 'orders' }],
+      });
+    });
+
+    test.each<Command>([
+      creation(...names),
+      { kind: 'DeleteTopics', topics: names.map((name) => ({ name })) },
+      { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) },
+      {
+        kind: 'AlterPartitionReassignments',
+        topics: names.map((name) => ({ name, partitions: [{ partition: 0, replicas: null }] })),
+        allowReplicationFactorChange: true,
+      },
+      {
+        kind: 'ElectLeaders',
+        electionType: 'PREFERRED',
+        partitions: names.map((topic) => ({ topic, partition: 0 })),
+      },
+      { kind: 'Explain', brokerIds: [], partitions: names.map((topic) => ({ topic, partition: 0 })) },
+    ])('is rejected in $kind even if an ACL on the cluster allows the command', (command) => {
+      const list = 'partitions' in command ? 'partitions' : 'topics';
+      const answer = answered('User:alice', command, (left) => {
+        const entries = (left as unknown as Record<string, readonly object[]>)[list] ?? [];
+        expect(JSON.stringify(entries)).not.toContain('secret');
+        return { kind: command.kind, [list]: entries.map(() => ({ isDone: true })) } as unknown as Reply;
+      });
+      const [orders, secret] = (answer as unknown as Record<string, readonly unknown[]>)[list] ?? [];
+      expect(orders).toEqual({ isDone: true });
+      expect(JSON.stringify(secret)).toContain('"code":"TOPIC_AUTHORIZATION_FAILED"');
+    });
+  });
+
+  test('lists only the topics that a client may describe, and rejects a client that may describe none', () => {
+    allow({ operation: 'READ' });
+    const part = callerOf('User:alice').allowed({ kind: 'ListTopics' });
+    if ('code' in part) throw new Error(part.message);
+    const topics = ['orders', 'others'].map((name) => ({ name, topicId: ORDERS, partitions: 1 }));
+    expect(part.completion()({ kind: 'ListTopics', topics }).topics).toEqual([topics[0]]);
+    expect(callerOf('User:bob').allowed({ kind: 'ListTopics' })).toMatchObject({
+      code: 'CLUSTER_AUTHORIZATION_FAILED',
+      message: expect.stringContaining('DESCRIBE on any TOPIC'),
+    });
+  });
+
+  test('rejects a whole election request from a client that may not alter the cluster', () => {
+    allow({});
+    const partitions = [{ topic: 'orders', partition: 0 }];
+    expect(
+      callerOf('User:alice').allowed({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }),
+    ).toMatchObject({ code: 'CLUSTER_AUTHORIZATION_FAILED' });
+  });
+
+  test('authorizes a topic given by id like the topic of that name', () => {
+    const deletion: Command = { kind: 'DeleteTopics', topics: [{ topicId: ORDERS }] };
+    expect(mayDo('User:alice', deletion)).toBe(false);
+    allow({ operation: 'DELETE' });
+    expect(mayDo('User:alice', deletion)).toBe(true);
+  });
+
+  test('lets a client that may describe a missing topic learn that it cannot be deleted', () => {
+    allow({ operation: 'DESCRIBE' });
+    allow({ operation: 'DESCRIBE', resourceName: 'missing' });
+    const deletion = (name: string): Command => ({ kind: 'DeleteTopics', topics: [{ name }] });
+    expect(['orders', 'missing'].map((name) => mayDo('User:alice', deletion(name)))).toEqual([false, true]);
+    expect(mayDo('User:bob', deletion('missing'))).toBe(false);
+  });
+
+  test('brokers may join and read, super users may do everything, and the admin role grants nothing', () => {
+    expect(['User:broker-7', 'User:root'].map((name) => mayDo(name, HEARTBEAT))).toEqual([true, true]);
+    expect(mayDo('User:broker-8', HEARTBEAT)).toBe(false);
+    expect(mayDo('User:broker-7', { kind: 'ListTopics' })).toBe(true);
+    expect(['User:broker-7', 'User:dave'].map((name) => mayDo(name, creation('t')))).toEqual([false, false]);
+    expect(mayDo('User:root', creation('t'))).toBe(true);
+  });
+
+  test('without certificates, every client is ANONYMOUS and the quorum is open to all', () => {
+    expect(mayDo(null, { kind: 'ListTopics' })).toBe(false);
+    allow({ principal: 'User:ANONYMOUS', resourceType: 'CLUSTER', resourceName: 'kafka-cluster', host: '10.0.0.9' });
+    expect(mayDo(null, { kind: 'ListTopics' })).toBe(true);
+    expect(callerOf(null).refusalOf('Fetch', 'controller')).toBeNull();
+  });
+
+  test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
+    expect(callerOf(null, null).refusal({ kind: 'ListTopics' })?.message).toContain('showed no certificate');
+    expect(callerOf('User:alice', null).refusalOf('Fetch', 'controller')).not.toBeNull();
+    expect(callerOf('User:controller-1', null).refusalOf('Fetch', 'controller')).toBeNull();
+  });
+
+  test('only cluster members may read the metadata log, but any client may open a command stream', () => {
+    allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', operation: 'DESCRIBE' });
+    const alice = callerOf('User:alice');
+    expect(alice.refusalOf('DescribeQuorum', 'readOnly')).toBeNull();
+    expect(alice.refusalOf('Follow', 'readOnly')).not.toBeNull();
+    expect(alice.refusalOf('ChangeVoters', 'admin')).not.toBeNull();
+    expect(callerOf('User:bob').refusalOf('Commands', 'readOnly')).toBeNull();
+    expect(callerOf('User:broker-7').refusalOf('Follow', 'readOnly')).toBeNull();
+  });
+});

@@ -1,0 +1,92 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { failure } from '../../../src/base/error.ts';
+import { isContinued, joinReplies } from '../../../src/controller/query-steps.ts';
+import { decodeResultFrame, encodeResultFrame } from '../../../src/schema/command-frames.ts';
+import { COMMANDS, type DescribeTopicsReply, isRead, type Reply } from '../../../src/schema/commands/commands.ts';
+import { allowedPart, wholeOf } from '../../../src/server/access/allowed-part.ts';
+import { EncodedParts, joinedFrame, joinedReply } from '../../../src/server/grpc/reply-parts.ts';
+import { startBroker, topic } from '../../controller/requests.ts';
+import { World } from '../../controller/world.ts';
+import { aResult } from '../../schema/samples.ts';
+
+/** A reply to a question as parts: its lists are cut at `at`. */
+function cut(reply: Reply, at: number): [Reply, Reply] {
+  const lists = Object.entries(reply).filter(([, value]) => Array.isArray(value)) as [string, unknown[]][];
+  const { readFrom: _, ...rest } = { readFrom: null, ...reply };
+  const part = (from: number, to?: number) =>
+    Object.fromEntries(lists.map(([name, all]) => [name, all.slice(from, to)]));
+  return [{ ...rest, ...part(0, at) } as Reply, { ...reply, ...part(at) } as Reply];
+}
+
+test('any response encoded in parts decodes like the same response in one piece', () => {
+  const answer = aResult.filter((result) => result.kind === 'reply' && isRead(result.reply));
+  fc.assert(
+    fc.property(answer, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
+      if (result.kind !== 'reply') return;
+      const [first, last] = cut(result.reply, at);
+      // Topics begin with partition 0, or they are pieces of one: see below.
+      fc.pre(!isContinued(last));
+      const encode = (reply: Reply) => encodeResultFrame(number, { kind: 'reply', reply });
+      const parts = new EncodedParts(wholeOf({ kind: 'ListTopics' }), encode);
+      if (isAgain) parts.add(first);
+      parts.begin();
+      parts.add(first);
+      expect(decodeResultFrame('commands', Buffer.concat(joinedFrame(parts.end(last))))).toEqual([{ number, result }]);
+    }),
+    { numRuns: 400 },
+  );
+});
+
+test('keeps rejected topics in request order in a response encoded in parts', () => {
+  const names = ['a', 'b', 'c', 'd', 'e'];
+  const items = names.map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
+  const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
+  const allowed = allowedPart({ kind: 'DescribeTopics', topics: names.map((name) => ({ name })) }, items, [
+    no,
+    null,
+    no,
+    null,
+    no,
+  ]);
+  const missing = (name: string) => ({ ...failure('UNKNOWN_TOPIC_OR_PARTITION', 'none'), topic: { name } });
+  const complete = allowed.completion();
+  const parts = [['b'], [], ['d']].map((some, n) =>
+    complete({ kind: 'DescribeTopics', topics: some.map(missing) }, n === 2),
+  );
+  const refused = (name: string) => ({ ...no, topic: { name } });
+  expect(joinReplies(parts)).toEqual({
+    kind: 'DescribeTopics',
+    topics: [refused('a'), missing('b'), refused('c'), missing('d'), refused('e')],
+  });
+});
+
+test('splits a large topic between small and rejected ones into parts that decode as one', () => {
+  const world = new World();
+  world.activate();
+  startBroker(world, 1);
+  const names = ['a', 'large', 'z'];
+  const configs = [{ name: 'retention.ms', value: '5' }];
+  const topics = names.map((name) => topic(name, { partitions: name === 'large' ? 1_001 : 2, configs }));
+  world.run({ kind: 'CreateTopics', topics, validateOnly: false });
+  const question = { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) } as const;
+  const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
+  const items = ['x', 'a', 'large', 'y', 'z'].map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
+  const allowed = allowedPart(question, items, [no, null, null, no, null]);
+  const whole = allowed.completion()(world.controller.read(question, world.now) as Reply);
+  const parts = [...world.controller.ask(question, world.now)].filter((part) => part !== null);
+  expect(parts.length).toBeGreaterThan(5);
+  const readFrom = { nodeId: 1, endOffset: 7 as never, msSinceLeader: null };
+  const last = { ...(parts.at(-1) as Reply), readFrom } as Reply;
+  const through = (encode: (reply: Reply) => Uint8Array) => {
+    const encoded = new EncodedParts(allowed, encode);
+    for (const part of parts.slice(0, -1)) encoded.add(part);
+    return encoded.end(last);
+  };
+  const expected = { ...whole, readFrom };
+  const frame = Buffer.concat(joinedFrame(through((reply) => encodeResultFrame(0, { kind: 'reply', reply }))));
+  expect(decodeResultFrame('commands', frame)).toEqual([{ number: 0, result: { kind: 'reply', reply: expected } }]);
+  const { reply: message } = COMMANDS.DescribeTopics;
+  const unary = through((reply) => message.encode(reply as DescribeTopicsReply));
+  expect(message.decode(joinedReply(unary))).toEqual(expected);
+});
