@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ArrayPool } from '../../src/base/bytes.ts';
 
-test('arrays of a pool begin as zeros and never overlap', () => {
+test('a pool returns arrays that are zeroed and never overlap', () => {
   const wishes = fc.array(fc.tuple(fc.constantFrom('bytes', 'int32'), fc.nat(2_100)), { maxLength: 200, size: 'max' });
   fc.assert(
     fc.property(wishes, (wanted) => {

@@ -12,11 +12,11 @@ function naive(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-test('check value: "123456789": as in RFC 3720', () => {
+test('the checksum of "123456789" is the check value of RFC 3720', () => {
   expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
 });
 
-test('any bytes: equals the bitwise definition, whole or in two parts', () => {
+test('matches the bitwise definition for any bytes, whole or in two parts', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(200), (bytes, cut) => {
       const expected = naive(bytes);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { naturalOrder } from '../../src/base/natural-order.ts';
 
-test('natural order: numbers count by their value, wherever they are', () => {
+test('compares numbers by value, wherever they are in a name', () => {
   const inOrder = [
     'a',
     'a-1',
@@ -20,7 +20,7 @@ test('natural order: numbers count by their value, wherever they are', () => {
   expect(inOrder.toReversed().toSorted(naturalOrder)).toEqual(inOrder);
 });
 
-test('natural order: any names: one order, in which only the same name is equal', () => {
+test('is a total order in which only identical names are equal', () => {
   const name = fc.stringMatching(/^[ab0-2.]{0,5}$/);
   fc.assert(
     fc.property(name, name, name, (a, b, c) => {

@@ -3,18 +3,18 @@ import { SeededRandom } from '../../src/base/random.ts';
 
 const take = (random: SeededRandom): number[] => Array.from({ length: 8 }, () => random.nextUint32());
 
-test('equal seeds and streams: equal numbers', () => {
+test('the same seed and stream give the same numbers', () => {
   expect(take(new SeededRandom(42, 'disk-1'))).toEqual(take(new SeededRandom(42, 'disk-1')));
 });
 
-test('another seed or another stream: other numbers', () => {
+test('another seed or stream gives other numbers', () => {
   const base = take(new SeededRandom(42, 'disk-1'));
   expect(take(new SeededRandom(43, 'disk-1'))).not.toEqual(base);
   expect(take(new SeededRandom(42, 'disk-2'))).not.toEqual(base);
   expect(take(new SeededRandom(42 + 2 ** 32, 'disk-1'))).not.toEqual(base);
 });
 
-test('nextInt: many draws: within the bound and every value hit', () => {
+test('nextInt stays below its limit and returns every value', () => {
   const random = new SeededRandom(1);
   const hits = new Array<number>(10).fill(0);
   for (let i = 0; i < 10_000; i++) {

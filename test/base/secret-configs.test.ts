@@ -12,4 +12,4 @@ test.each([
   ['ssl.keymanager.algorithm', false],
   ['cleanup.policy', false],
   ['log.cleaner.threads', false],
-])('%s: a secret: %s', (name, expected) => expect(isSecretConfig(name)).toBe(expected));
+])('isSecretSetting(%j) is %s', (name, expected) => expect(isSecretConfig(name)).toBe(expected));

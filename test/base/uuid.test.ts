@@ -14,7 +14,7 @@ import {
 
 const sixteenBytes = fc.uint8Array({ minLength: 16, maxLength: 16 });
 
-test('text: of any 16 bytes: is what Node calls base64url, and comes back', () => {
+test('any 16 bytes are encoded as base64url and decode to the same bytes', () => {
   fc.assert(
     fc.property(sixteenBytes, (bytes) => {
       const text = uuidFromBytes(bytes);
@@ -25,17 +25,17 @@ test('text: of any 16 bytes: is what Node calls base64url, and comes back', () =
   );
 });
 
-test('canonical: a last character that decodes to the same bytes: refused with the right text', () => {
+test('rejects a uuid with a non-canonical last character, and suggests the canonical one', () => {
   expect(uuidProblem('4L6g3nShT-eMCtK--X86sT')).toContain('4L6g3nShT-eMCtK--X86sQ');
 });
 
-test('length and alphabet: wrong: refused with what is wrong', () => {
+test('rejects a uuid of the wrong length or alphabet, and says why', () => {
   expect(uuidProblem('abc')).toContain('this has 3');
   expect(uuidProblem('4L6g3nShT+eMCtK--X86sw')).toContain("'+'");
   expect(parseUuid('4L6g3nShT-eMCtK--X86é')).toBeNull();
 });
 
-test('random: many: version 4, never a leading dash, never the same', () => {
+test('random uuids have version 4, are distinct and never start with a dash', () => {
   const random = new SeededRandom(7);
   const seen = new Set<string>();
   for (let i = 0; i < 2000; i++) {
@@ -49,7 +49,7 @@ test('random: many: version 4, never a leading dash, never the same', () => {
   expect(seen.size).toBe(2000);
 });
 
-test('reserved directory ids: below 100: refused as directories', () => {
+test('rejects the reserved ids below 100 as directory ids', () => {
   expect(isReservedDirectoryId(ZERO_UUID)).toBe(true);
   expect(isReservedDirectoryId(ONE_UUID)).toBe(true);
   const bytes = new Uint8Array(16);

@@ -76,7 +76,7 @@ test.each(
   MISTAKES.trim()
     .split('\n')
     .map((line) => line.split(' => ')),
-)('usage: %s: %s', async (typed = '', problem = '') => {
+)('rejects %s with the usage error "%s"', async (typed = '', problem = '') => {
   const admin = madeUpCluster();
   expect(await runOn(admin, typed)).toEqual({ exitCode: 2, out: '', err: expect.stringContaining(problem) });
   expect(admin.asked).toEqual([]);

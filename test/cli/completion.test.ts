@@ -20,27 +20,27 @@ async function suggested(...words: readonly string[]): Promise<readonly string[]
     .map((line) => line.split('\t')[0] ?? '');
 }
 
-describe('complete', () => {
+describe('shell completion', () => {
   test.each([
     ['commands', ['top'], ['topics']],
-    ['commands of a group, after an option with its value', ['-o', 'json', 'topics', 'de'], ['delete', 'describe']],
+    ['the commands of a group after an option and its value', ['-o', 'json', 'topics', 'de'], ['delete', 'describe']],
     ['options', ['topics', 'create', '--rep'], ['--replication-factor', '--replica-assignment']],
-    ['values of an option', ['topics', 'list', '-o', ''], ['text', 'json', 'yaml']],
-    ['values behind =', ['topics', 'list', '--output=j'], ['--output=json']],
-    ['values behind =, as bash parts them', ['topics', 'list', '--output', '=', 'j'], ['json']],
-    ['the same before the value begins', ['topics', 'list', '--output', '='], ['text', 'json', 'yaml']],
+    ['the values of an option', ['topics', 'list', '-o', ''], ['text', 'json', 'yaml']],
+    ['the values of an option after =', ['topics', 'list', '--output=j'], ['--output=json']],
+    ['the values of an option when bash splits the word at =', ['topics', 'list', '--output', '=', 'j'], ['json']],
+    ['all values of an option when = is the last word', ['topics', 'list', '--output', '='], ['text', 'json', 'yaml']],
     ['files', ['topics', 'list', '-c', ''], [':files']],
     ['arguments', ['completion', ''], ['bash', 'zsh', 'fish']],
-    ['arguments that are files', ['config', 'validate', ''], [':files']],
-    ['commands of the metadata shell', ['metadata', 'shell', 'c'], ['cat', 'cd']],
-    ['what follows them', ['metadata', 'shell', 'cat', 'c'], []],
-    ['a name that is new', ['topics', 'create', '--topic', ''], []],
-    ['nothing hidden', ['com'], ['completion']],
-  ])('%s', async (_what, words, expected) =>
+    ['file names for an argument that is a file', ['config', 'validate', ''], [':files']],
+    ['the commands of the metadata shell', ['metadata', 'shell', 'c'], ['cat', 'cd']],
+    ['nothing after a command of the metadata shell', ['metadata', 'shell', 'cat', 'c'], []],
+    ['nothing for the name of a new topic', ['topics', 'create', '--topic', ''], []],
+    ['no hidden commands', ['com'], ['completion']],
+  ])('suggests %s', async (_what, words, expected) =>
     expect((await suggested(...words)).toSorted()).toEqual(expected.toSorted()),
   );
 
-  test('topics: asked from the cluster that the line names', async () => {
+  test('suggests the topics of the cluster that the command line names', async () => {
     const asked: unknown[] = [];
     const openAdmin = async (options: unknown) => {
       asked.push(options);
@@ -52,7 +52,7 @@ describe('complete', () => {
     expect(asked).toMatchObject([{ bootstrap: ['c1:9093'], timeoutMs: 1000 }]);
   });
 
-  test('topics: nobody answers: no suggestion, and no noise', async () => {
+  test('suggests no topics and prints no error if the cluster is unreachable', async () => {
     const openAdmin = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
     const line = ['topics', 'describe', '--bootstrap-server', 'c1:9093', '--topic', 'o'];
     expect(await run(['complete', '--', ...line], { openAdmin })).toEqual({ exitCode: 0, out: '', err: '' });
@@ -82,17 +82,17 @@ describe('completion scripts', () => {
   }
   const asked = (): string => readFileSync(join(dir, 'asked'), 'utf8');
 
-  test('bash', () => {
+  test('the script for bash completes a command line', () => {
     const line = `COMP_WORDS=(quorate topics '') COMP_CWORD=2; _quorate quorate; printf '%s;' "\${COMPREPLY[@]}"`;
     expect([inShell('bash', line), asked()]).toEqual(['list;log dump;', 'complete|--|topics||']);
   });
 
-  test.skipIf(!isThere('fish'))('fish', () => {
+  test.skipIf(!isThere('fish'))('the script for fish completes a command line', () => {
     expect(inShell('fish', `complete -C 'quorate topics '`)).toBe('list\tall\nlog dump\tb:c\n');
     expect(asked()).toBe('complete|--|topics||');
   });
 
-  test.skipIf(!isThere('zsh'))('zsh', () => {
+  test.skipIf(!isThere('zsh'))('the script for zsh completes a command line', () => {
     // Its own functions stand aside: only what they are given counts.
     const told = `_describe() { print -r -- "\${(@P)\${@[-1]}}" }; words=(quorate topics ''); CURRENT=3; _quorate`;
     expect(inShell('zsh', told, 'compdef() { true }')).toBe('list:all log dump:b:c\n');

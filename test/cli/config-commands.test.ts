@@ -25,12 +25,12 @@ describe('config validate', () => {
   const good = file('good.yaml', `controllers:\n${CONTROLLER}timers:\n  fetchTimeoutMs: 2000\n`);
   const bad = file('bad.yaml', `controllers:\n${CONTROLLER}timers:\n  fetchTimeoutMs: soon\n  flushBondMs: 3\n`);
 
-  test('a good file: says so, exit code 0; named as an argument or by -c', async () => {
+  test('accepts a valid file, given as an argument or with -c', async () => {
     const expected = { exitCode: 0, out: `${good} is valid: controllers 1\n`, err: '' };
     expect([await validate(good), await validate('-c', good)]).toEqual([expected, expected]);
   });
 
-  test('a bad file: every problem with its place, and what is allowed; exit code 2', async () => {
+  test('lists every problem of an invalid file with its position, and exits with 2', async () => {
     const { exitCode, out, err } = await validate(bad);
     expect([exitCode, err]).toEqual([2, '']);
     const lines = out.trimEnd().split('\n');
@@ -44,7 +44,7 @@ describe('config validate', () => {
     expect(JSON.parse(json.out)).toEqual({ file: bad, valid: false, problems: lines, warnings: [] });
   });
 
-  test('--node-id: what that controller would run with, defaults filled in', async () => {
+  test("with --node-id, prints that controller's configuration including defaults", async () => {
     const { node, valid } = JSON.parse((await validate(good, '--node-id', '1', '-o', 'json')).out);
     expect(valid).toBe(true);
     expect(node).toMatchObject({
@@ -58,7 +58,7 @@ describe('config validate', () => {
     expect([unknown.exitCode, unknown.err]).toEqual([2, `error: ${good} has no controller with id 7; it has 1\n`]);
   });
 
-  test("a .properties file of Kafka's: names its own node; warnings do not make it bad", async () => {
+  test('takes the node id from a Kafka .properties file, and accepts the file despite warnings', async () => {
     const lines = [
       'process.roles=controller',
       'node.id=5',
@@ -73,7 +73,7 @@ describe('config validate', () => {
     expect(warnings).toEqual([expect.stringContaining('server.properties:5:1 num.network.threads')]);
   });
 
-  test('a file that is not there: exit code 2', async () => {
+  test('exits with 2 if the file does not exist', async () => {
     const { exitCode, out } = await validate(join(dir, 'nowhere.yaml'));
     expect(exitCode).toBe(2);
     expect(out).toContain('there is no such file');
@@ -83,7 +83,7 @@ describe('config validate', () => {
 describe('config show', () => {
   const shown = file('shown.yaml', `controllers:\n${CONTROLLER}timers:\n  fetchTimeoutMs: 2000\n`);
 
-  test('text: each setting with its value and its place, the rest by default', async () => {
+  test('prints each setting with its value and source, and marks the defaults', async () => {
     const { exitCode, out, err } = await run(['config', 'show', shown, '--node-id', '1']);
     expect([exitCode, err]).toEqual([0, '']);
     expect(out).toMatch(/^Setting +Value +From\n/);
@@ -91,7 +91,7 @@ describe('config show', () => {
     expect(out.replace(/ +/g, ' ')).toContain('timers.fetchMaxWaitMs 100 default\n');
   });
 
-  test('JSON: the variable that would say otherwise, too', async () => {
+  test('includes the environment variable of each setting in JSON', async () => {
     const { out } = await run(['config', 'show', '-c', shown, '--json']);
     expect(JSON.parse(out)).toMatchObject({ file: shown, nodeId: null });
     expect(JSON.parse(out).settings).toContainEqual({
@@ -102,7 +102,7 @@ describe('config show', () => {
     });
   });
 
-  test('a controller that is not there: refused', async () => {
+  test('rejects a node id that is not in the file', async () => {
     const { exitCode, err } = await run(['config', 'show', shown, '--node-id', '7']);
     expect([exitCode, err]).toEqual([2, `error: ${shown} has no controller with id 7; it has 1\n`]);
   });

@@ -23,7 +23,7 @@ const cluster = (): FakeAdmin =>
     UnregisterBroker: () => ({ kind: 'UnregisterBroker' }),
   });
 
-test('topics delete: a pattern at a terminal: is asked about first', async () => {
+test('topics delete asks for confirmation of a pattern at a terminal', async () => {
   const args = ['topics', 'delete', '--topic', 'a1|b', ...ON];
   const admin = cluster();
   const openAdmin = async () => admin;
@@ -36,7 +36,7 @@ test('topics delete: a pattern at a terminal: is asked about first', async () =>
   expect(admin.asked.filter(({ kind }) => kind === 'DeleteTopics').length).toBe(2);
 });
 
-test('topics delete: one name in full, or --dry-run: nobody is asked', async () => {
+test('topics delete needs no confirmation for a literal name or a dry run', async () => {
   const admin = cluster();
   const openAdmin = async () => admin;
   expect(await run(['topics', 'delete', '--topic', 'a1', ...ON], { openAdmin, answers: '' })).toMatchObject({
@@ -47,7 +47,7 @@ test('topics delete: one name in full, or --dry-run: nobody is asked', async () 
   expect(admin.asked.filter(({ kind }) => kind === 'DeleteTopics').length).toBe(1);
 });
 
-test('brokers unregister: one that lives, at a terminal: what it means is said, and asked about', async () => {
+test('brokers unregister warns about an active broker and asks for confirmation at a terminal', async () => {
   const admin = cluster();
   const openAdmin = async () => admin;
   const { err, exitCode } = await run(['brokers', 'unregister', '--id', '101', ...ON], { openAdmin, answers: 'n' });
@@ -78,29 +78,29 @@ describe.each([
   ['quorum remove-controller --controller-id 1', 'Controller 1 with directory', false],
   ['quorum replace-controller --controller-id 1 --new-controller-id 4', 'the place of Controller 1', false],
 ])('%s', (line, named, asks) => {
-  test('without a terminal: names what it hits, and acts', async () => {
+  test('names what it affects and proceeds without a terminal', async () => {
     const { exitCode, err, changes } = await typed(line);
     expect([exitCode, err, changes > 0]).toEqual([0, expect.stringContaining(named), true]);
   });
 
-  test('QUORATE_CONFIRM=always: needs --yes, except for a dry run', async () => {
+  test('needs --yes with QUORATE_CONFIRM=always, except for a dry run', async () => {
     const always = { mustConfirm: true } as const;
     expect(await typed(line, always)).toMatchObject({ exitCode: 2, err: expect.stringContaining(named), changes: 0 });
     expect((await typed(`${line} --yes`, always)).changes).toBeGreaterThan(0);
     expect((await typed(`${line} --dry-run`, always)).exitCode).toBe(0);
   });
 
-  test(`at a terminal: ${asks ? 'asks' : 'does not ask'}`, async () => {
+  test(`${asks ? 'asks' : 'does not ask'} for confirmation at a terminal`, async () => {
     expect((await typed(line, { answers: 'n' })).changes === 0).toBe(asks);
   });
 });
 
-test.each(['--json', '-o json'])('a name typed in full, with %s: standard error has only the error', async (flag) => {
+test.each(['--json', '-o json'])('prints only the error to stderr for a literal name with %s', async (flag) => {
   const { err } = await typed(`topics delete --topic nil ${flag}`);
   expect(JSON.parse(err)).toMatchObject({ error: { code: 'UNKNOWN_TOPIC_OR_PARTITION' } });
 });
 
-test('unclean election of all partitions: is held although they cannot be listed', async () => {
+test('an unclean election of all partitions needs confirmation even if they cannot be listed', async () => {
   const admin = new FakeAdmin({
     DescribeTopics: () => {
       throw new QuorateError('INVALID_REQUEST', 'too many');

@@ -22,7 +22,7 @@ const MIB = 2 ** 20;
 /** What depends on the machine that the test runs on. */
 const OF_THE_MACHINE = ['space', 'open-files', 'node'];
 
-describe("doctor's judgements", () => {
+describe('the thresholds of doctor', () => {
   const log = { segmentBytes: 64 * MIB, preallocateBytes: 4 * MIB, retentionBytes: 100 * MIB };
 
   test.each([
@@ -30,25 +30,25 @@ describe("doctor's judgements", () => {
     [4 * MIB, 'warning'],
     [228 * MIB - 1, 'warning'],
     [228 * MIB, 'ok'],
-  ])('space: %d bytes free: %s', (freeBytes, status) => {
+  ])('rates %d bytes of free space as %s', (freeBytes, status) => {
     expect(checkSpace(freeBytes, log).status).toBe(status);
   });
 
   test.each([
-    ['all fast', Array.from({ length: 200 }, () => 2), 'ok', 'median 2.0 ms, p99 2.0 ms'],
-    ['one of 200 slow', [...Array.from({ length: 199 }, () => 2), 900], 'ok', 'p99 2.0 ms'],
+    ['only fast flushes', Array.from({ length: 200 }, () => 2), 'ok', 'median 2.0 ms, p99 2.0 ms'],
+    ['one slow flush in 200', [...Array.from({ length: 199 }, () => 2), 900], 'ok', 'p99 2.0 ms'],
     [
-      'some slow',
+      'some slow flushes',
       [...Array.from({ length: 190 }, () => 2), ...Array.from({ length: 10 }, () => 80)],
       'warning',
       'p99 80',
     ],
-    ['some beyond the bound', [...Array.from({ length: 190 }, () => 2), ...[300, 300, 300, 400]], 'problem', 'p99 300'],
-  ] as const)('disk: %s: %s', (_name, took, status, text) => {
+    ['some flushes over the limit', [...Array.from({ length: 190 }, () => 2), ...[300, 300, 300, 400]], 'problem', 'p99 300'],
+  ] as const)('rates a disk with %s as %s', (_name, took, status, text) => {
     expect(checkLatency(took, 300)).toMatchObject({ status, message: expect.stringContaining(text) });
   });
 
-  test('disk: slow, though far from the bound: a warning', () => {
+  test('warns about a slow disk even if it is well within the limit', () => {
     const took = Array.from({ length: 200 }, () => 80);
     expect(checkLatency(took, 2000)).toMatchObject({
       status: 'warning',
@@ -64,7 +64,7 @@ describe("doctor's judgements", () => {
     ['26.0.0', 'ok'],
     ['20.18.9', 'problem'],
     ['18.20.0', 'problem'],
-  ])('node: %s: %s', (version, status) => {
+  ])('rates Node %s as %s', (version, status) => {
     expect(checkNodeVersion(version).status).toBe(status);
   });
 
@@ -72,11 +72,11 @@ describe("doctor's judgements", () => {
     [1024, 'warning'],
     [4096, 'ok'],
     [Number.POSITIVE_INFINITY, 'ok'],
-  ])('open files: %d: %s', (limit, status) => {
+  ])('rates a limit of %d open files as %s', (limit, status) => {
     expect(checkOpenFiles(limit).status).toBe(status);
   });
 
-  test('lock: who holds it is seen without taking it; a holder that is gone is none', () => {
+  test('finds the holder of the lock without taking it, and ignores a holder that has exited', () => {
     expect(holderOf(dir)).toBe(null);
     expect(readdirSync(dir)).toEqual([]);
     const lock = lockDirectory(dir);
@@ -135,7 +135,7 @@ describe('doctor', () => {
     };
   }
 
-  test('the certificate to ask others with is not here: that is told, and all else is looked at', async () => {
+  test('warns that peers were not checked if the client certificate is missing, and runs the other checks', async () => {
     const file = config(await freePort());
     await format(file);
     const missing = new QuorateError('INVALID_ARGUMENT', 'cannot read the certificate file admin.crt');
@@ -162,7 +162,7 @@ describe('doctor', () => {
     ['127.0.0.1:4', node(3)],
   ] as const;
 
-  test('all is well: exit code 0, everything was looked at, and nothing is left behind', async () => {
+  test('runs every check on a healthy node, exits with 0 and leaves no files behind', async () => {
     const file = config(await freePort());
     await format(file);
     const before = readdirSync(join(dir, 'c1'));
@@ -176,7 +176,7 @@ describe('doctor', () => {
   test.each([
     ['missing', (path: string) => rmSync(path), 'is missing: '],
     ['torn', (path: string) => writeFileSync(path, '{'), 'cannot be read: '],
-  ])('quorum-state is %s: a problem, and no backup of it will do', async (_, harm, text) => {
+  ])('reports a quorum-state that is %s, and recommends storage repair', async (_, harm, text) => {
     const file = config(await freePort());
     await format(file);
     harm(join(dir, 'c1', QUORUM_STATE));
@@ -188,7 +188,7 @@ describe('doctor', () => {
     expect(trouble[0]).toContain('quorate storage repair');
   });
 
-  test('no directory, and one that is not formatted: how to format', async () => {
+  test('says how to format a missing or unformatted directory', async () => {
     const file = config(await freePort());
     const how = 'run `quorate storage format -t <cluster id> -c {dir}/cluster.yaml --node-id 1`';
     expect(await diagnose(file)).toMatchObject({
@@ -199,7 +199,7 @@ describe('doctor', () => {
     expect((await diagnose(file)).trouble).toEqual([`problem format: {dir}/c1 is not formatted: ${how}`]);
   });
 
-  test('a directory below a file, and in a circle of links: a problem beside the others, not the end of it', async () => {
+  test('reports a directory below a file or in a symlink loop, and continues with the other checks', async () => {
     const file = config(await freePort());
     writeFileSync(join(dir, 'plain'), '');
     symlinkSync('circle', join(dir, 'circle'));
@@ -216,7 +216,7 @@ describe('doctor', () => {
     }
   });
 
-  test('the directory of another node; a file that cannot be read', async () => {
+  test('reports the directory of another node, and an unreadable file', async () => {
     const file = config(await freePort());
     await format(file, CLUSTER_ID, '2');
     writeFileSync(
@@ -232,7 +232,7 @@ describe('doctor', () => {
     ]);
   });
 
-  test('the port: in use by another program is a problem, by the controller that runs here not', async () => {
+  test('reports a port that is in use, unless this controller uses it', async () => {
     const port = await listening();
     const file = config(port);
     await format(file);
@@ -244,7 +244,7 @@ describe('doctor', () => {
     lock.release();
   });
 
-  test('other controllers: silent is a warning; another node or cluster there is a problem', async () => {
+  test('warns about an unreachable peer, and reports a peer with the wrong node id or cluster id', async () => {
     const file = config(await freePort());
     await format(file);
     expect(await diagnose(file, [PEERS[0]])).toMatchObject({
@@ -264,7 +264,7 @@ describe('doctor', () => {
     });
   });
 
-  test('a bad configuration: its problems, exit code 10', async () => {
+  test('lists the problems of an invalid configuration, and exits with 10', async () => {
     const file = join(dir, 'cluster.yaml');
     writeFileSync(file, 'controlers: []\n');
     const { exitCode, trouble } = await diagnose(file);
@@ -272,7 +272,7 @@ describe('doctor', () => {
     expect(trouble[0]).toContain('problem config: {dir}/cluster.yaml:1:1');
   });
 
-  test('as text: one line each, and how many are wrong', async () => {
+  test('prints one line for each finding, and the number of problems', async () => {
     const file = config(await freePort());
     const { out, exitCode } = await run(['doctor', '-c', file, '--node-id', '1'], {
       openAdmin: async () => new FakeAdmin(),

@@ -21,18 +21,18 @@ function run(program: string): { readonly status: number | null; readonly stderr
   return { status, stderr };
 }
 
-test('bin/quorate in a checkout that is not built: one line that says how to build it', () => {
+test('in an unbuilt checkout, bin/quorate says in one line how to build it', () => {
   mkdirSync(join(dir, 'src'));
   const stderr = `error: Quorate is not built yet: run \`npm ci --include=dev && npm run build\` in ${dir}/\n`;
   expect(run('bin/quorate')).toEqual({ status: 1, stderr });
 });
 
-test('bin/quorate in a package without its build: one line that says how to install it', () => {
+test('in a package without build output, bin/quorate says in one line how to install it', () => {
   const todo = 'install the package again with its scripts: `npm install --ignore-scripts=false`';
   expect(run('bin/quorate')).toEqual({ status: 1, stderr: `error: Quorate is not built yet: ${todo}\n` });
 });
 
-test('the log broker in a checkout that is not built: one line that says how to build it', () => {
+test('in an unbuilt checkout, the log broker says in one line how to build it', () => {
   const { status, stderr } = run('examples/log-broker/log-broker');
   expect(status).toBe(1);
   expect(stderr).toMatch(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { yamlText } from '../../src/cli/yaml-text.ts';
 
-test('yamlText: names that readers of YAML 1.1 take for something else: stay texts', () => {
+test('yamlText quotes strings that a YAML 1.1 parser would read as another type', () => {
   const names = [
     'on',
     'no',

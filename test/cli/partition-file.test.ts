@@ -17,13 +17,13 @@ function elect(partitions: readonly object[]): Promise<Outcome> {
   return runOn(madeUpCluster(), 'partitions elect --type preferred --path-to-json-file', file);
 }
 
-test('a partition that is named twice: usage', async () => {
+test('rejects a partition that is listed twice as a usage error', async () => {
   const one = { topic: 't', partition: 0 };
   const twice = await elect([one, { topic: 't', partition: 1 }, one]);
   expect(twice).toMatchObject({ exitCode: 2, err: expect.stringContaining('names partition t-0 twice') });
 });
 
-test('as many partitions as one message holds: read in no time', async () => {
+test('quickly reads a file with as many partitions as fit into one message', async () => {
   const begunMs = processorMs();
   const many = Array.from({ length: 200_000 }, (_, partition) => ({ topic: 'a-topic', partition }));
   expect((await elect(many)).exitCode).toBe(0);

@@ -23,7 +23,7 @@ function asNobody(file: string, ...command: readonly string[]) {
   return spawnSync(program, all, { encoding: 'utf8' });
 }
 
-test('storage format: no permission: one clear line, exit 1, nothing changed', () => {
+test('without permission, storage format prints one line, exits with 1 and changes nothing', () => {
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, 'controllers: [{id: 1, dir: mine/c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n');
   mkdirSync(join(dir, 'mine'));
@@ -38,7 +38,7 @@ test('storage format: no permission: one clear line, exit 1, nothing changed', (
   chmodSync(join(dir, 'mine'), 0o755);
 });
 
-test('doctor: the directory of the log may not be written: a problem that names it', () => {
+test('doctor reports a log directory that is not writable', () => {
   const log = join(dir, 'c1', LOG_DIRECTORY);
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n');
@@ -52,7 +52,7 @@ test('doctor: the directory of the log may not be written: a problem that names 
   chmodSync(log, 0o755);
 });
 
-test('log verify: files of another user: told as such, not as damage', () => {
+test("log verify reports another user's files as unreadable, not as corrupt", () => {
   const file = join(dir, 'cluster.yaml');
   writeFileSync(file, 'controllers: [{id: 1, dir: c1, listeners: {QUORATE: "127.0.0.1:19091"}}]\n');
   const format = ['storage', 'format', '-t', 'vPeOCWypqUOSepEvx0cbog', '-c', file, '--node-id', '1'];

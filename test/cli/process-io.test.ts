@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('nobody reads standard error: what failed ends with its exit code all the same', async () => {
+test('a failed command exits with its own code even if stderr is closed', async () => {
   expect(existsSync('dist/cli/main.js'), 'build first: npm run build').toBe(true);
   const child = spawn(process.execPath, [resolve('bin/quorate'), 'config', 'validate', '--node-id', 'x'], {
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -15,7 +15,7 @@ test('nobody reads standard error: what failed ends with its exit code all the s
   expect(await once(child, 'exit')).toEqual([2, null]);
 });
 
-test("damaged files of V8's code cache, as after a power failure: the program starts without them", () => {
+test("the program starts even if the files of V8's code cache are corrupt", () => {
   const root = mkdtempSync(join(tmpdir(), 'quorate-program-'));
   const folder = join(root, 'dist', 'program');
   cpSync('dist/program', folder, { recursive: true });

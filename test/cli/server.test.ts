@@ -30,7 +30,7 @@ const idIn = (folder: string): string | undefined =>
   /^cluster.id=(.*)$/m.exec(readFileSync(join(dir, folder, 'meta.properties'), 'utf8'))?.[1];
 
 describe('storage format for a broker and a controller', () => {
-  test('formats both, and once more only what is missing', async () => {
+  test('formats both, and on a second run only what is missing', async () => {
     const dry = await run(['storage', 'format', '-t', CLUSTER, '-c', file, '--dry-run']);
     expect([dry.out.split('\n').length, existsSync(join(dir, 'a'))]).toEqual([4, false]);
     const { exitCode, out } = await run(['storage', 'format', '-t', CLUSTER, '-c', file]);
@@ -42,14 +42,14 @@ describe('storage format for a broker and a controller', () => {
     expect(again.out).toBe(`Formatting data directory ${join(dir, 'b')} for the Kafka broker.\n`);
   });
 
-  test("refuses where Kafka's own controller has worked: adopt goes on with its metadata", async () => {
+  test("rejects a directory that Kafka's controller has used, and recommends adopt", async () => {
     mkdirSync(join(dir, 'a', '__cluster_metadata-0'), { recursive: true });
     const { exitCode, err } = await run(['storage', 'format', '-t', CLUSTER, '-c', file]);
     expect([exitCode, err]).toEqual([5, expect.stringContaining(`run \`quorate adopt ${file}\``)]);
     expect(existsSync(join(dir, 'a', '__cluster_metadata-1'))).toBe(false);
   });
 
-  test('adopt: refused where there is nothing to go on with', async () => {
+  test('adopt rejects a node that has no metadata to adopt', async () => {
     expect((await run(['adopt', file])).err).toContain('there is nothing to adopt');
     expect((await run(['adopt', '--back', file])).err).toContain('there is nothing to hand back');
   });
@@ -98,7 +98,7 @@ describe('server --format-if-empty for a broker alone', () => {
     expect([exitCode, idIn('a'), err.includes('CLUSTER_ID is not set')]).toEqual([0, used, given === '']);
   });
 
-  test('without a cluster id: starts no broker, and says how to give one', async () => {
+  test('starts no broker without a cluster id, and says how to give one', async () => {
     const { exitCode, out, err } = await startOnce();
     expect([exitCode, out, err]).toEqual([5, '', expect.stringContaining('give -t or QUORATE_CLUSTER_ID')]);
   });
@@ -111,8 +111,8 @@ test.each([
     ['bin/kafka-server-start.sh', 'libs/kafka_2.13-3.8.1.jar'],
     'has Kafka 3.8.1, but a broker must be 3.9',
   ],
-  ['one that fits', ['bin/kafka-server-start.sh', 'libs/kafka_2.13-4.0.0.jar'], null],
-])('KAFKA_HOME with %s', (_what, files, problem) => {
+  ['a supported release', ['bin/kafka-server-start.sh', 'libs/kafka_2.13-4.0.0.jar'], null],
+])('checks a KAFKA_HOME that contains %s', (_what, files, problem) => {
   for (const name of files) {
     mkdirSync(join(dir, name, '..'), { recursive: true });
     writeFileSync(join(dir, name), '');

@@ -13,19 +13,19 @@ test.each([
   ['topics create --topik orders', 'write --topic instead of --topik'],
   ['topics create --topic t --config retention.ms=7d', 'write retention.ms=604800000'],
   ['configs alter --topic t --add-config segment.bytes=1GB', 'write segment.bytes=1073741824'],
-])('%s: %s', async (line, said) => {
+])('answers quorate %s with the hint "%s"', async (line, said) => {
   const { exitCode, err } = await run(line.split(' '));
   expect(err).toContain(said);
   expect(exitCode).toBe(2);
 });
 
-test('a plain value of any setting: left as it is', () => {
+test('accepts a value without a unit unchanged for any setting', () => {
   const setting = fc.constantFrom('retention.ms', 'segment.bytes', 'cleanup.policy');
   fc.assert(fc.property(setting, fc.integer(), (name, value) => plainNumber(name, `${value}`) === null));
   expect(plainNumber('cleanup.policy', '7d')).toBeNull();
 });
 
-test('a command that waits for a leader: says so, and what would help', async () => {
+test('a command that waits for a leader says so, and suggests what to do', async () => {
   const admin = new FakeAdmin();
   const { describeCluster } = admin;
   admin.describeCluster = async (options) => ({ ...(await describeCluster.call(admin, options)), leader: null });

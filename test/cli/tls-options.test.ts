@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { clientCredentials, clientTls } from '../../src/cli/connection/tls-options.ts';
 
-test('tls options: a key in place of its file: refused without showing it', () => {
+test('rejects a private key given in place of a file name, without printing it', () => {
   const tlsKey = '-----BEGIN PRIVATE KEY-----\nhunter2';
   expect(() => clientTls({ tlsCert: 'a.crt', tlsKey }, null)).toThrow(/need the path of a PEM file, not its content$/);
 });
 
-test('--command-config: says all of it, so certificates beside it are refused', async () => {
+test('rejects certificate options together with --command-config', async () => {
   const both = { tlsCa: 'ca.crt', commandConfig: 'client.properties' };
   await expect(clientCredentials(both, null)).rejects.toThrow('--command-config cannot be used with --tls-ca');
 });

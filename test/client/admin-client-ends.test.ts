@@ -43,7 +43,7 @@ function silentAddress(): Promise<string> {
 }
 
 describe('AdminClient', () => {
-  test('follow: aborted while it asks where to begin: ends, and follows nobody', async () => {
+  test('follow ends without opening a stream if it is aborted while it looks up the start offset', async () => {
     const fake = await controller();
     const abort = new AbortController();
     fake.onDescribe = () => abort.abort();
@@ -52,7 +52,7 @@ describe('AdminClient', () => {
     expect(fake.followPositions).toEqual([]);
   });
 
-  test('follow: closed while it asks where to begin: ends, and follows nobody', async () => {
+  test('follow ends without opening a stream if the client closes while it looks up the start offset', async () => {
     const fake = await controller();
     const admin = client([fake.address]);
     fake.onDescribe = () => void admin.close();
@@ -62,11 +62,11 @@ describe('AdminClient', () => {
   });
 
   test.each([
-    ['a controller id below 0', (admin: AdminClient) => admin.changeVoters({ ...REMOVAL, id: -1 })],
-    ['no directory id', (admin: AdminClient) => admin.changeVoters({ kind: 'remove', id: 1 } as never)],
-    ['half a partition', (admin: AdminClient) => admin.createTopics([{ name: 't', partitions: 0.5 }])],
-    ['half a broker id', (admin: AdminClient) => admin.describeBrokers([0.5], { consistency: 'local' })],
-  ])('values that no message can hold: %s: INVALID_REQUEST, and the client goes on', async (_case, call) => {
+    ['a negative controller id', (admin: AdminClient) => admin.changeVoters({ ...REMOVAL, id: -1 })],
+    ['an invalid directory id', (admin: AdminClient) => admin.changeVoters({ kind: 'remove', id: 1 } as never)],
+    ['a fractional partition index', (admin: AdminClient) => admin.createTopics([{ name: 't', partitions: 0.5 }])],
+    ['a fractional broker id', (admin: AdminClient) => admin.describeBrokers([0.5], { consistency: 'local' })],
+  ])('rejects %s with INVALID_REQUEST, and stays usable', async (_case, call) => {
     const admin = client([(await controller()).address]);
     let thrown: unknown = null;
     try {
@@ -78,7 +78,7 @@ describe('AdminClient', () => {
     expect((await admin.listTopics()).topics).toEqual([]);
   });
 
-  test('close: questions to single controllers under way: end as SHUTTING_DOWN, and later ones too', async () => {
+  test('close fails pending and later requests to single controllers with SHUTTING_DOWN', async () => {
     const [first, second] = [await silentAddress(), await silentAddress()];
     const admin = client([first, second], { unreachableAfterMs: 60_000 });
     const asked = [
@@ -95,10 +95,10 @@ describe('AdminClient', () => {
   });
 
   test.each([
-    ['too late, while other answers come', () => {}],
+    ['too late, while other responses arrive', () => {}],
     ['by a proxy that lost the controller', (done: Done) => done({ code: Status.UNAVAILABLE, details: 'proxy' })],
-    ['by a proxy that had no patience', (done: Done) => done({ code: Status.DEADLINE_EXCEEDED, details: 'proxy' })],
-  ])('a change of the voters, answered %s: OUTCOME_UNKNOWN', async (_case, answer) => {
+    ['by a proxy that timed out', (done: Done) => done({ code: Status.DEADLINE_EXCEEDED, details: 'proxy' })],
+  ])('a voter change fails with OUTCOME_UNKNOWN if it is answered %s', async (_case, answer) => {
     const fake = await controller();
     fake.changeVoters = answer;
     const admin = client([fake.address], { silenceTimeoutMs: 300 });
@@ -108,13 +108,13 @@ describe('AdminClient', () => {
     expect(await codeOf(admin.changeVoters(REMOVAL))).toBe('OUTCOME_UNKNOWN');
   });
 
-  test('a change of the voters: refused by the controller itself: the refusal', async () => {
+  test("a voter change fails with the controller's own error if the controller rejects it", async () => {
     const fake = await controller();
     fake.changeVoters = (done) => done(failedCall(failure('REQUEST_TIMED_OUT', 'not committed yet')));
     expect(await codeOf(client([fake.address]).changeVoters(REMOVAL))).toBe('REQUEST_TIMED_OUT');
   });
 
-  test('snapshot: a time that is no whole number, or too long for a timer: is waited for', async () => {
+  test('snapshot accepts a timeout that is fractional or too long for a timer', async () => {
     const admin = client([(await controller()).address]);
     expect(await codeOf(admin.snapshot({ timeoutMs: 1_000.5 }))).toBe('REQUEST_TIMED_OUT');
     const long = codeOf(admin.snapshot({ timeoutMs: Number.POSITIVE_INFINITY }));

@@ -43,7 +43,7 @@ function client(bootstrap: readonly string[], options: Partial<AdminClientOption
 }
 
 describe('AdminClient', () => {
-  test('execute: active controller: the reply', async () => {
+  test('execute returns the result from the active controller', async () => {
     const fake = await controller();
     fake.answer = answerOf;
     const admin = client([fake.address]);
@@ -53,7 +53,7 @@ describe('AdminClient', () => {
     });
   });
 
-  test('execute: many at once: they share frames', async () => {
+  test('concurrent commands share frames', async () => {
     const fake = await controller();
     fake.answer = answerOf;
     const admin = client([fake.address]);
@@ -62,7 +62,7 @@ describe('AdminClient', () => {
     expect(fake.frames.length).toBeLessThan(20);
   });
 
-  test('execute: standby first: the hint is followed, a write is carried out once', async () => {
+  test('follows the leader hint of a standby, and applies a write once', async () => {
     const [standby, active] = [await controller(), await controller()];
     standby.answer = () => ({
       kind: 'failed',
@@ -76,7 +76,7 @@ describe('AdminClient', () => {
     expect([standby.commands.length, active.commands.length]).toEqual([1, 1]);
   });
 
-  test('createTopic: a name alone: gets what the cluster gives, and a refusal is thrown', async () => {
+  test("createTopic uses the cluster's defaults for a bare name, and throws if it is rejected", async () => {
     const fake = await controller();
     fake.answer = answerOf;
     const admin = client([fake.address]);
@@ -90,7 +90,7 @@ describe('AdminClient', () => {
     expect(await codeOf(admin.createTopic({ name: 't', partitions: 3 }))).toBe('TOPIC_ALREADY_EXISTS');
   });
 
-  test('execute: first address dead: the next one is asked, even for a write', async () => {
+  test('tries the next address if the first is down, even for a write', async () => {
     const [dead, active] = [await controller(), await controller()];
     dead.stop();
     active.answer = answerOf;
@@ -101,7 +101,7 @@ describe('AdminClient', () => {
     expect(active.commands.length).toBe(4);
   });
 
-  test('execute: connection breaks under a write: OUTCOME_UNKNOWN; under a read: asked again', async () => {
+  test('after a broken connection, fails a write with OUTCOME_UNKNOWN and retries a read', async () => {
     const fake = await controller();
     const admin = client([fake.address]);
     let broken = 0;
@@ -116,7 +116,7 @@ describe('AdminClient', () => {
     expect(fake.commands.map(({ kind }) => kind)).toEqual(['CreateTopics', 'ListTopics', 'ListTopics']);
   });
 
-  test('execute: OUTCOME_UNKNOWN from the controller: surfaced for a write, with what to do', async () => {
+  test("passes on the controller's OUTCOME_UNKNOWN for a write, and says what to do", async () => {
     const fake = await controller();
     fake.answer = () => ({ kind: 'failed', failure: failure('OUTCOME_UNKNOWN', 'leadership was lost'), leader: null });
     const error = await client([fake.address])
@@ -126,12 +126,12 @@ describe('AdminClient', () => {
     expect((error as QuorateError).message).toContain('leadership was lost');
   });
 
-  test('deadline: a controller that never answers: REQUEST_TIMED_OUT for a read', async () => {
+  test('a read fails with REQUEST_TIMED_OUT if the controller never responds', async () => {
     const fake = await controller();
     expect(await codeOf(client([fake.address], { timeoutMs: 400 }).listTopics())).toBe('REQUEST_TIMED_OUT');
   });
 
-  test('deadline: no quorum, only standbys: REQUEST_TIMED_OUT that says so', async () => {
+  test('fails with REQUEST_TIMED_OUT and explains it if all controllers are standbys', async () => {
     const fake = await controller();
     fake.answer = () => ({ kind: 'failed', failure: failure('NOT_CONTROLLER', 'no leader is known'), leader: null });
     const tryOnce = async (): Promise<unknown> => {
@@ -148,7 +148,7 @@ describe('AdminClient', () => {
     expect(fake.commands.length).toBeLessThan(20);
   });
 
-  test('unreachable: nobody listens: UNREACHABLE that names the addresses', async () => {
+  test('fails with UNREACHABLE and names the addresses if nothing listens on them', async () => {
     const dead = await controller();
     dead.stop();
     const error = await client([dead.address, 'localhost:1'], { unreachableAfterMs: 150 })
@@ -159,12 +159,12 @@ describe('AdminClient', () => {
     expect((error as QuorateError).message).toContain('localhost:1');
   });
 
-  test('options: an address without a port: INVALID_ARGUMENT at once', () => {
+  test('rejects an address without a port at once with INVALID_ARGUMENT', () => {
     expect(() => AdminClient.connect({ bootstrap: ['localhost'] })).toThrow(/host:port/);
     expect(() => AdminClient.connect({ bootstrap: [] })).toThrow(/at least one/);
   });
 
-  test('a value that no message can hold: refused, others are not disturbed', async () => {
+  test('rejects a value that cannot be encoded, without affecting other commands', async () => {
     const fake = await controller();
     fake.answer = answerOf;
     const admin = client([fake.address]);
@@ -173,7 +173,7 @@ describe('AdminClient', () => {
     expect((await admin.listTopics()).topics.length).toBe(1);
   });
 
-  test('describeQuorum: standby, then leader: the quorum', async () => {
+  test('describeQuorum goes from a standby to the leader', async () => {
     const fake = await controller();
     const admin = client([fake.address]);
     const quorum = admin.describeQuorum();
@@ -189,14 +189,14 @@ describe('AdminClient', () => {
     expect(await quorum).toEqual(fake.quorum);
   });
 
-  test('describeCluster: first address dead: another one answers', async () => {
+  test('describeCluster tries another address if the first is down', async () => {
     const [dead, alive] = [await controller(), await controller()];
     dead.stop();
     const status = await client([dead.address, alive.address]).describeCluster();
     expect([status.clusterId, status.role]).toEqual(['cluster', 'leader']);
   });
 
-  test('a local read: the first address dead, the next one too busy: another one answers, and says from where', async () => {
+  test('a local read skips dead and overloaded controllers, and says which one responded', async () => {
     const [dead, busy, follower] = [await controller(), await controller(), await controller()];
     dead.stop();
     busy.answer = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
@@ -207,7 +207,7 @@ describe('AdminClient', () => {
     expect(follower.commands).toEqual([{ kind: 'ListTopics', consistency: 'local' }]);
   });
 
-  test('a local read: nobody answers: UNREACHABLE, which says why each does not', async () => {
+  test('a local read fails with UNREACHABLE and a reason for each address if none responds', async () => {
     const [dead, busy] = [await controller(), await controller()];
     dead.stop();
     busy.answer = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
@@ -217,7 +217,7 @@ describe('AdminClient', () => {
     );
   });
 
-  test('a local description of the quorum: asks for it as such', async () => {
+  test('describeQuorum passes on the consistency local', async () => {
     const fake = await controller();
     fake.quorum = {
       clusterId: 'cluster',
@@ -231,7 +231,7 @@ describe('AdminClient', () => {
     expect(await client([fake.address]).describeQuorum({ consistency: 'local' })).toEqual(fake.quorum);
   });
 
-  test('follow: from the beginning, stream broken: each record once, single records, until aborted', async () => {
+  test('follow delivers each record once across a broken stream, until it is aborted', async () => {
     const fake = await controller();
     fake.append([{ kind: 'NoOp' }]);
     fake.append([{ kind: 'Topic', name: 't', topicId: namedUuid('t') }]);
@@ -252,7 +252,7 @@ describe('AdminClient', () => {
     expect(fake.followPositions).toEqual([null, 2]);
   });
 
-  test('follow: from now on: only what comes later', async () => {
+  test('follow from the current end delivers only later records', async () => {
     const fake = await controller();
     fake.append([{ kind: 'NoOp' }]);
     const records = client([fake.address]).follow()[Symbol.asyncIterator]();
@@ -263,7 +263,7 @@ describe('AdminClient', () => {
     await records.return?.();
   });
 
-  test('follow: a position inside a batch: goes on with the record there', async () => {
+  test('follow resumes at a position inside a batch', async () => {
     const fake = await controller();
     fake.append([{ kind: 'NoOp' }, { kind: 'Topic', name: 't', topicId: namedUuid('t') }, { kind: 'NoOp' }]);
     const records = client([fake.address])
@@ -274,7 +274,7 @@ describe('AdminClient', () => {
     await records.return?.();
   });
 
-  test('follow: a position that is gone: POSITION_OUT_OF_RANGE', async () => {
+  test('follow fails with POSITION_OUT_OF_RANGE if the position is no longer in the log', async () => {
     const fake = await controller();
     const records = client([fake.address])
       .follow({ position: { offset: offset(9), epoch: epoch(9) } })
@@ -285,7 +285,7 @@ describe('AdminClient', () => {
     expect(await first).toBe('POSITION_OUT_OF_RANGE');
   });
 
-  test('close: commands under way: ended, nothing stays open', async () => {
+  test('close ends pending commands and leaves no connection open', async () => {
     const fake = await controller();
     const admin = client([fake.address]);
     const codes = Promise.all([codeOf(admin.listTopics()), codeOf(admin.listTopics())]);

@@ -94,7 +94,7 @@ class Harness {
 }
 
 describe('AdminCore', () => {
-  test('pipeline: a follower answers a question: the others follow freely, a command still goes alone', () => {
+  test('pipelines reads once a follower has answered one, but still sends a write alone', () => {
     const h = new Harness();
     const readFrom = { nodeId: 2, endOffset: 7, msSinceLeader: 3 };
     for (const number of [1, 2, 3]) h.submit(number, LIST);
@@ -116,7 +116,7 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 2, 3, 4, 4, 5]);
   });
 
-  test('pipeline: controller confirmed: one command first, then all of them in order', () => {
+  test('sends one command first, and pipelines the rest in order once the controller is confirmed', () => {
     const h = new Harness();
     for (const number of [1, 2, 3]) h.submit(number, LIST);
     expect(h.sent).toEqual([]);
@@ -134,7 +134,7 @@ describe('AdminCore', () => {
     expect(h.core.nextDeadlineMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  test('NOT_CONTROLLER: with a hint: sent again there at once, even when it is not idempotent', () => {
+  test('after NOT_CONTROLLER with a hint, resends a command there at once, even if it is not idempotent', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.open();
@@ -146,7 +146,7 @@ describe('AdminCore', () => {
     expect(h.settled.get(1)).toBe('ok');
   });
 
-  test('NOT_CONTROLLER: without a hint: one command asks again on the same link four times, after pauses; then it is left', () => {
+  test('after NOT_CONTROLLER without a hint, retries four times with backoff before it tries another address', () => {
     const h = new Harness();
     for (const number of [1, 2, 3]) h.submit(number, DELETE);
     h.open();
@@ -172,7 +172,7 @@ describe('AdminCore', () => {
     expect(h.settled.size).toBe(3);
   });
 
-  test('NOT_CONTROLLER: without a hint, then with one: the link leads there', () => {
+  test('follows a hint that arrives after a NOT_CONTROLLER without one', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.open();
@@ -182,7 +182,7 @@ describe('AdminCore', () => {
     expect([h.address, h.opened]).toEqual(['z:1', 2]);
   });
 
-  test('NOT_CONTROLLER: others under way: they may end on the old link before it is left', () => {
+  test('after NOT_CONTROLLER, waits for the commands in flight before it leaves the connection', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
@@ -202,7 +202,7 @@ describe('AdminCore', () => {
     ]);
   });
 
-  test('old hint: of an epoch before the newest: ignored', () => {
+  test('ignores a leader hint from an older epoch', () => {
     const h = new Harness({ bootstrap: ['a:1'] });
     h.submit(1, LIST);
     h.open();
@@ -214,7 +214,7 @@ describe('AdminCore', () => {
     expect(h.address).toBe('a:1');
   });
 
-  test('connection lost: commands under way: idempotent ones are sent again, others end as OUTCOME_UNKNOWN', () => {
+  test('after a lost connection, resends idempotent commands and fails the others with OUTCOME_UNKNOWN', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
@@ -233,7 +233,7 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 2, 3, 4, 3, 4]);
   });
 
-  test('connection lost: before it stood: nothing was sent, everything is tried elsewhere', () => {
+  test('sends every command elsewhere if the connection fails before it is established', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.lost();
@@ -243,7 +243,7 @@ describe('AdminCore', () => {
     expect(h.opened).toBe(2);
   });
 
-  test('OUTCOME_UNKNOWN: from the controller: a read is asked again, a deletion is not', () => {
+  test('after OUTCOME_UNKNOWN from the controller, retries a read but not a deletion', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
@@ -259,7 +259,7 @@ describe('AdminCore', () => {
     ]);
   });
 
-  test('deadline: no answer: REQUEST_TIMED_OUT for what had no effect, OUTCOME_UNKNOWN for what may have had one', () => {
+  test('times out with OUTCOME_UNKNOWN if a command may have been applied, otherwise with REQUEST_TIMED_OUT', () => {
     const h = new Harness({ timeoutMs: 1_000 });
     h.submit(1, LIST);
     h.open();
@@ -278,9 +278,9 @@ describe('AdminCore', () => {
   });
 
   test.each([
-    ['registration, as others may have unregistered or replaced the broker', REGISTER],
-    ['change of ISRs, as the first one makes the second one outdated', ALTER],
-  ])('not sent again once its answer was lost: a %s', (_, request) => {
+    ['a registration, because the broker may have been unregistered or replaced', REGISTER],
+    ['an ISR change, because the first attempt would make the second one stale', ALTER],
+  ])('after a lost response, does not resend %s', (_, request) => {
     const h = new Harness();
     h.submit(1, request);
     h.open();
@@ -294,7 +294,7 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 2]);
   });
 
-  describe('a heartbeat that was sent, and its answer lost: it may have been done', () => {
+  describe('a heartbeat whose response was lost', () => {
     function inDoubt(options: Partial<AdminCoreOptions> = {}): Harness {
       const h = new Harness(options);
       h.submit(1, HEARTBEAT);
@@ -304,7 +304,7 @@ describe('AdminCore', () => {
       return h;
     }
 
-    test('no answer by the deadline: OUTCOME_UNKNOWN', () => {
+    test('fails with OUTCOME_UNKNOWN at its deadline', () => {
       const h = inDoubt({ timeoutMs: 1_000 });
       h.tick();
       h.open();
@@ -312,7 +312,7 @@ describe('AdminCore', () => {
       expect(h.settled.get(1)).toBe('OUTCOME_UNKNOWN');
     });
 
-    test('nobody can be reached any more: OUTCOME_UNKNOWN', () => {
+    test('fails with OUTCOME_UNKNOWN if no controller is reachable any more', () => {
       const h = inDoubt();
       for (let i = 0; i < 200 && h.settled.size === 0; i++) {
         h.tick();
@@ -321,13 +321,13 @@ describe('AdminCore', () => {
       expect(h.settled.get(1)).toBe('OUTCOME_UNKNOWN');
     });
 
-    test('the client is closed: OUTCOME_UNKNOWN', () => {
+    test('fails with OUTCOME_UNKNOWN if the client is closed', () => {
       const h = inDoubt();
       h.step({ kind: 'close' });
       expect(h.settled.get(1)).toBe('OUTCOME_UNKNOWN');
     });
 
-    test('a second attempt is refused: says nothing of the first: OUTCOME_UNKNOWN', () => {
+    test('fails with OUTCOME_UNKNOWN if its retry is rejected', () => {
       const h = inDoubt();
       h.tick();
       h.open();
@@ -335,7 +335,7 @@ describe('AdminCore', () => {
       expect(h.settled.get(1)).toBe('OUTCOME_UNKNOWN');
     });
 
-    test('a second attempt is answered: that is the outcome', () => {
+    test('succeeds if its retry succeeds', () => {
       const h = inDoubt();
       h.tick();
       h.open();
@@ -344,7 +344,7 @@ describe('AdminCore', () => {
     });
   });
 
-  test('a registration that waits for its first answer at the deadline: OUTCOME_UNKNOWN; one never sent: UNREACHABLE', () => {
+  test('a registration times out with OUTCOME_UNKNOWN if it was sent, and with UNREACHABLE if it was not', () => {
     const h = new Harness({ timeoutMs: 1_000, silenceTimeoutMs: 5_000 });
     h.submit(1, REGISTER);
     h.open();
@@ -356,7 +356,7 @@ describe('AdminCore', () => {
     expect(other.settled.get(1)).toBe('UNREACHABLE');
   });
 
-  test('nobody answers: for unreachableAfterMs: UNREACHABLE, after a handful of attempts', () => {
+  test('fails with UNREACHABLE after a few attempts if nothing responds for unreachableAfterMs', () => {
     const h = new Harness({ unreachableAfterMs: 5_000 });
     h.submit(1, DELETE);
     for (let i = 0; i < 200 && h.settled.size === 0; i++) {
@@ -369,7 +369,7 @@ describe('AdminCore', () => {
     expect(h.opened).toBeLessThan(25);
   });
 
-  test('silence: a connection without answers: given up, reads go elsewhere', () => {
+  test('abandons a connection that stops responding, and sends its reads elsewhere', () => {
     const h = new Harness({ silenceTimeoutMs: 3_000 });
     h.submit(1, LIST);
     h.open();
@@ -380,7 +380,7 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 1]);
   });
 
-  test('a tick at its moment, at any fraction of a millisecond: does what was due, and the next one is later', () => {
+  test('a tick at a fractional deadline does what is due, and schedules a later tick', () => {
     const moment = fc.double({ min: 0, max: 1e9, noNaN: true });
     fc.assert(
       fc.property(moment, fc.array(fc.boolean(), { maxLength: 12 }), (startMs, stands) => {
@@ -398,7 +398,7 @@ describe('AdminCore', () => {
     );
   });
 
-  test('bounds: more outstanding than allowed: OVERLOADED; more in flight than allowed: they wait', () => {
+  test('queues commands over the in-flight limit, and rejects those over the total limit with OVERLOADED', () => {
     const h = new Harness({ maxOutstanding: 4, maxInFlight: 2 });
     for (const number of [1, 2, 3, 4, 5]) h.submit(number, LIST);
     expect(h.settled.get(5)).toBe('OVERLOADED');
@@ -410,7 +410,7 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([1, 2, 3, 4]);
   });
 
-  test('close: commands under way: all settled, later ones refused', () => {
+  test('close settles all pending commands and rejects later ones', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
@@ -426,7 +426,7 @@ describe('AdminCore', () => {
     ]);
   });
 
-  test('any order of events: every command is settled once by its deadline, and a deletion is not sent after a lost answer', () => {
+  test('in any order of events, settles each command once by its deadline and never repeats a deletion', () => {
     const event = fc.constantFrom('list', 'delete', 'open', 'lost', 'ok', 'moved', 'unknown', 'tick');
     fc.assert(
       fc.property(fc.array(event, { maxLength: 60 }), (events) => {
@@ -460,7 +460,7 @@ describe('AdminCore', () => {
     );
   });
 
-  test('not let in: whatever waits or was sent ends with that, and a later command tries again', () => {
+  test('a failed authentication fails all pending commands, and a later command tries again', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.submit(2, LIST);
@@ -477,7 +477,7 @@ describe('AdminCore', () => {
     expect(h.settled.get(3)).toBe('ok');
   });
 
-  test('no controller anywhere: one address after the other: told at the last one, with nothing in doubt', () => {
+  test('fails with UNREACHABLE once every address has turned out not to be a controller', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
     h.open();
@@ -490,7 +490,7 @@ describe('AdminCore', () => {
     expect([...h.settled]).toEqual([[1, 'UNREACHABLE']]);
   });
 
-  test('a refused login at each address: told at the last one, by its own name', () => {
+  test('fails with the authentication error once every address has rejected the login', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
     const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'login refused: the user or the password is wrong');
@@ -501,7 +501,7 @@ describe('AdminCore', () => {
     expect([...h.settled]).toEqual([[1, 'CLUSTER_AUTHORIZATION_FAILED']]);
   });
 
-  test('a login that is refused at one address and taken there later: the earlier refusal does not count', () => {
+  test('forgets a rejected login once the same address has accepted one', () => {
     const h = new Harness();
     h.submit(1, LIST);
     const why = failure('CLUSTER_AUTHORIZATION_FAILED', 'login refused: the user or the password is wrong');
@@ -519,7 +519,7 @@ describe('AdminCore', () => {
     expect([...h.settled]).toEqual([]);
   });
 
-  test('no controller at one address: the other one is asked, and answers', () => {
+  test('tries the other address if the first one is not a controller', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
     h.step({ kind: 'linkForeign', link: h.link, failure: failure('UNREACHABLE', 'another program') });
@@ -529,7 +529,7 @@ describe('AdminCore', () => {
     expect([...h.settled]).toEqual([[1, 'ok']]);
   });
 
-  test('not let in: after an answer was lost: what may have been applied does not end as not applied', () => {
+  test('a failed authentication does not report a command with a lost response as not applied', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
     h.open();
@@ -543,7 +543,7 @@ function refuse(h: Harness): void {
   h.step({ kind: 'linkRefused', link: h.link, failure: failure('CLUSTER_AUTHORIZATION_FAILED', 'test') });
 }
 
-test('a command after a lost leader goes to another controller without a backoff, also if no command was left in between', () => {
+test('after losing the leader, tries another controller without backoff, even if the client was idle', () => {
   const harness = new Harness({ retryBackoffMs: 1_000 });
   harness.submit(1, DELETE);
   harness.open();

@@ -47,7 +47,7 @@ async function closedAddress(): Promise<string> {
   return `127.0.0.1:${port}`;
 }
 
-test('cluster id: closed while it is asked for: start and ready end at once', async () => {
+test('start and ready end at once if the client closes while it fetches the cluster id', async () => {
   const server = createServer(() => {});
   closing.push(() => server.close());
   const port = await new Promise<number>((resolve) =>
@@ -62,7 +62,7 @@ test('cluster id: closed while it is asked for: start and ready end at once', as
   expect(await ends).toEqual(['SHUTTING_DOWN', 'SHUTTING_DOWN']);
 });
 
-test('cluster id: closed between two attempts to ask for it: start ends at once', async () => {
+test('start ends at once if the client closes between two attempts to fetch the cluster id', async () => {
   let tell: () => void = () => {};
   const tried = new Promise<void>((resolve) => {
     tell = resolve;
@@ -74,13 +74,13 @@ test('cluster id: closed between two attempts to ask for it: start ends at once'
   expect(await ended).toBe('SHUTTING_DOWN');
 });
 
-test('cluster id: asked for by a broker that is not let in: start and ready say so at once', async () => {
+test('start and ready fail at once if the broker is not allowed to fetch the cluster id', async () => {
   const client = broker(await closedAddress());
   const refused = 'CLUSTER_AUTHORIZATION_FAILED';
   expect(await Promise.all([codeOf(client.start()), codeOf(client.ready())])).toEqual([refused, refused]);
 });
 
-test('options that cannot be used: start and ready say so', async () => {
+test('start and ready fail if the options are invalid', async () => {
   const fake = await FakeController.start();
   closing.push(() => fake.stop());
   const client = broker(fake.address, { requestTimeoutMs: -1 });
@@ -94,7 +94,7 @@ test.each([
   ['retryBackoffMaxMs', { retryBackoffMaxMs: -1 }],
   ['retryBackoffMaxMs', { retryBackoffMaxMs: Number.POSITIVE_INFINITY }],
 ])(
-  'cluster id: not given, and %s cannot be used: start says so and asks nobody',
+  'start rejects an invalid %s before it fetches the cluster id',
   async (name, options) => {
     const troubles: string[] = [];
     const client = broker('127.0.0.1:1', { ...options, onTrouble: ({ message }) => troubles.push(message) });

@@ -81,7 +81,7 @@ async function errorOf(promise: Promise<unknown>): Promise<QuorateError> {
 }
 
 describe('BrokerClient', () => {
-  test('life: start, ready, lead, alter the ISR, shut down', async () => {
+  test('starts, becomes ready, leads a partition, alters its ISR and shuts down', async () => {
     const fake = await controller();
     const leads = event<{ readonly topic: string; readonly leaderEpoch: number }>();
     const follows = event<{ readonly leader: number }>();
@@ -100,7 +100,7 @@ describe('BrokerClient', () => {
     expect((await errorOf(client.alterIsr('t', 0, [1]))).code).toBe('SHUTTING_DOWN');
   });
 
-  test('cluster id: not given: asked for', async () => {
+  test('fetches the cluster id if none is given', async () => {
     const fake = await controller();
     const { clusterId: _, ...rest } = { clusterId: '', brokerId: 1 };
     const client = new BrokerClient({
@@ -113,7 +113,7 @@ describe('BrokerClient', () => {
     expect(fake.commands[0]).toMatchObject({ kind: 'RegisterBroker', clusterId: 'cluster', brokerKind: 'native' });
   });
 
-  test('registration: standby first: the hint is followed', async () => {
+  test('follows the leader hint of a standby when it registers', async () => {
     const [standby, active] = [await controller(), await controller()];
     standby.answer = () => ({
       kind: 'failed',
@@ -126,7 +126,7 @@ describe('BrokerClient', () => {
     expect(standby.commands.length).toBe(1);
   });
 
-  test('registration: wrong cluster: fatal, start throws, onFatal is told', async () => {
+  test('start throws and onFatal is called if the cluster id is wrong', async () => {
     const fake = await controller();
     fake.answer = () => ({
       kind: 'failed',
@@ -141,7 +141,7 @@ describe('BrokerClient', () => {
     expect((await errorOf(client.ready())).code).toBe('INCONSISTENT_CLUSTER_ID');
   });
 
-  test('failover: the controller dies: the next one is found, metadata goes on from the position, no leadership is told twice', async () => {
+  test('after a failover, resumes the metadata at its position and reports no leadership twice', async () => {
     const [first, second] = [await controller(), await controller()];
     const topic = [
       { kind: 'Topic' as const, name: 't', topicId: namedUuid('t') },
@@ -174,7 +174,7 @@ describe('BrokerClient', () => {
     expect(second.commands.every(({ kind }) => kind === 'BrokerHeartbeat')).toBe(true);
   });
 
-  test('a controller whose machine vanishes 50 times: connection reset, then silence: the broker goes on', async () => {
+  test("keeps running when the controller's machine vanishes 50 times", async () => {
     const fake = await controller();
     const vanishing = await VanishingController.start(fake.port);
     closing.push(() => vanishing.close());
@@ -200,7 +200,7 @@ describe('BrokerClient', () => {
     expect([...(client.metadata?.topics() ?? [])]).toHaveLength(50);
   });
 
-  test('registration lost: fatal that says to restart', async () => {
+  test('reports a lost registration as fatal, and says to restart the broker', async () => {
     const fake = await controller();
     const fatal = event<QuorateError>();
     const client = broker([fake.address], { heartbeatIntervalMs: 20, onFatal: fatal.handler });
@@ -210,7 +210,7 @@ describe('BrokerClient', () => {
     expect((await fatal.seen).message).toContain('Restart the broker');
   });
 
-  test('alterIsr: unknown topic, not the leader: typed errors', async () => {
+  test('alterIsr returns typed errors for an unknown topic and for a partition that it does not lead', async () => {
     const fake = await controller();
     const follows = event<unknown>();
     const client = broker([fake.address], { onBecomeFollower: follows.handler });
@@ -221,7 +221,7 @@ describe('BrokerClient', () => {
     expect((await errorOf(client.alterIsr('t', 0, [1]))).code).toBe('NOT_LEADER_OR_FOLLOWER');
   });
 
-  test('alterIsr: a member that no message can hold: its own refusal, and others go on', async () => {
+  test('alterIsr rejects a member that cannot be encoded, without affecting other changes', async () => {
     const fake = await controller();
     const leads = event<unknown>();
     const client = broker([fake.address], { onBecomeLeader: leads.handler });
@@ -236,7 +236,7 @@ describe('BrokerClient', () => {
     expect(await client.alterIsr('t', 1, [1])).toMatchObject({ isr: [1] });
   });
 
-  test('unreachable: nobody listens within the registration timeout: fatal that names the addresses', async () => {
+  test('reports a fatal error with the addresses if no controller is reachable in the registration timeout', async () => {
     const dead = await controller();
     dead.stop();
     const error = await errorOf(broker([dead.address], { registrationTimeoutMs: 100 }).start());

@@ -17,26 +17,26 @@ function heartbeatDueMs(options: Partial<BrokerCoreOptions>, toldMs: number): nu
   return lifecycle.dueMs;
 }
 
-describe('heartbeat interval', () => {
-  test('the controller says nothing: two seconds', () => {
+describe('the heartbeat interval', () => {
+  test('is two seconds if the controller names none', () => {
     expect(heartbeatDueMs({}, 0)).toBe(2000);
   });
 
-  test('the controller says: as it says', () => {
+  test('is the one that the controller names', () => {
     expect(heartbeatDueMs({}, 300)).toBe(300);
   });
 
-  test("the broker's own option: wins over what the controller says", () => {
+  test("is the broker's own option if that is set", () => {
     expect(heartbeatDueMs({ heartbeatIntervalMs: 700 }, 300)).toBe(700);
     expect(heartbeatDueMs({ heartbeatIntervalMs: 700 }, 0)).toBe(700);
   });
 
-  test('an option of 0: is refused', () => {
+  test('must not be 0', () => {
     expect(() => heartbeatDueMs({ heartbeatIntervalMs: 0 }, 300)).toThrow("'heartbeatIntervalMs' must be");
   });
 });
 
-test('a tick at its moment, at any fraction of a millisecond: does what was due, and the next one is later', () => {
+test('a tick at a fractional deadline does what is due, and schedules a later tick', () => {
   fc.assert(
     fc.property(fc.double({ min: 0, max: 1e9, noNaN: true }), (startMs) => {
       const core = brokerCore();

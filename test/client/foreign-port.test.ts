@@ -12,7 +12,7 @@ import { KEYS_TIMEOUT_MS, newAuthority, TestCertificates } from '../net/tls/test
 /** Far beyond what the test takes: who waits for it fails. */
 const PATIENCE_MS = 3_600_000;
 
-describe('foreign ports', () => {
+describe('a client that connects to the wrong kind of port', () => {
   const cleanUps: (() => unknown)[] = [];
   let certificates: TestCertificates;
 
@@ -61,12 +61,12 @@ describe('foreign ports', () => {
     return expect.objectContaining({ code: 'UNREACHABLE', message: expect.stringContaining(what) });
   }
 
-  test('a web server: told at once', async () => {
+  test('recognises a web server at once', async () => {
     const port = await listening(createHttpServer((_, response) => response.end('hello')));
     expect(await whyNot(port)).toEqual(isTold(`127.0.0.1:${port}: what listens there does not speak gRPC`));
   });
 
-  test('a web server that hangs up on what it does not know, such as the console: told at once', async () => {
+  test('recognises a web server that closes the connection, as the console does', async () => {
     const server = createHttpServer((_, response) => response.end('hello'));
     server.on('clientError', (_, socket) => socket.destroy());
     expect(await whyNot(await listening(server))).toEqual(isTold('what listens there does not speak gRPC'));
@@ -101,30 +101,30 @@ describe('foreign ports', () => {
     expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(isTold('this is a Kafka broker'));
   });
 
-  test('does not take a controller that answers ApiVersions for a broker', async () => {
+  test('does not mistake a controller that answers ApiVersions for a broker', async () => {
     const port = await listening(createServer(kafkaServer(52)));
     expect(await silentPort(`127.0.0.1:${port}`, false)).toBeNull();
   });
 
-  test('another gRPC server: told at once, and nothing is in doubt', async () => {
+  test('recognises another gRPC server at once, and does not report an unknown outcome', async () => {
     const port = await grpcServer(ServerCredentials.createInsecure());
     expect(await whyNot(port)).toEqual(isTold('a gRPC server listens there, but not Quorate'));
   });
 
-  test('a port with TLS, asked in plain text: told at once, with what to do', async () => {
+  test('says at once that the port needs TLS', async () => {
     const port = await grpcServer(await withTls());
     expect(await whyNot(port)).toEqual(
       isTold('this port has TLS: name the authority of its certificate with --tls-ca'),
     );
   });
 
-  test('a port whose certificate another authority has signed: told at once, with what to look at', async () => {
+  test('says at once that another CA has signed the certificate, and what to check', async () => {
     const port = await grpcServer(await withTls());
     const caFile = certificates.write('other.crt', (await newAuthority('Another authority')).own.certificate);
     expect(await whyNot(port, { caFile })).toEqual(isTold('another authority than --tls-ca names'));
   });
 
-  test('a controller whose certificate has expired: told at once, with what to do', async () => {
+  test("says at once that the controller's certificate has expired, and what to do", async () => {
     const { certificate, key } = await certificates.issue('late', -1, new Date(Date.now() - 3 * 86_400_000));
     const pair = [{ cert_chain: Buffer.from(certificate), private_key: Buffer.from(key) }];
     const port = await grpcServer(ServerCredentials.createSsl(null, pair));
@@ -132,7 +132,7 @@ describe('foreign ports', () => {
     expect(await whyNot(port, { caFile })).toEqual(isTold('the certificate of this controller has expired: renew it'));
   });
 
-  test('a port without TLS, asked with TLS: told at once, with what to do', async () => {
+  test('says at once that the port does not use TLS', async () => {
     const port = await listening(
       createServer((socket) => socket.on('error', () => {}).end('HTTP/1.1 400 Bad Request\r\n\r\n')),
     );

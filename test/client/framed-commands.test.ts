@@ -59,14 +59,14 @@ test('commands travel as frames, and are answered until the controller closes th
   expect(events).toEqual(['open', '2: reply', 'UNREACHABLE: the other side ended the connection']);
 });
 
-test('a controller that ends the stream: the client hears the reason and its code', async () => {
+test('the client gets the error code and message when the controller ends the stream', async () => {
   const events = await heard((call) => {
     call.emit('error', failedCall(failure('OVERLOADED', 'too many streams')));
   });
   expect(events).toEqual(['open', 'OVERLOADED: too many streams']);
 });
 
-test('a program that says nothing: gRPC is tried after a second', async () => {
+test('falls back to gRPC if the server sends nothing for a second', async () => {
   const greetings: string[] = [];
   const silent = createServer((socket) => {
     socket.once('data', (bytes) => {

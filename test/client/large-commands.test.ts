@@ -5,7 +5,7 @@ import { codeOf } from './fixtures.ts';
 
 const LIMIT = 4 * 1024 * 1024;
 
-test('a command larger than the controllers take: refused, the others of the client are not disturbed', async () => {
+test("rejects a command over the controllers' size limit, without affecting other commands", async () => {
   const service = new FakeService();
   service.answer = ({ kind }) => ({ kind: 'reply', reply: { kind: kind as 'DeleteTopics', topics: [] } });
   const server = await startListener({ service, limits: { maxRequestBytes: LIMIT } });

@@ -10,7 +10,7 @@ function topic(name: string): MetadataRecord {
   return { kind: 'Topic', name, topicId: namedUuid(name) };
 }
 
-test('a saved snapshot: half a snapshot, then a controller with the whole log: only what the log says', async () => {
+test('saving discards a partial snapshot if the next controller sends the whole log', async () => {
   const id = { offset: offset(5), epoch: epoch(1) };
   async function* messages(): AsyncGenerator<FollowedMessage, void> {
     yield { message: { kind: 'snapshotBegin', id }, snapshotId: id, from: 0 };
@@ -29,7 +29,7 @@ test('a saved snapshot: half a snapshot, then a controller with the whole log: o
   expect(topics.sort()).toEqual(['kept', 'other']);
 });
 
-test('a saved snapshot, of what one controller has: all that it says is stable, in however many messages', async () => {
+test('saving from one controller includes all of its stable records, even across several messages', async () => {
   async function* messages(): AsyncGenerator<FollowedMessage, void> {
     for (const [at, name] of ['a', 'b', 'c', 'later'].entries()) {
       const stableEndOffset = offset(Math.max(3, at + 1));

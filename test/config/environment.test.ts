@@ -44,18 +44,18 @@ goldenTests('test/config/golden/environment.txt', outcome);
 const settable = [...settingKinds()].filter(
   ([key, kind]) => kind !== 'section' && key !== 'controllers.id' && !/\.(principalRules|users)\./.test(key),
 );
-test.each(settable)('%s: has a variable that sets it and nothing else', (key) => {
+test.each(settable)('%s has an environment variable that sets only this setting', (key) => {
   const meaning = meaningOf(variableName(key));
   const below = meaning?.controllers === null ? '' : 'controllers.';
   expect(below + meaning?.path.join('.')).toBe(key);
 });
 
-test('names: those of cluster.yaml and of Kafka files never mean two things', () => {
+test("variables for cluster.yaml and for Kafka's files share no name except the node id", () => {
   const both = kafkaVariables({}).filter((name) => KNOWN_VARIABLES.includes(name) || meaningOf(name) !== null);
   expect(both).toEqual([NODE_ID]);
 });
 
-test('the id on the command line counts more than the one of the environment', () => {
+test('the node id on the command line overrides the one in the environment', () => {
   const { config } = load('QUORATE_CONTROLLERS=1@c1:9093,2@c2:9093\nQUORATE_NODE_ID=1', 'c1');
   expect([nodeConfig(config, null).nodeId, nodeConfig(config, 2).nodeId]).toEqual([1, 2]);
 });

@@ -12,7 +12,7 @@ const dir = scratchForEachTest();
 
 const ONE = 'controllers: [{id: 1, dir: d, listeners: {QUORATE: "127.0.0.1:19091"}}]\n';
 
-test('cluster.yaml: an id of digits alone: is a text, as it stands there', () => {
+test('keeps an all-digit cluster id in cluster.yaml as a string', () => {
   const text = 'clusterId: 0123\ncontrollers:\n  - {id: 1, dir: d, listeners: {QUORATE: "127.0.0.1:9093"}}\n';
   expect(parseConfig('cluster.yaml', text).config.clusterId).toBe('0123');
 });
@@ -20,18 +20,18 @@ test('cluster.yaml: an id of digits alone: is a text, as it stands there', () =>
 describe('the cluster.yaml of this repository', () => {
   const text = readFileSync('cluster.yaml', 'utf8');
 
-  test('cluster.yaml: as it stands: loads without warnings', () => {
+  test('loads without warnings', () => {
     const { config, warnings } = loadConfig('cluster.yaml');
     expect(warnings).toEqual([]);
     expect(config.controllers.map((controller) => controller.endpoints[0]?.port)).toEqual([19091, 19092, 19093]);
     expect(config.controllers[0]?.dir).toBe(resolve('data/controller-1'));
   });
 
-  test.each([...settingKinds().keys()])('cluster.yaml: key %s: is written or commented there', (key) => {
+  test.each([...settingKinds().keys()])('mentions the key %s', (key) => {
     expect(text).toMatch(new RegExp(`^[ #-]*${key.split('.').at(-1)}:`, 'm'));
   });
 
-  test('docs/settings.md: every key is there', () => {
+  test('has no key that is missing from docs/settings.md', () => {
     const page = readFileSync('docs/settings.md', 'utf8');
     const missing = [...settingKinds().keys()].filter(
       (key) => !new RegExp(`\`(\\S+\\.)?${key.split('.').at(-1)}[\`.]`).test(page),
@@ -40,11 +40,11 @@ describe('the cluster.yaml of this repository', () => {
     expect(missing.filter((key) => !page.includes(`## ${key}`))).toEqual([]);
   });
 
-  test('cluster.yaml: Kafka names: every synonym is told', () => {
+  test('mentions every Kafka synonym', () => {
     for (const key of KAFKA_SYNONYMS.keys()) expect(text).toContain(`[${key}]`);
   });
 
-  test('cluster.yaml: values called default: are the defaults', () => {
+  test('shows the real defaults in its comments', () => {
     const written = loadConfig('cluster.yaml').config;
     const { config } = parseConfig('cluster.yaml', ONE);
     for (const section of ['timers', 'limits', 'log', 'metrics', 'security'] as const)
@@ -53,7 +53,7 @@ describe('the cluster.yaml of this repository', () => {
 });
 
 describe('parseConfig', () => {
-  test('defaults: nothing given: those of the settings table', () => {
+  test('uses the defaults of the settings table', () => {
     const { config } = parseConfig('cluster.yaml', ONE);
     for (const [section, settings] of Object.entries(SETTINGS)) {
       for (const [name, setting] of Object.entries(settings)) {
@@ -63,30 +63,30 @@ describe('parseConfig', () => {
     }
   });
 
-  test('defaults: shorter timers: those that follow them shrink', () => {
+  test('shortens dependent timers when a timeout is shortened', () => {
     const { config } = parseConfig('cluster.yaml', `${ONE}timers: {fetchTimeoutMs: 100, brokerSessionTimeoutMs: 300}`);
     expect(config.timers).toMatchObject({ fetchMaxWaitMs: 25, electionTimeoutMs: 100, brokerHeartbeatIntervalMs: 100 });
   });
 
-  test('sizes: texts with units: bytes', () => {
+  test('converts sizes with units to bytes', () => {
     const { config } = parseConfig('cluster.yaml', `${ONE}limits: {maxBatchBytes: 512 KiB, maxRequestBytes: 32MiB}`);
     expect(config.limits).toMatchObject({ maxBatchBytes: 524_288, maxRequestBytes: 33_554_432 });
   });
 
-  test('Kafka names: in their sections: mean our settings, seconds become milliseconds', () => {
+  test("accepts Kafka's names for settings, and converts seconds to milliseconds", () => {
     const timers = 'timers: {controller.quorum.fetch.timeout.ms: 2000, leader.imbalance.check.interval.seconds: 60}';
     const { config } = parseConfig('cluster.yaml', ONE + timers);
     expect(config.timers).toMatchObject({ fetchTimeoutMs: 2000, leaderImbalanceCheckIntervalMs: 60_000 });
   });
 
-  test('config: loaded: frozen through and through', () => {
+  test('returns a deeply frozen configuration', () => {
     const { config } = parseConfig('cluster.yaml', ONE);
     expect(Object.isFrozen(config) && Object.isFrozen(config.timers) && Object.isFrozen(config.controllers[0])).toBe(
       true,
     );
   });
 
-  test('server.properties: a controller of three: its addresses and directory', () => {
+  test('reads the addresses and the directory of a controller from server.properties', () => {
     const { config } = parseConfig(
       'server.properties',
       [
@@ -116,7 +116,7 @@ describe('parseConfig', () => {
 });
 
 describe('loadConfig and nodeConfig', () => {
-  test('loadConfig: no such file: says so and how to name one', () => {
+  test('loadConfig reports a missing file, and says how to name one', () => {
     expect(() => loadConfig('/nowhere/cluster.yaml')).toThrow(
       'cannot read the configuration /nowhere/cluster.yaml: there is no such file; name one with -c',
     );
@@ -143,23 +143,23 @@ describe('loadConfig and nodeConfig', () => {
     ['UTF-8 with a byte order mark', (text: string) => Buffer.from(`\uFEFF${text}`)],
     ['UTF-16 as PowerShell writes it', (text: string) => utf16(text, '\uFEFF')],
     ['UTF-16 without a byte order mark', (text: string) => utf16(text)],
-    ['UTF-16, the other end first', (text: string) => utf16(text, '\uFEFF').swap16()],
-  ])('loadConfig: a file in %s: is read', (_name, encode) => {
+    ['big-endian UTF-16', (text: string) => utf16(text, '\uFEFF').swap16()],
+  ])('loadConfig reads a file in %s', (_name, encode) => {
     expect(dirIn('cluster.yaml', encode(YAML))).toBe('/größe');
     expect(dirIn('controller.properties', encode(KAFKA))).toBe('/größe');
   });
 
-  test("loadConfig: Latin-1: is what Kafka's files are written in, and nothing that YAML can be", () => {
+  test("loadConfig accepts Latin-1 in Kafka's files but not in YAML", () => {
     expect(dirIn('controller.properties', Buffer.from(`${KAFKA}\nlog.dirs=/größe`, 'latin1'))).toBe('/größe');
     expect(() => dirIn('cluster.yaml', Buffer.from(YAML, 'latin1'))).toThrow('it is no text in UTF-8');
   });
 
   test.each(['controller.conf', 'controller.properties.bak', 'kafka'])(
-    "loadConfig: a file of Kafka's called %s: is told by what it says",
+    'loadConfig recognises a Kafka file called %s by its content',
     (name) => expect(dirIn(name, Buffer.from(KAFKA))).toBe('/größe'),
   );
 
-  test('nodeConfig: foreign id: names the ids there are', () => {
+  test('nodeConfig lists the known ids if it is given an unknown one', () => {
     const { config } = loadConfig('cluster.yaml');
     expect(() => nodeConfig(config, 7)).toThrow('cluster.yaml has no controller with id 7; it has 1, 2, 3');
     expect(() => nodeConfig(config, null)).toThrow(QuorateError);

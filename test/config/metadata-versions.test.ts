@@ -15,15 +15,15 @@ test.each([
   ['4.0-IV0', 22],
   ['4.0', 25],
   ['4.4', 33],
-] as const)('metadata.version: %s: level %i', (release, level) => {
+] as const)('metadata.version %s is level %i', (release, level) => {
   expect(findMetadataVersion(release)?.level).toBe(level);
 });
 
-test('metadata.version: the newest level that is read: has a name', () => {
+test('the newest supported metadata.version has a name', () => {
   expect(metadataVersionName(NEWEST_METADATA_VERSION)).toMatch(/^4\./);
 });
 
-test('metadata.version: unknown releases: none', () => {
+test('an unknown release has no metadata.version', () => {
   for (const release of ['', '3', '3.9-IV9', '9.9', '3.9x']) expect(findMetadataVersion(release)).toBeNull();
   expect(metadataVersionName(99)).toBe('unknown level 99');
 });

@@ -8,7 +8,7 @@ import { readSize } from '../../src/config/settings.ts';
 describe('addresses', () => {
   const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6(), fc.constant(''));
 
-  test('address: any host and port: its text reads back', () => {
+  test('any host and port can be formatted and parsed back', () => {
     fc.assert(
       fc.property(host, fc.integer({ min: 1, max: 65_535 }), (name, port) => {
         expect(parseAddress(addressText({ host: name, port }))).toEqual({ host: name, port });
@@ -31,18 +31,18 @@ describe('addresses', () => {
     '*:1',
     '[h]:1',
     '[12]:1',
-  ])('address: %s: refused', (text) => expect(parseAddress(text)).toBeNull());
+  ])("rejects the address '%s'", (text) => expect(parseAddress(text)).toBeNull());
 
   test.each(['', '0', '0.0.0.0', '000.0.0.0', '::', '::0', '0::', '0:0:0:0:0:0:0:0', '::0.0.0.0'])(
-    'address: %s: every interface',
+    "the host '%s' means every interface",
     (text) => expect(isWildcardHost(text)).toBe(true),
   );
 
-  test.each(['localhost', '127.0.0.1', '::1', '0::1', '10.0.0.0', 'a0'])('address: %s: one place', (text) =>
+  test.each(['localhost', '127.0.0.1', '::1', '0::1', '10.0.0.0', 'a0'])("the host '%s' does not mean every interface", (text) =>
     expect(isWildcardHost(text)).toBe(false),
   );
 
-  test('address list: a bad part: named', () => {
+  test('names the invalid entry of an address list', () => {
     expect(parseAddressList('a:1, b:2')).toEqual([
       { host: 'a', port: 1 },
       { host: 'b', port: 2 },
@@ -58,11 +58,11 @@ test.each([
   ['dri', 'dir'],
   ['listner', 'listeners'],
   ['completelyDifferent', null],
-])('closest name: %s: %s', (typed, name) => {
+])('the closest name to %s is %s', (typed, name) => {
   expect(closestName(typed, names)).toBe(name);
 });
 
-test('properties: separators, comments, continued lines and escapes: as Java reads them', () => {
+test('parses separators, comments, continued lines and escapes in properties as Java does', () => {
   const text = ['# c', '! c', '', 'a=1', 'b : 2', 'c 3', 'd=x\\', '   y', 'e\\=f=g\\u0041\\t', 'h', 'i=a=b'].join('\n');
   expect(readProperties(text).map(({ key, value }) => [key, value])).toEqual([
     ['a', '1'],
@@ -75,7 +75,7 @@ test('properties: separators, comments, continued lines and escapes: as Java rea
   ]);
 });
 
-test('properties: any keys and values: places point at them', () => {
+test('records the position of any key and value in a properties file', () => {
   const word = fc.stringMatching(/^[a-z.]{1,8}$/);
   fc.assert(
     fc.property(fc.array(fc.tuple(word, word)), (pairs) => {
@@ -89,7 +89,7 @@ test('properties: any keys and values: places point at them', () => {
   );
 });
 
-test('sizes: texts with units: bytes; anything else stays as it is', () => {
+test('converts sizes with units to bytes, and leaves other values unchanged', () => {
   expect(['1 KiB', '8MiB', '2 GiB', '5 B', '8 MB', 7].map(readSize)).toEqual([
     1024,
     8_388_608,

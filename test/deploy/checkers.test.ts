@@ -30,7 +30,7 @@ if (missing.length > 0)
   console.warn(`deploy/ is not checked by ${missing.map(([program, from]) => `${program} (${from})`).join(', ')}`);
 const without = (program: keyof typeof CHECKERS): boolean => missing.some(([name]) => name === program);
 
-test.skipIf(without('hadolint'))('hadolint: the Dockerfile', () => {
+test.skipIf(without('hadolint'))('hadolint accepts the Dockerfile', () => {
   expect(said('hadolint', 'deploy/docker/Dockerfile')).toEqual([0, '']);
 });
 
@@ -43,7 +43,7 @@ test.skipIf(without('docker-compose'))('docker-compose accepts each file, with a
 });
 
 test.skipIf(without('kubernetes-validate'))(
-  'kubernetes-validate: the manifests of kinds that Kubernetes itself has',
+  'kubernetes-validate accepts the manifests of built-in kinds',
   () => {
     const [status, text] = said(
       'kubernetes-validate',
@@ -56,7 +56,7 @@ test.skipIf(without('kubernetes-validate'))(
   },
 );
 
-test.skipIf(without('systemd-analyze'))('systemd-analyze: the unit', () => {
+test.skipIf(without('systemd-analyze'))('systemd-analyze accepts the unit', () => {
   const unit = join(dir, 'quorate.service');
   // The program has to be there.
   const text = readFileSync('deploy/systemd/quorate.service', 'utf8');
@@ -64,7 +64,7 @@ test.skipIf(without('systemd-analyze'))('systemd-analyze: the unit', () => {
   expect(said('systemd-analyze', 'verify', unit)).toEqual([0, '']);
 });
 
-test.skipIf(without('promtool'))('promtool: what compose gives to Prometheus', () => {
+test.skipIf(without('promtool'))('promtool accepts the Prometheus configuration of the Compose setup', () => {
   const { configs } = parse(readFileSync('deploy/compose/compose.yaml', 'utf8'), { merge: true });
   const file = join(dir, 'prometheus.yml');
   writeFileSync(file, configs.prometheus.content);

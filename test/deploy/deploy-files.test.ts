@@ -23,7 +23,7 @@ function controllerOf(environment: Readonly<Record<string, string>>, hostname: s
 }
 
 test.each(readdirSync('deploy', { recursive: true, encoding: 'utf8' }).filter((file) => /\.\w+$|file$/.test(file)))(
-  'deploy/%s: the commands in it exist',
+  'deploy/%s uses only commands that exist',
   async (file) => expect(await wrongCommands(read(file))).toEqual([]),
 );
 
@@ -38,7 +38,7 @@ function instruction(name: string, stage = 'controller'): string {
 describe('deploy/docker/Dockerfile', () => {
   const entry = JSON.parse(instruction('ENTRYPOINT')) as string[];
 
-  test('it starts what bin/quorate starts, with its flags', async () => {
+  test('starts the same program with the same flags as bin/quorate', async () => {
     const script = readFileSync('bin/quorate', 'utf8');
     const [program = '', ...flags] = entry.slice(0, -1);
     expect(script).toContain(`exec ${[program, ...flags].join(' ')} "$0"`);
@@ -49,15 +49,15 @@ describe('deploy/docker/Dockerfile', () => {
     expect(await wrongCommands(`quorate ${command.join(' ')}, quorate ${health.slice(2).join(' ')}`)).toEqual([]);
   });
 
-  test('it keeps its data where controllers have it by themselves', () => {
+  test('declares the default data directory as its volume', () => {
     expect(instruction('VOLUME')).toBe(DEFAULT_DIRECTORY);
   });
 
-  test('without --target it is the image of a controller', () => {
+  test('builds the controller image by default', () => {
     expect(read('docker/Dockerfile').trimEnd()).toMatch(/\nFROM controller$/);
   });
 
-  test('.dockerignore lets in what the package is made of', () => {
+  test('has a .dockerignore that includes the sources of the package', () => {
     const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly files: readonly string[] };
     const allowed = readFileSync('.dockerignore', 'utf8').split('\n');
     expect(files.filter((file) => file !== 'dist' && !file.startsWith('!') && !allowed.includes(`!${file}`))).toEqual(
@@ -90,7 +90,7 @@ describe('deploy/compose', () => {
       return { name, service, node: controllerOf(environment, name) };
     });
 
-  test('each controller is itself, is reached by its name, and keeps its data in its volume', () => {
+  test('each controller has its own id, host name and data volume', () => {
     expect(controllers.map(({ node }) => node.nodeId)).toEqual([1, 2, 3]);
     for (const { name, service, node } of controllers) {
       expect(node.endpoints[0]).toMatchObject({ host: name, port: 9093 });
@@ -99,7 +99,7 @@ describe('deploy/compose', () => {
     }
   });
 
-  test('Prometheus asks each of them', () => {
+  test('Prometheus scrapes every controller', () => {
     const config = parse(compose.configs?.prometheus?.content ?? '') as {
       readonly scrape_configs: readonly {
         readonly static_configs: readonly { readonly targets: readonly string[] }[];
@@ -109,7 +109,7 @@ describe('deploy/compose', () => {
     expect(config.scrape_configs[0]?.static_configs[0]?.targets).toEqual(targets);
   });
 
-  test('Kafka brokers find the controllers by the name that those publish', () => {
+  test('Kafka brokers use the listener name that the controllers publish', () => {
     const brokers = Object.values(kafka.services).filter(({ environment }) => environment?.KAFKA_NODE_ID !== undefined);
     expect(brokers).toHaveLength(3);
     const servers = controllers.map(({ node }) => `${node.endpoints[0]?.host}:${node.endpoints[0]?.port}`).join(',');
@@ -178,7 +178,7 @@ describe('deploy/compose/nodes.yaml', () => {
 describe('deploy/systemd/quorate.service', () => {
   const unit = read('systemd/quorate.service');
 
-  test('systemd waits until the controller is ready, and watches it', () => {
+  test('makes systemd wait for readiness and use the watchdog', () => {
     for (const line of [/^Type=notify$/m, /^NotifyAccess=all$/m, /^WatchdogSec=[1-9]/m]) expect(unit).toMatch(line);
   });
 
@@ -203,7 +203,7 @@ describe('deploy/systemd/quorate.service', () => {
       expect(unit).toMatch(line);
   });
 
-  test('what it starts exists, and it may write where controllers keep their data', async () => {
+  test('starts a command that exists, and may write to the default data directory', async () => {
     const command = /^ExecStart=(.*) \$SERVER_ARGS$/m.exec(unit)?.[1] ?? '';
     expect([command.startsWith('quorate '), await wrongCommands(command)]).toEqual([true, []]);
     expect(`/var/lib/${/^StateDirectory=(.*)$/m.exec(unit)?.[1]}`).toBe(DEFAULT_DIRECTORY);
@@ -239,7 +239,7 @@ describe('deploy/kubernetes', () => {
     return controllerOf(Object.fromEntries(values), pod);
   });
 
-  test('each pod is the controller that is reached by its name', () => {
+  test('each pod runs the controller that has its host name', () => {
     for (const [index, node] of nodes.entries()) {
       const host = `${pods[index]}.${service.metadata.name}.spaces.svc`;
       expect(node.endpoints).toEqual([{ name: 'QUORATE', host, port: 9093 }]);
@@ -249,7 +249,7 @@ describe('deploy/kubernetes', () => {
     expect(service.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true });
   });
 
-  test('ports, probes and metrics are where the controllers have them', () => {
+  test("ports, probes and metrics match the controllers' configuration", () => {
     const ports = { quorate: nodes[0]?.ports[0]?.port, http: nodes[0]?.http?.port };
     expect(Object.fromEntries(container.ports.map(({ name, containerPort }) => [name, containerPort]))).toEqual(ports);
     expect(Object.fromEntries((service.spec.ports as Port[]).map(({ name, port }) => [name, port]))).toEqual(ports);
@@ -268,7 +268,7 @@ describe('deploy/kubernetes', () => {
     ]);
   });
 
-  test('it runs as the user of the image', () => {
+  test('pods run as the user of the image', () => {
     const { runAsUser, runAsGroup } = set.spec.template.spec.securityContext;
     expect(`${runAsUser}:${runAsGroup}`).toBe(instruction('USER'));
   });

@@ -109,7 +109,7 @@ class BadClients {
 }
 
 test.runIf(existsSync('/proc/self/cgroup'))(
-  'a leader with 512 MiB and 4,096 open files keeps leading and writing among bad clients',
+  'a leader with 512 MiB and 4,096 open files keeps leading and writing despite misbehaving clients',
   async () => {
     const { running, admin } = await startCluster({ brokers: 1, yaml: YAML, prepare: limitedShell });
     await createTopicOnce(admin, 'large', 10_000);

@@ -58,7 +58,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
   }
 
   for (const width of WIDTHS) {
-    test(`every page, ${width} pixels wide: no errors, nothing that shuts people out`, async () => {
+    test(`every page renders at ${width} pixels without errors or accessibility violations`, async () => {
       const cluster = new MockCluster({ controllers: 5, observers: 1, brokers: 6, topics: 16, troubled: true });
       cluster.lags.set(4, 212);
       cluster.fenceBroker(103);
@@ -85,7 +85,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     });
   }
 
-  test('names that are markup, from right to left, or long: they stay what they are', async () => {
+  test('shows names with markup, right-to-left text or great length unchanged', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/topics`);
@@ -101,7 +101,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(browser.errors).toEqual([]);
   });
 
-  test('messages that are markup: they are shown as they were written', async () => {
+  test('shows markup in messages as plain text', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/topics/orders.created/0?view=messages`);
@@ -111,7 +111,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByText('no value: it deletes the key').waitFor();
   });
 
-  test('a mistyped address: a page says so, with status 404, and leads back', async () => {
+  test('answers an unknown URL with a 404 page that links back', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     expect((await page.goto(`${server.url}/topcis`))?.status()).toBe(404);
@@ -123,7 +123,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(browser.errors.splice(0).filter((error) => !error.includes('404'))).toEqual([]);
   });
 
-  test('keyboard: a search, the list, one topic, and back with the search as it was', async () => {
+  test('the keyboard alone can search, open a topic and return to the same search', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/topics`);
@@ -140,7 +140,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(await page.getByRole('searchbox').inputValue()).toBe('clicks.cr');
   });
 
-  test('a click on the head of a column: the table is sorted by it, and so is a link to it', async () => {
+  test('a click on a column header sorts the table, and the URL keeps the order', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/topics`);
@@ -156,7 +156,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(await partitions()).toEqual(sorted);
   });
 
-  test('the leader is killed: the page says so without a reload, and then who leads', async () => {
+  test('shows the loss of the leader and then the new leader without a reload', async () => {
     const cluster = new MockCluster({ controllers: 3 });
     const { server, context } = await open(cluster, 1_280);
     const page = await context.newPage();
@@ -177,7 +177,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(browser.errors).toEqual([]);
   });
 
-  test('three tabs: one stream; none while nobody looks', async () => {
+  test('three tabs share one stream, and close it while all are hidden', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const pages = await Promise.all([0, 1, 2].map(() => context.newPage()));
     for (const page of pages) {
@@ -191,7 +191,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await until(() => server.streams === 1, 'a stream again');
   });
 
-  test('a browser in which tabs share nothing: a stream of its own while somebody looks', async () => {
+  test('a visible tab opens its own stream if the browser cannot share one', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 390);
     await context.addInitScript('delete globalThis.SharedWorker');
     const page = await context.newPage();
@@ -202,7 +202,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await until(() => server.streams === 0, 'the stream to end');
   });
 
-  test('many ticks at once: they are one reason to ask again, not many', async () => {
+  test('coalesces a burst of change notifications into a few requests', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/quorum`);
@@ -214,7 +214,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(asked() - before).toBeLessThan(5);
   });
 
-  test('the controller that serves the page is gone: what is old stands and says so, and goes on when it is back', async () => {
+  test('marks its data as stale while its controller is down, and resumes afterwards', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(`${server.url}/brokers`);
@@ -230,7 +230,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(browser.errors.splice(0).filter((error) => !error.includes('net::ERR_'))).toEqual([]);
   });
 
-  test('the login is no longer accepted: that is no outage, and the page offers to log in again', async () => {
+  test('offers to log in again when the login is rejected, instead of reporting an outage', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();
     await page.goto(server.url);
@@ -250,7 +250,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(browser.errors.splice(0).filter((error) => !/net::ERR_|401/.test(error))).toEqual([]);
   });
 
-  test('a topic is created: first it is said what will happen', async () => {
+  test('previews the creation of a topic before it is confirmed', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 390);
     const page = await context.newPage();
     await page.goto(`${server.url}/topics`);
@@ -271,7 +271,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     expect(server.changes[1]).toEqual({ ...wanted, dryRun: false });
   });
 
-  test('an ACL is added: what the form says is asked for, and the dialog shuts nobody out', async () => {
+  test('adds the ACL that the form describes, in an accessible dialog', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 390);
     const page = await context.newPage();
     await page.goto(`${server.url}/access?view=acls`);

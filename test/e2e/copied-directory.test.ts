@@ -25,7 +25,7 @@ async function caughtUp(): Promise<number[]> {
   return voters.filter(({ lastCaughtUpTimestampMs: at }) => at !== null && now - at < 500).map(({ id }) => id);
 }
 
-test('started beside the original: stops with exit code 5 and says why; the original goes on, and may restart', async () => {
+test('a controller on a copied directory exits with 5, while the original keeps running and can restart', async () => {
   const leaderId = await leader();
   const id = (leaderId % 3) + 1;
   const outcome = await runCopy(id);
@@ -40,7 +40,7 @@ test('started beside the original: stops with exit code 5 and says why; the orig
   await untilAllCaughtUp();
 });
 
-test("of the leader's directory: stops as well, and the leader goes on", async () => {
+test("a controller on a copy of the leader's directory exits, and the leader keeps running", async () => {
   const leaderId = await leader();
   const outcome = await runCopy(leaderId);
   expect(outcome.stderr).toContain(`error: another process is running as node ${leaderId} with the same directory`);

@@ -28,7 +28,7 @@ async function topicNames(admin: AdminClient): Promise<string[]> {
 
 const config = (id: number): string[] => ['-c', cluster.config, '--node-id', `${id}`];
 
-test('two of three controllers are lost: the third brings the quorum back, and it grows to three again', async () => {
+test('after two of three controllers are lost, the third recovers the quorum, which grows to three again', async () => {
   const { admin, names } = await begin();
   const refused = await run(['quorum', 'recover', '--dry-run', ...config(1)]);
   expect(refused).toMatchObject({ code: 5, stderr: expect.stringContaining('is in use') });
@@ -68,7 +68,7 @@ test('two of three controllers are lost: the third brings the quorum back, and i
   expect(await topicNames(admin)).toEqual([...names, 'd']);
 });
 
-test('a saved snapshot: restored on three empty directories, it is the same cluster at the moment of the save', async () => {
+test('a snapshot restored on three empty directories gives the cluster as it was when saved', async () => {
   const { admin, names } = await begin();
   const file = join(cluster.dir, 'saved');
   const saved = await runJson<{ endOffset: number }>(['snapshot', 'save', file, '-c', cluster.config]);

@@ -15,7 +15,7 @@ const shim = buildShim(scratch);
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** On some disks, reserved space is no guarantee (btrfs, ZFS, thin volumes, quotas over NFS). There, every write fails. */
-describe.skipIf('reason' in shim).each([false, true])('full disk, overwriting needs space: %s', (overwriting) => {
+describe.skipIf('reason' in shim).each([false, true])('a full disk (overwriting needs space: %s)', (overwriting) => {
   /** The log reserves small pieces, so that it needs space often. The test is not about slow flushes. */
   const yaml = '  flushBoundMs: 20000\nlog:\n  preallocateBytes: 64 KiB\n';
 
@@ -55,7 +55,7 @@ describe.skipIf('reason' in shim).each([false, true])('full disk, overwriting ne
   }
 
   test.each([1, 3])(
-    'all of %d: writes are refused, all live, also when started anew; nothing is lost',
+    'on all %d controllers rejects writes, but stops no controller and loses nothing',
     async (count) => {
       const { running, admin, sides } = await start(count);
       await createTopicOnce(admin, 'before', 3, 3);
@@ -70,7 +70,7 @@ describe.skipIf('reason' in shim).each([false, true])('full disk, overwriting ne
     },
   );
 
-  test('the active controller of three: leadership moves, writes go on, it catches up once there is space', async () => {
+  test('on the active controller moves leadership, and the controller catches up once there is space', async () => {
     const { running, admin, sides } = await start(3);
     const full = await running.activeController(admin);
     sides.get(full)?.takeSpace({ overwriting });

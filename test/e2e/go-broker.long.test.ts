@@ -105,13 +105,13 @@ describe.skipIf(!hasGo)('go-broker', () => {
     return brokers.flatMap((broker) => ('code' in broker || broker.fenced ? [] : [broker.brokerId])).sort();
   }
 
-  test('its code: formatted, vetted, generated code current', async () => {
+  test('is formatted, passes go vet and has current generated code', async () => {
     expect((await runFile('gofmt', ['-l', '.'], { cwd: FOLDER })).stdout).toBe('');
     await go('vet', '-mod=readonly', '.');
     await runFile(process.execPath, [join(FOLDER, 'generate.mjs'), '--check']);
   });
 
-  test('beside a TypeScript broker: shares its partitions, takes them over, brings it back, outlives a controller, leaves in order', async () => {
+  test('shares partitions with a TypeScript broker, survives failovers and shuts down cleanly', async () => {
     const goBroker = startGo();
     const first = startTypeScript();
     await goBroker.prints(/^broker 1: registered, epoch \d+$/m);
@@ -161,7 +161,7 @@ describe.skipIf(!hasGo)('go-broker', () => {
     expect(await unfenced()).toEqual([TYPESCRIPT]);
   });
 
-  test('a topic that takes a transaction and many frames: is led whole; so it is by the next start, from a snapshot', async () => {
+  test('leads all partitions of a topic that spans many frames, also after a restart from a snapshot', async () => {
     const led = (program: Program): number => program.stdout.match(/^broker 1: leads large-\d+ /gm)?.length ?? 0;
     const first = startGo();
     await first.prints(/unfenced/);
@@ -182,21 +182,21 @@ describe.skipIf(!hasGo)('go-broker', () => {
     expect(await second.stop('SIGINT')).toEqual({ code: 0, signal: null });
   });
 
-  test('another cluster: refused with one line, exit code 1', async () => {
+  test('prints one line and exits with 1 if the cluster id is wrong', async () => {
     const program = startGo('--cluster-id', (await quorate('storage', 'random-uuid')).trim());
     expect(await program.ended).toEqual({ code: 1, signal: null });
     expect(program.stdout).toBe('');
     expect(program.stderr.trimEnd().split('\n').at(-1)).toMatch(/^broker 1: INCONSISTENT_CLUSTER_ID: /);
   });
 
-  test('a single address, not of the active controller: finds that by the hint', async () => {
+  test('finds the active controller through the hint of a standby', async () => {
     const active = await cluster.activeController(admin);
     const program = startGo('--bootstrap', cluster.bootstrap[active % cluster.ids.length] ?? '');
     await program.prints(/unfenced/);
     expect(await program.stop('SIGTERM')).toEqual({ code: 0, signal: null });
   });
 
-  test('unregistered: ends with one line, exit code 1; its next start registers anew', async () => {
+  test('exits with 1 when it is unregistered, and registers again at its next start', async () => {
     const first = startGo();
     await first.prints(/unfenced/);
     await admin.unregisterBroker(GO);

@@ -18,7 +18,7 @@ const dir = mkdtempSync(join(tmpdir(), 'quorate-names-'));
 const shim = buildShim(dir, 'hanging-names');
 if ('reason' in shim) console.warn(`names that hang are not tested: ${shim.reason}`);
 
-describe.skipIf('reason' in shim)('names that hang', () => {
+describe.skipIf('reason' in shim)('DNS lookups that hang', () => {
   const programs: Program[] = [];
 
   afterAll(async () => {
@@ -26,7 +26,7 @@ describe.skipIf('reason' in shim)('names that hang', () => {
     rmSync(dir, { recursive: true, force: true });
   });
 
-  test('two of five controllers: the other three find each other, elect a leader, and have one while the names still hang', async () => {
+  test('three of five controllers elect and keep a leader while the names of the other two do not resolve', async () => {
     const ports = await freePorts(IDS.length);
     const config = join(dir, 'cluster.yaml');
     const nodes = IDS.map((id) => {

@@ -77,7 +77,7 @@ function refusalOf(client: Client, { path }: BytesMethod, request: Buffer): Prom
   });
 }
 
-test('random bytes on the port: connections are dropped, the others go on', async () => {
+test('drops connections that send random bytes, and keeps serving other clients', async () => {
   const finish = goOn('t');
   const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
   const random = new SeededRandom(TEST_SEED, 'port');
@@ -95,7 +95,7 @@ test('random bytes on the port: connections are dropped, the others go on', asyn
   expect(cluster.isRunning(1)).toBe(true);
 });
 
-test('random messages to every method: each is answered, the others go on', async () => {
+test('responds to random messages on every method, and keeps serving other clients', async () => {
   const client = rawClient();
   const finish = goOn('t');
   const methods = [ADMIN_SERVICE, BROKER_SERVICE, RAFT_SERVICE].flatMap((service) =>
@@ -117,7 +117,7 @@ test('random messages to every method: each is answered, the others go on', asyn
   expect(cluster.isRunning(1)).toBe(true);
 });
 
-test('a request of 100 MB: RESOURCE_EXHAUSTED, the memory stays bounded, the others go on', async () => {
+test('rejects a request of 100 MB with RESOURCE_EXHAUSTED and limited memory use', async () => {
   const client = rawClient({ 'grpc.max_send_message_length': -1 });
   const finish = goOn('t');
   const beforeBytes = memoryOf(1);
@@ -127,7 +127,7 @@ test('a request of 100 MB: RESOURCE_EXHAUSTED, the memory stays bounded, the oth
   expect(memoryOf(1) - beforeBytes).toBeLessThan(80 * MIB);
 });
 
-test('followers that never read, while 300,000 partitions come: the memory stays bounded, the others go on', async () => {
+test('limits its memory use while 300,000 partitions are created and followers never read', async () => {
   const same = (bytes: Buffer): Buffer => bytes;
   const streams: ClientReadableStream<Buffer>[] = [];
   for (let i = 0; i < 20; i++) {

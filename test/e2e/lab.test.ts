@@ -55,7 +55,7 @@ const untilInQuorum = (id: number): Promise<void> =>
     return known?.id === (await leader());
   }, `controller ${id} to know the leader`);
 
-test('a leader that is cut off: another one leads, and it follows once it is joined again', async () => {
+test('an isolated leader is replaced, and follows the new leader once it is reconnected', async () => {
   const { leaderId } = await admin.describeQuorum();
   await act(leaderId, 'cut-off');
   expect(await controller(leaderId)).toMatchObject({ state: 'running', isCutOff: true });
@@ -67,7 +67,7 @@ test('a leader that is cut off: another one leads, and it follows once it is joi
   await untilInQuorum(leaderId);
 });
 
-test('a leader that is killed: another one leads; it can be started again', async () => {
+test('a killed leader is replaced, and can be started again', async () => {
   const { leaderId } = await admin.describeQuorum();
   await act(leaderId, 'kill');
   await until(async () => (await controller(leaderId))?.state === 'ended', 'its end');
@@ -77,7 +77,7 @@ test('a leader that is killed: another one leads; it can be started again', asyn
   await untilInQuorum(leaderId);
 });
 
-test('a leader that is paused: another one leads', async () => {
+test('a paused leader is replaced', async () => {
   const { leaderId } = await admin.describeQuorum();
   await act(leaderId, 'pause');
   await untilReplaced(leaderId);
@@ -85,16 +85,16 @@ test('a leader that is paused: another one leads', async () => {
 });
 
 test.each([
-  ['no process of that name', { name: 'controller-9', action: 'kill' }, 'allowed: controller-1, controller-2'],
-  ['no such action', { name: 'controller-1', action: 'toString' }, 'allowed: pause'],
+  ['an unknown process', { name: 'controller-9', action: 'kill' }, 'allowed: controller-1, controller-2'],
+  ['an unknown action', { name: 'controller-1', action: 'toString' }, 'allowed: pause'],
   ['nothing', null, 'name is missing'],
-])('bad request: %s: is told', async (_what, body, message) => {
+])('rejects a request for %s', async (_what, body, message) => {
   const response = await order(body);
   expect(response.status).toBe(400);
   expect(((await response.json()) as { message: string }).message).toContain(message);
 });
 
-test('a page of another site: changes nothing', async () => {
+test('a request from another site changes nothing', async () => {
   const { processes } = await lab();
   const body = { name: 'controller-1', action: 'kill' };
   expect((await order(body, { origin: 'http://example.org' })).status).toBe(403);
@@ -102,7 +102,7 @@ test('a page of another site: changes nothing', async () => {
   expect(await lab()).toEqual({ processes });
 });
 
-test('kill -9 of dev itself: no child stays behind', async () => {
+test('no child process survives kill -9 of dev', async () => {
   await dev.stop('SIGKILL');
   await until(() => !Object.values(ready.pids).some(isAlive), 'the children of a killed dev to end', 10_000);
 });

@@ -39,7 +39,7 @@ async function startUnread(): Promise<{ running: ChildProcess; client: AdminClie
   return { running, client };
 }
 
-test('nobody reads the log: the controller goes on; whoever reads again gets what waited, and the last line', async () => {
+test('the controller keeps running while its log is not read, and delivers the buffered lines later', async () => {
   const { running, client } = await startUnread();
   await client.describeQuorum();
   const { stdout } = running;
@@ -54,13 +54,13 @@ test('nobody reads the log: the controller goes on; whoever reads again gets wha
   expect(events.at(-1)).toBe('process-stopped');
 });
 
-test('nobody reads the log, nor will: the controller stops in order all the same', async () => {
+test('the controller shuts down cleanly even if its log is never read', async () => {
   const { running } = await startUnread();
   running.kill('SIGTERM');
   expect(await once(running, 'exit')).toEqual([0, null]);
 });
 
-test('the session ends: a controller stops in order, having handed leadership over; one under nohup goes on', async () => {
+test('on SIGHUP a controller hands over leadership and stops, unless it runs under nohup', async () => {
   const running = await Cluster.create({ controllers: 3, prepare: async (id) => (id === 3 ? ['nohup'] : []) });
   cluster = running;
   running.startAll();

@@ -141,7 +141,7 @@ afterEach(({ task }) => {
 
 afterAll(() => cluster.destroy());
 
-test('min.insync.replicas: followers frozen: refused for sure, nothing appended; they come back: accepted', async () => {
+test('rejects writes without appending while the ISR is below min.insync.replicas, and then recovers', async () => {
   await cluster.create('strict', 2);
   await cluster.produce('strict', 1);
   const leader = await cluster.leader('strict');
@@ -158,7 +158,7 @@ test('min.insync.replicas: followers frozen: refused for sure, nothing appended;
   expect((await cluster.produce('strict', 1)).stdout).toBe('strict-0 offset 2\n');
 });
 
-test('the reader of its output goes: consume ends and says nothing', async () => {
+test('consume exits quietly when its output is closed', async () => {
   await cluster.create('piped', 1);
   await cluster.produce('piped', 3);
   const node = `${process.execPath} ${LOG_BROKER}`;
@@ -175,7 +175,7 @@ test('the reader of its output goes: consume ends and says nothing', async () =>
   });
 });
 
-test('topic deleted while a broker was down: its messages are set aside at the next start', async () => {
+test('a broker sets aside the messages of a topic that was deleted while it was down', async () => {
   await cluster.create('short-lived', 1);
   await cluster.produce('short-lived', 3);
   await cluster.isrIs('short-lived', BROKERS);
@@ -187,7 +187,7 @@ test('topic deleted while a broker was down: its messages are set aside at the n
   );
 });
 
-test('new disk: the last in-sync replica: refused with what to do; others copy it anew', async () => {
+test('a broker with a new disk copies its replicas again, but refuses to start as the last in-sync replica', async () => {
   await cluster.create('precious', 1);
   await cluster.isrIs('precious', BROKERS);
   const [last = -1, ...others] = [await cluster.leader('precious')].flatMap((leader) => [
@@ -205,7 +205,7 @@ test('new disk: the last in-sync replica: refused with what to do; others copy i
   expect(await cluster.consumed('precious')).toEqual(lines('precious', 0, 4));
 });
 
-test('mistakes: wrong flag, foreign directory, port in use, no such topic: one line each', async () => {
+test('reports a wrong flag, a foreign directory, a busy port and an unknown topic in one line each', async () => {
   await cluster.create('tour', 2);
   expect((await cluster.run('produce', '--topic', 'tour', '--acks', '2')).stderr).toMatch(
     /error: option '--acks <acks>' argument '2' is invalid. must be 0, 1 or all/,

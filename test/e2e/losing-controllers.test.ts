@@ -75,7 +75,7 @@ async function nextLeader(notThis: number | null): Promise<number> {
   throw new Error('no event names another leader');
 }
 
-test('three: healthy, once they run', async () => {
+test('three running controllers are healthy', async () => {
   expect(await codeOf('cluster', 'health')).toBe(3);
   expect(await codeOf('config', 'validate')).toBe(0);
   expect(await codeOf('doctor', '--node-id', '1')).toBe(0);
@@ -89,7 +89,7 @@ test('three: healthy, once they run', async () => {
   watched = cluster.ids.find((id) => id !== leaderId) ?? 0;
 });
 
-test('three: the console of a follower tells of all, and passes changes on', async () => {
+test("a follower's console shows all controllers, and forwards changes to the leader", async () => {
   expect(await nextLeader(null)).toBe(first);
   await until(async () => {
     const { body } = await getJson<Quorum>(at('quorum'));
@@ -102,7 +102,7 @@ test('three: the console of a follower tells of all, and passes changes on', asy
   expect(body.lanes.map(({ isSilent }) => isSilent)).toEqual([false, false, false]);
 });
 
-test('three: the shell shows what is new, with partitions, brokers and controllers', async () => {
+test('the metadata shell shows new partitions, brokers and controllers', async () => {
   await createTopic(admin, 'first', 3);
   shell = spawn(QUORATE, ['metadata', 'shell', '-c', cluster.config]);
   shell.stderr.resume();
@@ -117,7 +117,7 @@ test('three: the shell shows what is new, with partitions, brokers and controlle
   await shows('cat /image/cluster/controllers/3', cluster.bootstrap[2]?.split(':')[1] ?? '?');
 });
 
-test('the leader is killed: all say who leads now, what is wrong and why; the shell goes on', async () => {
+test('after the leader is killed, every tool shows the new leader and the problem', async () => {
   const next = nextLeader(first);
   await cluster.kill(first);
   const oneDown = await health(({ problems }) => problems.some(({ code }) => code === 'voter-silent'));
@@ -153,7 +153,7 @@ test('the leader is killed: all say who leads now, what is wrong and why; the sh
   expect(await ended).toBe(0);
 });
 
-test('it comes back: healthy, and it remembers what it saw before', async () => {
+test('the restarted controller is healthy and keeps its election history', async () => {
   cluster.start(first);
   await health(({ healthy }) => healthy);
   const own = ['quorum', 'history', '--controller-id', `${first}`, '-c', cluster.config];
@@ -162,7 +162,7 @@ test('it comes back: healthy, and it remembers what it saw before', async () => 
   expect(changes.some(({ to, leaderId }) => to === 'leader' && leaderId === first)).toBe(true);
 });
 
-test('reads: every controller answers for what was acknowledged before; a follower says how far it is', async () => {
+test('every controller serves reads that include all acknowledged writes', async () => {
   const { leaderId } = await admin.describeQuorum();
   for (const [index, address] of cluster.bootstrap.entries()) {
     const only = AdminClient.connect({ bootstrap: [address], timeoutMs: 20_000 });
@@ -173,7 +173,7 @@ test('reads: every controller answers for what was acknowledged before; a follow
   }
 });
 
-test('one is left: a local read shows what it has, any other one ends as it has to; the console says so', async () => {
+test('with one controller left, local reads work, other reads fail and the console says so', async () => {
   for (const id of cluster.ids) if (id !== watched) await cluster.kill(id);
   const only = ['--bootstrap-server', cluster.bootstrap[watched - 1] ?? ''];
   const local = await run(['brokers', 'list', '--json', '--consistency', 'local', ...only]);

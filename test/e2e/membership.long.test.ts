@@ -56,7 +56,7 @@ class Client {
   }
 }
 
-test('1 to 3 to 5 to 3 under load: the leader is removed, a disk is lost and replaced; nothing acknowledged is lost', async () => {
+test('loses no acknowledged write while the quorum grows, shrinks and replaces a disk under load', async () => {
   const running = await Cluster.create({ controllers: 5, standalone: true, yaml: PAPER_YAML });
   let writers: Client[] = [];
   onTestFinished(async ({ task }) => {

@@ -34,7 +34,7 @@ function example(text: string): Program {
   return program;
 }
 
-test('docs/node-library.md: every example: does what it says', async () => {
+test('every example in docs/node-library.md does what the page says', async () => {
   const controller = example('Controller.start');
   const broker = example('new BrokerClient');
   await broker.prints(/^active$/m);

@@ -50,7 +50,7 @@ async function leaders(): Promise<readonly number[]> {
   return topic.partitions.map(({ leader }) => leader);
 }
 
-test('a topic moves with its messages, and is taken back', async () => {
+test('a topic moves to other brokers with its messages, and the move can be rolled back', async () => {
   const assignments = [1, 2].map((id, partition) => ({ partition, replicas: [id] }));
   await admin.createTopic({ name: 't', assignments });
   await logBroker('produce', '--topic', 't', '--count', '20');

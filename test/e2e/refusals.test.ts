@@ -53,7 +53,7 @@ async function format([, ...at]: readonly string[]): Promise<void> {
   expect(await run(['storage', 'format', '-t', clusterId, ...at])).toMatchObject({ code: 0 });
 }
 
-test('a port or a directory that is in use: named, and the controller that has it goes on', async () => {
+test('a second controller reports a busy port or directory, and the first keeps running', async () => {
   const [before, pid] = [await status(), cluster.pid(1)];
   const samePort = controller('port', 2, [2, port, 'other']);
   await format(samePort);
@@ -68,7 +68,7 @@ test('a port or a directory that is in use: named, and the controller that has i
   expect(cluster.pid(1)).toBe(pid);
 });
 
-test('a controller of another cluster, configured into this one: refused, logged once, nothing changes', async () => {
+test('rejects a controller of another cluster, logs that once and changes nothing', async () => {
   const before = await status();
   const [free = 0] = await freePorts(1);
   const stranger = controller('foreign', 2, [1, port, 'unused'], [2, free, 'foreign']);
@@ -91,11 +91,11 @@ test.each([
   ['topics describe --topic nobody', 4, ['UNKNOWN_TOPIC_OR_PARTITION', 'nobody']],
   ['topics create --topic t --replication-factor 3', 1, ['INVALID_REPLICATION_FACTOR']],
   ['topics list --colour', 2, ['--colour']],
-])('%s: exit code %d', async (line, code, texts) => {
+])('%s exits with %d', async (line, code, texts) => {
   expectOneLine(await run([...line.split(' '), '-c', cluster.config]), code, ...texts);
 });
 
-test('nobody listens: names the address, exit code 3', async () => {
+test('names the address and exits with 3 if nothing listens there', async () => {
   const [free] = await freePorts(1);
   const outcome = await run(['topics', 'list', '--bootstrap-server', `127.0.0.1:${free}`, '--timeout', '3']);
   expectOneLine(outcome, 3, `127.0.0.1:${free}`);

@@ -8,7 +8,7 @@ import { run, runJson } from './program.ts';
 import { startCluster } from './start-cluster.ts';
 import { until } from './until.ts';
 
-test('a follower whose log is damaged: repaired, it comes back, votes again, and the cluster does without another', async () => {
+test('a follower with a corrupt log votes again after a repair, so the cluster survives another loss', async () => {
   const { running: cluster, admin } = await startCluster({ brokers: 3 });
   for (const name of ['a', 'b', 'c']) await createTopic(admin, name, 4, 3);
   const { leaderId } = await admin.describeQuorum();

@@ -86,7 +86,7 @@ function followed(name: string, unfolded: boolean): Promise<Buffer> {
 }
 
 test.each([false, true])(
-  'gRPC: following, unfolded %s: a reader gets marks, brokers and admins all',
+  'over gRPC, a read-only client gets no secrets, but brokers and admins do (unfolded: %s)',
   async (unfolded) => {
     expect(told(await followed('dashboard', unfolded))).toBe(0);
     expect(told(await followed('broker', unfolded))).toBe(4);
@@ -129,13 +129,13 @@ function fetched(name: string): Promise<Buffer> {
   }).finally(() => socket.destroy());
 }
 
-test("Kafka's protocol: fetching the log: a reader gets marks, brokers and admins all", async () => {
+test("over Kafka's protocol, a read-only client gets no secrets, but brokers and admins do", async () => {
   expect(told(await fetched('dashboard'))).toBe(0);
   expect(told(await fetched('broker'))).toBe(4);
   expect(told(await fetched('admin'))).toBe(4);
 });
 
-test('the command line and the console: nobody is shown any', async () => {
+test('the command line and the console show no secrets to anyone', async () => {
   for (const name of ['dashboard', 'admin']) {
     const watch = Program.quorate(['watch', '--from-beginning', '--json', ...at(name)]);
     await watch.prints(/key\.password/);
@@ -154,7 +154,7 @@ test('the command line and the console: nobody is shown any', async () => {
 
 const page = async (path: string, name: string) => (await askConsole(cluster, 1, path, name)).text;
 
-test('a backup by a reader: says what it lacks, and is restored only by who says that he knows', async () => {
+test("a read-only client's backup lists its missing secrets, and restoring it needs an explicit flag", async () => {
   const [part, whole] = [join(cluster.dir, 'part'), join(cluster.dir, 'whole')];
   const saved = await run(['snapshot', 'save', part, ...at('dashboard')]);
   expect(saved).toMatchObject({ code: 0, stderr: expect.stringContaining('the password of user alice') });
@@ -183,7 +183,7 @@ test('a backup by a reader: says what it lacks, and is restored only by who says
   expect(dump).not.toMatch(/alice|key\.password/);
 });
 
-test('a snapshot that the controller sends: a reader gets marks in it too', async () => {
+test('a snapshot that is sent to a read-only client has its secrets redacted', async () => {
   const many = Array.from({ length: 1_000 }, (_, i) => `k${i}=1`).join();
   await quorate('configs', 'alter', '--broker-defaults', '--add-config', many, '-c', cluster.config);
   const logDir = join(cluster.controllerDir(1), '__cluster_metadata-0');

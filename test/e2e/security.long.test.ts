@@ -35,19 +35,19 @@ const tlsOf = (name: string): ClientTls => ({
 const log = (id: number): string => readFileSync(cluster.logFile(id), 'utf8');
 const count = (text: string): number => cluster.ids.reduce((sum, id) => sum + log(id).split(text).length - 1, 0);
 
-test('start: a quorum of three forms, and no listener is called open', () => {
+test('three controllers with TLS form a quorum, and none warns of an open listener', () => {
   expect(count('"event":"certificates-loaded"')).toBe(3);
   expect(count('listener-open')).toBe(0);
   expect(count('access-refused')).toBe(0);
 });
 
-test('the command line: with the certificate of the configuration: may change things', async () => {
+test('the command line can make changes with the certificate from the configuration', async () => {
   const create = ['topics', 'create', '--topic', 't', '--partitions', '1', '--replication-factor', '1'];
   // The client is accepted, and the error is that there is no broker yet.
   expect((await run([...create, '-c', cluster.config])).stderr).toContain('INVALID_REPLICATION_FACTOR');
 });
 
-test('the command line: without a certificate: refused in one line, exit code 5, logged once', async () => {
+test('the command line without a certificate is rejected with exit code 5, which is logged once', async () => {
   const args = ['topics', 'list', '--bootstrap-server', `127.0.0.1:${cluster.ports[0]}`, '--tls-ca', file('ca.crt')];
   for (let attempt = 0; attempt < 2; attempt++) {
     const { code, stderr } = await run(args);
@@ -57,7 +57,7 @@ test('the command line: without a certificate: refused in one line, exit code 5,
   expect(log(1).split('"event":"access-refused"')).toHaveLength(2);
 });
 
-test('a broker: registers with its certificate, is refused as an admin, and an admin as a broker', async () => {
+test("a broker's certificate can register but not administer, and an admin's cannot register", async () => {
   const broker = (brokerId: number, name: string): BrokerClient => {
     const listeners = [{ name: 'P', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' as const }];
     const client = new BrokerClient({
@@ -83,7 +83,7 @@ test('a broker: registers with its certificate, is refused as an admin, and an a
 
 const ask = (id: number, path: string, name: string | null, body?: object) => askConsole(cluster, id, path, name, body);
 
-test('the console: of a follower: judges with its own certificate, and changes need that of an admin', async () => {
+test("a follower's console checks health with its own certificate, and changes need an admin's", async () => {
   const { leaderId } = await status();
   const [follower = 0] = cluster.ids.filter((id) => id !== leaderId);
   expect((await ask(follower, '/api/overview', null)).status).toBe(401);
@@ -101,7 +101,7 @@ test('the console: of a follower: judges with its own certificate, and changes n
   expect(passedOn).toMatchObject({ status: 403, text: expect.stringContaining(`which is controller ${leaderId}`) });
 });
 
-test('another authority: put in the place of the old one in steps: the cluster goes on, and shows new certificates', async () => {
+test('the cluster keeps working while its CA is replaced in steps, and presents the new certificates', async () => {
   const next = join(cluster.dir, 'next');
   await quorate('certs', 'init', '-c', cluster.config, '--dir', next);
   const replaced = (name: string, text: string): void => writeFileSync(file(name), text);

@@ -16,7 +16,7 @@ log:
   retentionBytes: 0
 `;
 
-test('a controller that was away while the log was cut gets a snapshot, and leads with it', async () => {
+test('a controller that was down while the log was trimmed gets a snapshot, and can lead with it', async () => {
   const { running, admin } = await startCluster({ brokers: 3, yaml: YAML });
   await createTopic(admin, 'first', 3, 3);
   const leader = await running.activeController(admin);

@@ -146,7 +146,7 @@ afterEach(async (context) => {
   dev = undefined;
 });
 
-test('dev: create, describe, Ctrl-C, start again at once, kill -9 a controller and a broker, restart them: as the README says', async () => {
+test("the README's tour of dev works, including Ctrl-C and killing a controller and a broker", async () => {
   dev = await Dev.create();
   const first = await dev.start();
 

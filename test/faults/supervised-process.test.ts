@@ -34,7 +34,7 @@ function supervise(script: string, mayEnd = (_code: number | null, _lastWords: s
 const log = (): string => readFileSync(join(dir, 'log'), 'utf8');
 const starts = (): number => log().split('up\n').length - 1;
 
-test('paused: stands still; resumed: goes on', async () => {
+test('a paused process makes no progress until it is resumed', async () => {
   const supervised = supervise(COUNTS);
   await until(() => log().includes('3\n'), 'numbers');
   expect(supervised.pause()).toBe(true);
@@ -51,7 +51,7 @@ test('paused: stands still; resumed: goes on', async () => {
   expect(ends).toEqual([]);
 });
 
-test('stopped by a fault, paused or not: no word of it, and it stays down until it is started', async () => {
+test('a process stopped by a fault is not reported, and stays down until it is started', async () => {
   const supervised = supervise(COUNTS);
   for (const signal of ['SIGKILL', 'SIGTERM'] as const) {
     for (const paused of [false, true]) {
@@ -68,7 +68,7 @@ test('stopped by a fault, paused or not: no word of it, and it stays down until 
   expect(ends).toEqual([]);
 });
 
-test('ended by itself: told with its last words, and started again', async () => {
+test('a process that exits by itself is reported with its last output, and restarted', async () => {
   supervise("console.log('up'); console.log('invariant 3 is broken'); process.exit(7)");
   await until(() => ends.length === 2, 'two ends');
   expect(ends[0]).toEqual({
@@ -77,13 +77,13 @@ test('ended by itself: told with its last words, and started again', async () =>
   });
 });
 
-test('ended by itself for a reason that it may have: excused', async () => {
+test('a process that exits for an allowed reason is excused', async () => {
   supervise("console.log('registration lost'); process.exit(1)", (code, words) => code === 1 && /lost/.test(words));
   await until(() => ends.length > 0, 'an end');
   expect(ends[0]?.excused).toBe(true);
 });
 
-test('told to stop and ended badly: told', async () => {
+test('a process that fails while shutting down is reported', async () => {
   const supervised = supervise(
     "process.on('SIGTERM', () => process.exit(3)); setInterval(() => {}, 1000); console.log('up')",
   );
@@ -92,7 +92,7 @@ test('told to stop and ended badly: told', async () => {
   expect(ends).toMatchObject([{ code: 3, cause: 'told to stop', excused: false }]);
 });
 
-test('told to stop before it has said a word: no word of it; afterwards, it has to end well', async () => {
+test('a process must shut down cleanly only once it has printed something', async () => {
   const silent = supervise('setInterval(() => {}, 1000)');
   await silent.stop('SIGTERM');
   expect(ends).toEqual([]);

@@ -34,20 +34,20 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
-test('golden data: the release of this package: is there', () => {
+test('there is golden data for the version of this package', () => {
   expect(VERSIONS).toContain(PRESENT);
 });
 
 describe.each(VERSIONS)('a directory of %s', (version) => {
   const original = join(HERE, version, 'node-1');
 
-  test('opened: holds what was written down when it was made', () => {
+  test('opens with the recorded contents', () => {
     const expected = JSON.parse(readFileSync(join(HERE, version, 'expected.json'), 'utf8')) as object;
     // Later releases know more of a broker, and find nothing of it here.
     expect(JSON.parse(JSON.stringify(openDirectory(readDirectory(original))))).toMatchObject(expected);
   });
 
-  test('log verify: finds it whole', async () => {
+  test('passes log verify', async () => {
     cpSync(original, dir, { recursive: true });
     const { exitCode, out } = await run(['log', 'verify', '--dir', dir, '--json']);
     expect(JSON.parse(out)).toMatchObject({ sound: true, damage: [], tail: null });
@@ -121,7 +121,7 @@ describe('a directory of a later release', () => {
     view.setUint32(0, crc32c(bytes, at + 4, at + BATCH_HEADER_BYTES), true);
   }
 
-  test('a later metadata.version in the log: refused, with file, both levels and what to do', () => {
+  test('is rejected for a newer metadata.version, with the file, both levels and what to do', () => {
     const disk = fresh();
     appendTo(disk, { kind: 'NoOp' }, NEWEST_METADATA_VERSION + 1);
     const { path } = logOf(disk);
@@ -129,7 +129,7 @@ describe('a directory of a later release', () => {
     expectRefused(disk, path, 'written by a later release', levels, 'start this node with that release or a later one');
   });
 
-  test('a later format of batches at the end of the log: refused, not cut as a torn tail', () => {
+  test('is rejected, not truncated, if the log ends with a newer batch format', () => {
     const disk = fresh();
     disk.runSync([{ kind: 'remove', path: CLEAN_MARKER }]);
     const { path, bytes } = logOf(disk);
@@ -138,7 +138,7 @@ describe('a directory of a later release', () => {
     expectRefused(disk, path, 'written by a later release', 'batch format 2');
   });
 
-  test('a flag of a later release at the end of the log: refused, not cut as a torn tail', () => {
+  test('is rejected, not truncated, if the log ends with an unknown flag', () => {
     const disk = fresh();
     disk.runSync([{ kind: 'remove', path: CLEAN_MARKER }]);
     const { path, bytes } = logOf(disk);
@@ -148,9 +148,9 @@ describe('a directory of a later release', () => {
   });
 
   test.each([
-    ['format of batches', 2, NEWEST_METADATA_VERSION, 'batch format 2'],
+    ['batch format', 2, NEWEST_METADATA_VERSION, 'batch format 2'],
     ['metadata.version', 1, NEWEST_METADATA_VERSION + 1, `metadata.version ${NEWEST_METADATA_VERSION + 1}`],
-  ])('a snapshot of a later %s that has replaced the log: refused', (_what, format, metadataVersion, text) => {
+  ])('is rejected if a snapshot with a newer %s has replaced the log', (_what, format, metadataVersion, text) => {
     const disk = fresh();
     const id = { offset: 5000 as Offset, epoch: 9 as Epoch };
     const head = { lastContainedLogTimestampMs: 5, kraftVersion: null, voters: null, metadataVersion };
@@ -169,7 +169,7 @@ describe('a directory of a later release', () => {
   test.each([
     [META_PROPERTIES, 'version=1', 'version=2', 'version 2 is not supported, only 1 is'],
     [QUORUM_STATE, '"data_version":1', '"data_version":2', 'data_version is 2, not 1'],
-  ])('a later version of %s: refused', (path, now, later, what) => {
+  ])('is rejected for a newer version of %s', (path, now, later, what) => {
     const disk = fresh();
     const text = new TextDecoder().decode(disk.raw(path));
     expect(text).toContain(now);
@@ -182,7 +182,7 @@ describe('a directory of a later release', () => {
     expect(() => openDirectory(disk)).toThrow(what);
   });
 
-  test('a level that was raised by the last record: the node stops when it comes to it, and says why', () => {
+  test('stops the node with an explanation when its last record raises the level', () => {
     const disk = fresh();
     const level = NEWEST_METADATA_VERSION + 1;
     appendTo(disk, { kind: 'FeatureLevel', name: 'metadata.version', level }, NEWEST_METADATA_VERSION);

@@ -7,7 +7,7 @@ afterEach(() => vi.unstubAllEnvs());
 test.each([
   ['/opt/jdk', '/opt/jdk/bin/java'],
   ['', 'java'],
-])("JAVA_HOME='%s': runs %s, whose version was checked", (home, program) => {
+])("with JAVA_HOME='%s', checks the version of %s and runs it", (home, program) => {
   vi.stubEnv('JAVA_HOME', home);
   expect(kafkaBrokerCommand('libs/*', 'server.properties')).toContain(program);
 });

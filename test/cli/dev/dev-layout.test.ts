@@ -16,18 +16,18 @@ const plan = (options: Partial<DevOptions> = {}) =>
     new SeededRandom(5),
   );
 
-test('dev: defaults: the controllers of the cluster.yaml of this repository', () => {
+test("by default, dev runs the controllers of the repository's cluster.yaml", () => {
   const addresses = (file: ReturnType<typeof plan>['config']) =>
     file.controllers.map(({ id, endpoints }) => ({ id, endpoints }));
   expect(addresses(plan().config)).toEqual(addresses(loadConfig('cluster.yaml').config));
 });
 
-test('dev: planned only: nothing is written', () => {
+test('planning a dev cluster writes no files', () => {
   expect(plan().newText).not.toBeNull();
   expect(existsSync(join(parent, 'data'))).toBe(false);
 });
 
-test('dev: written once: goes on with the same cluster', () => {
+test('dev reuses the cluster in an existing directory', () => {
   const first = plan({ controllers: 1, basePort: 20_000, brokers: 2 });
   writeDevLayout(first);
   const second = plan({ brokers: 4 });
@@ -44,7 +44,7 @@ test('dev: written once: goes on with the same cluster', () => {
   expect(readFileSync(second.configFile, 'utf8')).toBe(first.newText);
 });
 
-test('dev: flags that contradict the directory: refused with what to do', () => {
+test('dev rejects flags that conflict with the existing directory, and says what to do', () => {
   writeDevLayout(plan());
   expect(() => plan({ controllers: 5 })).toThrow('has 3: remove the option, or use another --dir');
   expect(() => plan({ basePort: 5000 })).toThrow('begins at 19091: remove the option, or use another --dir');

@@ -5,7 +5,7 @@ import { DevProcess } from '../../../src/cli/dev/dev-process.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 
-test('notices that a process was started by hand, and when that one ends', async () => {
+test('detects a process that was started by hand, and detects when it exits', async () => {
   const [port = 0] = await freePorts(1);
   const quiet = { logFile: null, onLine: null, onLost: () => undefined };
   const process = new DevProcess({

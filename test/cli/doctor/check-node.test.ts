@@ -130,7 +130,7 @@ describe('a node that Kafka has run', () => {
   });
 });
 
-test("ready asks the controller although the broker's half of the file is wrong", async () => {
+test("ready checks the controller even if the broker's settings in the file are invalid", async () => {
   write('broker,controller', 'inter.broker.listener.name=NONE');
   expect(await run(['config', 'validate', file])).toMatchObject({ exitCode: 2 });
   expect(await run(['ready', file], { isServing: async () => true })).toMatchObject({ out: 'controller 1 is ready\n' });

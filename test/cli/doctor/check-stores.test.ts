@@ -30,7 +30,7 @@ test.each([
   [0, 'ok', 'the certificate of CN=controller-1 is valid until'],
   [45, 'warning', 'for 14 more days: renew it'],
   [61, 'problem', 'expired on'],
-])('certificate for 60 days, after %d of them: %s', (days, status, text) => {
+])('after %d days, rates a certificate that is valid for 60 days as %s', (days, status, text) => {
   const now = Date.now() + days * DAY_MS + 60_000;
   expect(checkControllerStores(config('mtls'), now)).toMatchObject([
     { check: 'tls', status, message: expect.stringContaining(text) },
@@ -38,7 +38,7 @@ test.each([
 });
 
 test(
-  'a certificate for servers only: a problem as soon as there are other controllers',
+  'reports a server-only certificate if there are other controllers',
   async () => {
     const usage = [{ name: 'extKeyUsage', serverAuth: true }];
     const made = await madeElsewhere(await newAuthority('Authority'), [{ name: 'commonName', value: 'x' }], usage);
@@ -53,7 +53,7 @@ test(
   KEYS_TIMEOUT_MS,
 );
 
-test('plain text: nothing to say; a file that is not there: a problem that names it', () => {
+test('reports nothing without TLS, and names a certificate file that is missing', () => {
   expect(checkControllerStores(config('plaintext'), Date.now())).toEqual([]);
   certificates.write('controller.crt', '');
   expect(checkControllerStores(config('mtls'), Date.now())).toMatchObject([

@@ -66,7 +66,7 @@ function adopt(kafka: MemoryDisk): MemoryDisk {
   return disk;
 }
 
-test('the state is the same, each record keeps its place in the log, and no epoch is voted in twice', () => {
+test('adoption keeps the state and the offset of every record, and allows no second vote in an epoch', () => {
   const kafka = kafkaDirectory();
   const disk = adopt(kafka);
   const [before, after] = [readKafkaMetadata(kafka), replayDirectory(disk)];
@@ -82,7 +82,7 @@ test('the state is the same, each record keeps its place in the log, and no epoc
   expect(loadQuorumState(disk)).toEqual({ leaderId: null, leaderEpoch: 2006, votedId: null, votedDirectoryId: null });
 });
 
-test('and back: the same state at the same places, for static and for other voters', () => {
+test('handing back keeps the state and the offsets, with static and dynamic voters', () => {
   const disk = adopt(kafkaDirectory());
   const { state, end } = replayDirectory(disk);
   const directoryId = 'zF_8HUlJSUKpO2C1fWeO_g' as never;
@@ -97,7 +97,7 @@ test('and back: the same state at the same places, for static and for other vote
   }
 });
 
-test('back, with a transaction right behind the snapshot: it becomes part of it, because Kafka cannot read it there', () => {
+test('handing back merges a transaction that directly follows the snapshot into the snapshot', () => {
   const records = [BEGIN, topic('b'), { kind: 'EndTransaction' }, { kind: 'NoOp' }] as const;
   const adopted = kafkaDirectory([
     [1, [SET_LEVEL]],
@@ -117,7 +117,7 @@ test('back, with a transaction right behind the snapshot: it becomes part of it,
   ]);
 });
 
-test('a controller that has a log, and has forgotten in which epoch it voted: is refused', () => {
+test('rejects a controller that has a log but has lost the epoch of its last vote', () => {
   const kafka = kafkaDirectory();
   kafka.runSync([{ kind: 'remove', path: '__cluster_metadata-0/quorum-state' }]);
   expect(() => adopt(kafka)).toThrow('nobody knows in which epoch the controller voted');
@@ -170,7 +170,7 @@ test("does not convert a log that Kafka has fetched from Quorate's controllers",
   expect(replayDirectory(adopt(directoryWith(logOf(SET_LEVEL, voters), 2))).end.offset).toBe(0);
 });
 
-test('names the brokers that are too old, except those beside a controller', () => {
+test('names the brokers that are too old, except those on a node with a controller', () => {
   const broker = (brokerId: number, ...names: readonly string[]): SingleRecord => ({
     kind: 'RegisterBroker',
     brokerId,

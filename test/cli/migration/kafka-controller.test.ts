@@ -11,7 +11,7 @@ import { formattedOnly } from './kafka-files.ts';
 const ID = { offset: offset(5_000), epoch: epoch(7) };
 
 describe("metadata for Kafka's controllers", () => {
-  test('any state: read back from their directory, it is the same', () => {
+  test('any state is unchanged after it is exported and read back', () => {
     for (let seed = 0; seed < 20; seed++) {
       const state = new MetadataState();
       const source = new RecordSource(seed);
@@ -27,7 +27,7 @@ describe("metadata for Kafka's controllers", () => {
     }
   });
 
-  test('a directory that a controller has worked on, or that nobody has formatted: refused', () => {
+  test('rejects a target directory that is unformatted or that a controller has used', () => {
     const disk = formattedOnly();
     writeForKafka(disk, { id: ID, state: new MetadataState(), lastContainedLogTimestampMs: 0 });
     expect(() => newKafkaDirectory(disk)).toThrow('a controller has used it');

@@ -32,7 +32,7 @@ function cleanedAfter(reads: number): DiskReader {
   };
 }
 
-test('reads the whole metadata, whenever Kafka deletes old files', () => {
+test('reads all metadata even if Kafka deletes old files meanwhile', () => {
   for (let reads = 0; reads < 30; reads++) {
     const disk = cleanedAfter(reads);
     const { end, state } = readBesideKafka(() => readKafkaMetadata(disk));
@@ -40,7 +40,7 @@ test('reads the whole metadata, whenever Kafka deletes old files', () => {
   }
 });
 
-test('reports corruption that stays', () => {
+test('reports corruption that persists after a retry', () => {
   const disk = directoryFrom(3);
   disk.runSync([
     {

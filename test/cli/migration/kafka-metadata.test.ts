@@ -54,7 +54,7 @@ function foldOf(records: readonly MetadataRecord[]): MetadataState {
 }
 
 describe("metadata in a Kafka controller's directory", () => {
-  test('any records, in two segments, with a snapshot anywhere or none: the same state', () => {
+  test('reads the same state from two segments, with a snapshot at any offset or without one', () => {
     const places = fc.nat(1000);
     fc.assert(
       fc.property(
@@ -83,7 +83,7 @@ describe("metadata in a Kafka controller's directory", () => {
     );
   });
 
-  test('the last write was cut off: what is whole counts', () => {
+  test('reads the complete batches if the last write was torn', () => {
     const records = [LEVEL, topic('a'), topic('b')];
     const bytes = batches(records, 0, 1);
     const disk = directory();
@@ -92,7 +92,7 @@ describe("metadata in a Kafka controller's directory", () => {
     expect([[...state.topics.all()].length, end.offset]).toEqual([1, 2]);
   });
 
-  test('a transaction: only whole ones count, also where its marks share a batch with records', () => {
+  test('applies only complete transactions, even if their markers share a batch with records', () => {
     const disk = directory();
     const begin = { kind: 'BeginTransaction', name: 'x' } as const;
     const records = [LEVEL, begin, topic('a'), { kind: 'EndTransaction' }, begin, topic('b')] as const;
@@ -102,16 +102,16 @@ describe("metadata in a Kafka controller's directory", () => {
   });
 
   test.each<[string, (disk: MemoryDisk) => void, string]>([
-    ['not formatted', (disk) => disk.runSync([{ kind: 'remove', path: 'meta.properties' }]), 'has no meta.properties'],
-    ["a broker's", () => undefined, 'it has no metadata'],
+    ['that is not formatted', (disk) => disk.runSync([{ kind: 'remove', path: 'meta.properties' }]), 'has no meta.properties'],
+    ['of a broker', () => undefined, 'it has no metadata'],
     [
-      "one of Quorate's controllers",
+      'of a Quorate controller',
       (disk) => write(disk, 'meta.properties', new TextEncoder().encode(formatMetaProperties(readProperties(disk)))),
       "Quorate's controllers, not of Kafka's",
     ],
-    ['an old level', (disk) => write(disk, segment(0), batches([{ ...LEVEL, level: 14 }], 0)), 'at least 17'],
+    ['with an old metadata.version', (disk) => write(disk, segment(0), batches([{ ...LEVEL, level: 14 }], 0)), 'at least 17'],
     [
-      'brokers still work with ZooKeeper',
+      'whose brokers still use ZooKeeper',
       (disk) => {
         const batch = new BatchWriter({ baseOffset: 1, epoch: 4, appendTimeMs: 1, control: false });
         // A ZkMigrationStateRecord of version 0 that says MIGRATION.
@@ -121,7 +121,7 @@ describe("metadata in a Kafka controller's directory", () => {
       'its move from ZooKeeper is not finished',
     ],
     [
-      'a bad byte in the middle',
+      'with a corrupt byte in the middle of the log',
       (disk) => {
         const bytes = batches([LEVEL, topic('a'), topic('b')], 0, 1);
         bytes[70] = (bytes[70] ?? 0) ^ 1;
@@ -130,14 +130,14 @@ describe("metadata in a Kafka controller's directory", () => {
       'position 0',
     ],
     [
-      'a segment is missing',
+      'with a missing segment',
       (disk) => {
         write(disk, segment(0), batches([LEVEL], 0));
         write(disk, segment(3), batches([topic('a')], 3));
       },
       'offsets 1 to 2 are missing',
     ],
-  ])('%s: refused, and it is said why', (_name, prepare, message) => {
+  ])('rejects a directory %s, and says why', (_name, prepare, message) => {
     const disk = directory();
     prepare(disk);
     expect(() => checkLevel(readKafkaMetadata(disk))).toThrow(message);

@@ -27,7 +27,7 @@ test.each([
 });
 
 test.each(['brokers describe', 'brokers unregister 1 --id 2', 'partitions explain --topic orders'])(
-  'rejects %s, which does not name exactly one',
+  'rejects %s, which does not name exactly one target',
   async (line) => expect((await cluster.run(line)).exitCode).toBe(2),
 );
 
@@ -44,7 +44,7 @@ describe('a failed log directory', () => {
     world.run(heartbeat(world, 2, { offlineLogDirs: [named('2a')] }));
   });
 
-  test('is a problem of the cluster, with the steps of the repair', async () => {
+  test('is reported by cluster health, with the steps to repair it', async () => {
     const { problems } = JSON.parse((await cluster.run('cluster health --json')).out);
     expect(problems).toContainEqual({
       code: 'log-directory-failed',
@@ -52,20 +52,20 @@ describe('a failed log directory', () => {
     });
   });
 
-  test('is in the explanation of its broker, and of no other', async () => {
+  test('appears only in the explanation of its own broker', async () => {
     const { out } = await cluster.run('brokers explain 2');
     expect(out).toMatch(/^Broker 2 serves only in part.*\nWhy: +A log directory has failed, with 2 replicas in it/);
     expect((await cluster.run('brokers explain 1')).out).toMatch(/^Broker 1 serves: /);
   });
 
-  test('is what the explanation of a partition tells you to repair', async () => {
+  test('is named as the thing to repair when a partition is explained', async () => {
     expect((await cluster.run('partitions explain orders-0')).out).toContain(
       'What helps: For broker 2: find the directory',
     );
     expect((await cluster.run('partitions explain orders-1')).out).toContain('What helps: Repair the disk of broker 2');
   });
 
-  test('is the reason for the fencing of a broker that has no other', async () => {
+  test('is given as the reason for fencing a broker that has no other directory', async () => {
     cluster.world.run(heartbeat(cluster.world, 2, { offlineLogDirs: [named('2a'), named('2b')] }));
     const { out } = await cluster.run('brokers explain 2');
     expect(out).toContain('All of its log directories are offline');

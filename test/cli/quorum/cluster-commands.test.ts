@@ -25,14 +25,14 @@ describe('--consistency', () => {
     ['tokens list', { kind: 'DescribeDelegationToken', owners: null, consistency: 'local' }],
     ['brokers list', { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }],
     ['brokers describe --id 101', { kind: 'DescribeBrokers', brokerIds: [101], consistency: 'local' }],
-  ] as const)('local: %s: is asked as such, and the answer says whose it is', async (line, command) => {
+  ] as const)('with local, %s sends a local read and names the controller that responded', async (line, command) => {
     const admin = local();
     const { exitCode, err } = await runOn(admin, `${line} --consistency local`);
     expect([exitCode, err]).toEqual([0, NOTE]);
     expect(admin.asked).toEqual([command]);
   });
 
-  test('local: topics by a pattern: both questions are', async () => {
+  test('with local, both reads for a topic pattern are local', async () => {
     const admin = madeUpCluster();
     await runOn(admin, 'topics describe --topic a.* --consistency local');
     expect(admin.asked.map(({ kind, ...rest }) => [kind, 'consistency' in rest && rest.consistency])).toEqual([
@@ -41,14 +41,14 @@ describe('--consistency', () => {
     ]);
   });
 
-  test('local: the note says so when the controller leads, and when it has heard of no leader', async () => {
+  test('with local, the note says whether the controller leads or knows no leader', async () => {
     const leads = await runOn(local({ msSinceLeader: 0 }), 'topics list --consistency local');
     const alone = await runOn(local({ msSinceLeader: null }), 'topics list --consistency local');
     expect(leads.err).toBe('note: state of controller 3 at offset 118; it leads\n');
     expect(alone.err).toBe('note: state of controller 3 at offset 118; it has found no leader since it started\n');
   });
 
-  test('local: of the quorum: is asked as such; a leader that is not known is -1, as with Kafka', async () => {
+  test('with local, quorum describe shows an unknown leader as -1, as Kafka does', async () => {
     const admin = new FakeAdmin();
     admin.quorum = { ...admin.quorum, leaderId: -1 };
     const { out } = await runOn(admin, 'quorum describe --status --consistency local');
@@ -56,7 +56,7 @@ describe('--consistency', () => {
     expect(out).toContain('LeaderId:               -1\n');
   });
 
-  test('local: of the quorum, from one that does not lead: nobody is said to have caught up', async () => {
+  test('with local, quorum describe shows no lag values if a follower responds', async () => {
     const admin = new FakeAdmin();
     const voters = admin.quorum.voters.map((voter) => (voter.id === 1 ? voter : { ...voter, logEndOffset: null }));
     admin.quorum = { ...admin.quorum, leaderId: 2, voters };
@@ -68,7 +68,7 @@ describe('--consistency', () => {
     expect(JSON.parse(status.out)).toMatchObject({ maxFollowerLag: -1, maxFollowerLagTimeMs: -1 });
   });
 
-  test('linearizable, by name or left out: no note', async () => {
+  test('prints no note for a linearizable read, explicit or by default', async () => {
     for (const flags of [[], ['--consistency', 'linearizable']]) {
       const { exitCode, err } = await runOn(local(), 'topics list', ...flags);
       expect([exitCode, err]).toEqual([0, '']);
@@ -76,7 +76,7 @@ describe('--consistency', () => {
   });
 });
 
-test('topics delete: QUORATE_CONFIRM=always in a script: nothing without --yes, whether typed in full or not', async () => {
+test('with QUORATE_CONFIRM=always, topics delete needs --yes in a script, even for a literal name', async () => {
   for (const topic of ['a1', 'a1|b']) {
     const admin = madeUpCluster();
     const args = ['topics', 'delete', '--bootstrap-controller', 'localhost:1', '--topic', topic];
@@ -91,7 +91,7 @@ test('topics delete: QUORATE_CONFIRM=always in a script: nothing without --yes, 
   }
 });
 
-test('quorum describe --status: states that differ: a ninth line, and the facts in JSON', async () => {
+test('quorum describe --status shows a state alarm in text and in JSON', async () => {
   const admin = new FakeAdmin();
   admin.quorum = { ...QUORUM, stateAlarm: STATE_ALARM };
   const { out } = await runOn(admin, 'quorum describe --status');
@@ -109,12 +109,12 @@ describe('errors', () => {
     ['OUTCOME_UNKNOWN', 124, 'error: OUTCOME_UNKNOWN: nobody answers\n'],
     ['INCONSISTENT_CLUSTER_ID', 5, 'error: nobody answers\n'],
     ['OVERLOADED', 1, 'error: OVERLOADED: nobody answers\n'],
-  ] as const)('errors: %s: exit %i', async (code, exitCode, err) => {
+  ] as const)('the error %s gives exit code %i', async (code, exitCode, err) => {
     const openAdmin = (): Promise<never> => Promise.reject(new QuorateError(code, 'nobody answers'));
     expect(await run(['cluster', 'id', ...ON], { openAdmin })).toEqual({ exitCode, out: '', err });
   });
 
-  test('errors: a bug: one line, the stack only with --debug', async () => {
+  test('prints an internal error in one line, with its stack only under --debug', async () => {
     const openAdmin = (): Promise<never> => Promise.reject(new TypeError('x is not a function'));
     expect(await run(['cluster', 'id', ...ON], { openAdmin })).toEqual({
       exitCode: 1,
@@ -124,7 +124,7 @@ describe('errors', () => {
     expect((await run(['cluster', 'id', '--debug', ...ON], { openAdmin })).err).toContain('cluster-commands.test.ts');
   });
 
-  test('bootstrap: from the configuration: every controller, and the time limit', async () => {
+  test('connects to every controller of the configuration, with the given timeout', async () => {
     const seen: unknown[] = [];
     const admin = new FakeAdmin();
     const openAdmin = async (options: unknown): Promise<FakeAdmin> => {

@@ -28,7 +28,7 @@ function runHealth(admin: FakeAdmin, ...flags: readonly string[]): Promise<Outco
   return run(['cluster', 'health', '--bootstrap-server', BOOTSTRAP, ...flags], { openAdmin: async () => admin });
 }
 
-test('all is well: exit code 0, and a record was committed for it', async () => {
+test('commits a record and exits with 0 if the cluster is healthy', async () => {
   const admin = cluster([1, 2, 3]);
   const { exitCode, out, err } = await runHealth(admin);
   expect([exitCode, err]).toEqual([0, '']);
@@ -46,7 +46,7 @@ Brokers:    0 registered, 0 fenced
   expect(admin.isClosed).toBe(true);
 });
 
-test('one of three is down: exit code 10, said in words', async () => {
+test('explains that one of three controllers is down, and exits with 10', async () => {
   const admin = cluster([1, 2]);
   const [first, leader, third] = admin.quorum.voters;
   if (first === undefined || leader === undefined || third === undefined) throw new Error('three voters');
@@ -58,7 +58,7 @@ test('one of three is down: exit code 10, said in words', async () => {
   expect(out).toContain('Can lose:   0 more');
 });
 
-test('whoever asks may not: refused, and nothing is said of the cluster', async () => {
+test('shows an unauthorized client only the error, and nothing about the cluster', async () => {
   const refused = new QuorateError('CLUSTER_AUTHORIZATION_FAILED', 'User:dashboard has the role readOnly');
   const readOnly = cluster([1, 2, 3]);
   readOnly.replies.CheckHealth = () => {
@@ -76,7 +76,7 @@ test('whoever asks may not: refused, and nothing is said of the cluster', async 
   }
 });
 
-test('-o json: one object, the same', async () => {
+test('prints the same report as one object with -o json', async () => {
   const { exitCode, out } = await runHealth(cluster([1, 2, 3], 4), '-o', 'json');
   expect(exitCode).toBe(10);
   expect(JSON.parse(out)).toEqual({
@@ -105,7 +105,7 @@ test('-o json: one object, the same', async () => {
   });
 });
 
-test('no leader: exit code 10; nothing is proposed', async () => {
+test('exits with 10 and proposes no record if there is no leader', async () => {
   const admin = cluster([]);
   admin.nodes = new Map([['127.0.0.1:19091', { id: 1, leader: null, changes: [] }]]);
   const { exitCode, out } = await runHealth(admin);
@@ -114,7 +114,7 @@ test('no leader: exit code 10; nothing is proposed', async () => {
   expect(admin.asked).toEqual([]);
 });
 
-test('a proposal that is not committed: exit code 10, and why', async () => {
+test('exits with 10 and gives the reason if the proposed record is not committed', async () => {
   const admin = cluster([1, 2, 3]);
   admin.replies.CheckHealth = () => {
     throw new QuorateError('OUTCOME_UNKNOWN', 'no majority within 10000 ms');
@@ -124,7 +124,7 @@ test('a proposal that is not committed: exit code 10, and why', async () => {
   expect(out).toContain('Problem:    a proposal was not committed: no majority within 10000 ms');
 });
 
-test('nobody answers: exit code 3', async () => {
+test('exits with 3 if no controller is reachable', async () => {
   const { exitCode, err } = await runHealth(cluster([]));
   expect(exitCode).toBe(3);
   expect(err).toContain('no controller answers (127.0.0.1:19091: ');

@@ -50,7 +50,7 @@ class FakeController implements RunningController {
   }
 }
 
-test('controller: SIGTERM: stops in order, exit 0', async () => {
+test('the controller shuts down cleanly on SIGTERM and exits with 0', async () => {
   await format();
   const controller = new FakeController();
   const interrupt = new AbortController();
@@ -67,7 +67,7 @@ test('controller: SIGTERM: stops in order, exit 0', async () => {
   expect(controller.reasons).toEqual(['SIGTERM']);
 });
 
-test('controller: it cannot go on: its exit code', async () => {
+test('the controller exits with the code of its fatal error', async () => {
   await format();
   const controller = new FakeController();
   controller.settle({ exitCode: 1, problem: null });
@@ -75,7 +75,7 @@ test('controller: it cannot go on: its exit code', async () => {
   expect(outcome.exitCode).toBe(1);
 });
 
-test('controller: another process runs on a copy of its directory: said on one line, exit code 5', async () => {
+test('the controller exits with 5 if another process runs on a copy of its directory', async () => {
   await format();
   const controller = new FakeController();
   const problem = anotherProcess(
@@ -95,14 +95,14 @@ test('controller: another process runs on a copy of its directory: said on one l
   });
 });
 
-test('a process on a copy of the directory of the leader itself: says so', () => {
+test("the controller reports that it runs on a copy of the leader's directory", () => {
   const effect = { kind: 'anotherProcess', leaderId: 2, refusedForMs: 1601 } as const;
   expect(anotherProcess({ nodeId: 2, directoryId: ONE_UUID }, effect).message).toContain(
     'with the same directory (id AAAAAAAAAAAAAAAAAAAAAQ): it leads, and the others have refused this one for 1601 ms. Was',
   );
 });
 
-test('controller: not formatted: refused with the command to run', async () => {
+test('the controller rejects an unformatted directory, and prints the command that formats it', async () => {
   expect(await run(['controller', '-c', file, '--node-id', '1'])).toEqual({
     exitCode: 5,
     out: '',
@@ -110,7 +110,7 @@ test('controller: not formatted: refused with the command to run', async () => {
   });
 });
 
-test('controller: a directory of another cluster: both ids, the file, what to do', async () => {
+test('the controller rejects a directory of another cluster, and names both ids and the file', async () => {
   await format();
   writeFileSync(
     file,
@@ -128,7 +128,7 @@ test('controller: a directory of another cluster: both ids, the file, what to do
   }
 });
 
-test('controller: start refused: the reason on one line', async () => {
+test('the controller prints in one line why it cannot start', async () => {
   await format();
   const startController = (): Promise<never> => {
     return Promise.reject(new QuorateError('INVALID_ARGUMENT', 'port 19091 on 127.0.0.1 is in use'));
@@ -144,7 +144,7 @@ function startOnce(...args: readonly string[]) {
   return run(['controller', '-c', file, '--node-id', '1', ...args], { startController: async () => controller });
 }
 
-test('controller --format-if-empty: formats once, and then starts on what is there', async () => {
+test('--format-if-empty formats on the first start only', async () => {
   const formatted = `Formatted ${join(dir, 'c1')} for controller 1 of cluster ${CLUSTER}.\n`;
   expect(await startOnce('--format-if-empty', '-t', CLUSTER)).toEqual({ exitCode: 0, out: '', err: formatted });
   expect(await startOnce('--format-if-empty', '-t', CLUSTER)).toEqual({ exitCode: 0, out: '', err: '' });
@@ -154,14 +154,14 @@ test('controller --format-if-empty: formats once, and then starts on what is the
   expect(other.err).toContain(`the cluster id is tbxQsAZZS_mF1CNrPQw4cA, but ${join(dir, 'c1')}`);
 });
 
-test('controller --format-if-empty without a cluster id: makes none up', async () => {
+test('--format-if-empty does not generate a missing cluster id', async () => {
   const { exitCode, err } = await startOnce('--format-if-empty');
   expect(exitCode).toBe(5);
   expect(err).toContain('formatting it needs a cluster id: give -t or QUORATE_CLUSTER_ID');
   expect(existsSync(join(dir, 'c1'))).toBe(false);
 });
 
-test('controller --cluster-id alone: refused', async () => {
+test('rejects --cluster-id without --format-if-empty', async () => {
   expect((await startOnce('-t', CLUSTER)).exitCode).toBe(2);
 });
 
@@ -186,7 +186,7 @@ describe('controller --format-if-empty with bootstrap servers instead of voters'
   }
 
   test.each(['--standalone', '--no-initial-controllers', '--initial-controllers=1@h:1:tbxQsAZZS_mF1CNrPQw4cA'])(
-    'begins with %s, and ignores it once the directory is formatted',
+    'formats with %s, and ignores that flag once the directory is formatted',
     async (flag) => {
       expect(await start('another')).toMatchObject({ exitCode: 2, err: expect.stringContaining('--standalone') });
       expect(await start('another', flag)).toMatchObject({ exitCode: 0, err: expect.stringContaining('Formatted') });
@@ -194,7 +194,7 @@ describe('controller --format-if-empty with bootstrap servers instead of voters'
     },
   );
 
-  test('does not begin a second quorum beside a working one', async () => {
+  test('does not start a second quorum while another one is running', async () => {
     expect(await start(CLUSTER, '--standalone')).toMatchObject({
       exitCode: 5,
       err: expect.stringContaining('a second one'),
@@ -213,7 +213,7 @@ describe('ready', () => {
     return run(['ready', '-c', file, '--node-id', '1', ...args], { isServing }).then((outcome) => ({ outcome, asked }));
   };
 
-  test('says whether it serves, by its exit code too', async () => {
+  test('reports in its output and exit code whether the controller is serving', async () => {
     const { outcome, asked } = await ask(true);
     expect(outcome).toEqual({ exitCode: 0, out: 'controller 1 is ready\n', err: '' });
     expect(asked).toEqual([{ address, tls: null, timeoutMs: 5000 }]);
@@ -221,7 +221,7 @@ describe('ready', () => {
     expect(not).toEqual({ exitCode: 10, out: '{"nodeId":1,"ready":false}\n', err: '' });
   });
 
-  test('a controller that binds every interface is asked on this machine, with TLS by its name', async () => {
+  test('connects locally to a controller that binds every interface, and uses its host name for TLS', async () => {
     const listeners = 'listeners: {QUORATE: ":19091"}, advertised: {QUORATE: "c1.example:9"}';
     writeFileSync(file, `controllers: [{id: 1, dir: c1, ${listeners}}]\n`);
     expect((await ask(true)).asked).toMatchObject([{ address: '127.0.0.1:19091', tls: null }]);

@@ -36,24 +36,24 @@ const upgraded = async (isOn: boolean, ...args: string[]) => {
   return { out, changes };
 };
 
-test('names the min.insync.replicas that all brokers get', async () => {
+test('enabling eligible leader replicas prints the min.insync.replicas that all brokers get', async () => {
   const { out, changes } = await upgraded(false);
   expect(out).toContain('min.insync.replicas is now 2 for all brokers, whatever their own files say.');
   expect(changes).toEqual(['UpdateFeatures']);
 });
 
-test('a dry run: names it too, and the way to another one', async () => {
+test('a dry run prints the min.insync.replicas that brokers would get, and how to choose another', async () => {
   const { out, changes } = await upgraded(false, '--dry-run');
   expect(out).toMatch(/min.insync.replicas would be 2 for all brokers.*Choose another one with --min-insync-replicas/);
   expect(changes).toEqual(['UpdateFeatures (dry)']);
 });
 
-test('--min-insync-replicas: is set once it is sure that the levels can be raised', async () => {
+test('sets --min-insync-replicas only after a dry run of the upgrade has succeeded', async () => {
   const { out, changes } = await upgraded(false, '--min-insync-replicas', '3');
   expect(out).toContain('min.insync.replicas is now 3 for all brokers');
   expect(changes).toEqual(['UpdateFeatures (dry)', 'IncrementalAlterConfigs', 'UpdateFeatures']);
 });
 
-test('they are on already: nothing is said of it', async () => {
+test('does not mention min.insync.replicas if eligible leader replicas are already enabled', async () => {
   expect((await upgraded(true)).out).toBe('eligible.leader.replicas.version was upgraded to 1.\n');
 });

@@ -26,7 +26,7 @@ function adminWithObservers(): FakeAdmin {
   return admin;
 }
 
-test('remove-controller: one that has never been heard of, and so has no directory: is removed', async () => {
+test('remove-controller removes a voter whose directory id was never recorded', async () => {
   const admin = adminWithObservers();
   const voters = admin.quorum.voters.map((voter) => (voter.id === 3 ? { ...voter, directoryId: null } : voter));
   admin.quorum = { ...admin.quorum, voters };
@@ -35,7 +35,7 @@ test('remove-controller: one that has never been heard of, and so has no directo
   expect(admin.changes).toMatchObject([{ kind: 'remove', id: 3 }]);
 });
 
-test.each([['--dry-run'], []])('replace-controller, once more: the voter that lives stays %j', async (...flags) => {
+test.each([['--dry-run'], []])('repeating replace-controller does not replace the live voter with a stale directory %j', async (...flags) => {
   const admin = adminWithObservers();
   const observers = admin.quorum.observers.map((one) => ({ ...one, lastFetchTimestampMs: NOW_MS - 45_000 }));
   admin.quorum = { ...admin.quorum, observers };
@@ -45,7 +45,7 @@ test.each([['--dry-run'], []])('replace-controller, once more: the voter that li
   expect(admin.changes).toEqual([]);
 });
 
-test('replace-controller: of two directories the one that follows, not the one that did a while ago', async () => {
+test('replace-controller chooses the directory that is fetching now over a stale one', async () => {
   const admin = adminWithObservers();
   const [four, three] = admin.quorum.observers;
   if (four === undefined || three === undefined) throw new Error('two observers');
@@ -59,7 +59,7 @@ test.each([
   [3, 0, ['remove', 'add']],
   [Number.POSITIVE_INFINITY, 124, []],
 ])(
-  'replace-controller: the new one is behind for %d looks: the old one stays until then',
+  'replace-controller keeps the old voter while the new one lags for %d polls',
   async (looks, code, kinds) => {
     const admin = adminWithObservers();
     const { quorum } = admin;
@@ -81,7 +81,7 @@ test.each([
   },
 );
 
-test('replace-controller: the second step fails: what has been done is said', async () => {
+test('replace-controller says what it has already done if its second step fails', async () => {
   const admin = adminWithObservers();
   admin.changeVoters = async (change: VoterChange) => {
     if (change.kind === 'add') throw new QuorateError('REQUEST_TIMED_OUT', 'it is 5 records behind');
@@ -93,7 +93,7 @@ test('replace-controller: the second step fails: what has been done is said', as
   expect(exitCode).not.toBe(0);
 });
 
-test('refused as unsafe: exit code 5', async () => {
+test('exits with 5 if a change is rejected as unsafe', async () => {
   const admin = adminWithObservers();
   admin.changeVoters = async () => {
     const { code, message } = failure('UNSAFE_VOTER_CHANGE', 'of the 2 voters there would be, 2 are needed');

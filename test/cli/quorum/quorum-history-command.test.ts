@@ -41,7 +41,7 @@ function runHistory(on: FakeAdmin, bootstrap: string, ...flags: readonly string[
 const one = ['127.0.0.1:19091', { id: 1, leader: 2, changes: [STARTED, change(10, {})] }] as const;
 const two = ['127.0.0.1:19092', { id: 2, leader: 2, changes: [ELECTED] }] as const;
 
-test('every controller that can be found: merged by time, and who is silent on stderr', async () => {
+test('merges the histories of all controllers by time, and names unreachable ones on stderr', async () => {
   const { exitCode, out, err } = await runHistory(admin([one, two]), one[0]);
   expect(exitCode).toBe(0);
   expect(out.split('\n').map((line) => line.replace(/ {2,}/g, '|'))).toEqual([
@@ -54,25 +54,25 @@ test('every controller that can be found: merged by time, and who is silent on s
   expect(err).toBe('warning: no history: 127.0.0.1:19093: refused\n');
 });
 
-test('--controller-id: that one alone; -o json: the same data', async () => {
+test('shows only one controller with --controller-id, and the same data with -o json', async () => {
   const { out } = await runHistory(admin([one, two]), one[0], '--controller-id', '2', '-o', 'json');
   expect(JSON.parse(out)).toEqual({ changes: [{ ...ELECTED, seenBy: 2 }] });
   const unknown = await runHistory(admin([one, two]), one[0], '--controller-id', '9');
   expect([unknown.exitCode, unknown.err]).toEqual([3, 'error: controller 9 does not answer; these do: 1, 2\n']);
 });
 
-test('no leader: those of the command line are asked all the same', async () => {
+test('queries the controllers on the command line even if there is no leader', async () => {
   const lonely = [one[0], { ...one[1], leader: null }] as const;
   const { out, exitCode } = await runHistory(admin([lonely]), '127.0.0.1:19091,127.0.0.1:19092', '-o', 'json');
   expect(exitCode).toBe(0);
   expect(JSON.parse(out).changes).toHaveLength(2);
 });
 
-test('nobody answers: exit code 3', async () => {
+test('exits with 3 if no controller is reachable', async () => {
   expect((await runHistory(admin([]), one[0])).exitCode).toBe(3);
 });
 
-test('merging: a clock that was set back does not change the order of what one controller saw', () => {
+test("keeps the order of one controller's events even if its clock was set back", () => {
   const back = {
     nodeId: 1,
     wallMs: 0,

@@ -40,7 +40,7 @@ function content(): readonly string[] {
 }
 
 test.each(['--dry-run', '--accept-data-loss'])(
-  '%s: the directory of another node or cluster: refused, nothing is changed',
+  'with %s, rejects the directory of another node or cluster and changes nothing',
   async (how) => {
     const before = content();
     const otherNode = await recover(how, { nodeId: 2 });
@@ -53,7 +53,7 @@ test.each(['--dry-run', '--accept-data-loss'])(
   },
 );
 
-test('damaged files: refused, and told in which directory they are', async () => {
+test('rejects corrupt files, and names their directory', async () => {
   writeFileSync(join(own, 'bootstrap.checkpoint'), 'no snapshot');
   const before = content();
   const { exitCode, err } = await recover('--accept-data-loss');
@@ -61,7 +61,7 @@ test('damaged files: refused, and told in which directory they are', async () =>
   expect(content()).toEqual(before);
 });
 
-test('its own directory: looked at without a change, then recovered', async () => {
+test("inspects the node's directory in a dry run without changing it, and then recovers it", async () => {
   const before = content();
   const looked = await recover('--dry-run');
   expect(looked.err).toBe('');
@@ -76,7 +76,7 @@ test('its own directory: looked at without a change, then recovered', async () =
   expect((await recover('--dry-run')).out).toContain(written);
 });
 
-test('QUORATE_CONFIRM=always: nothing is changed without --yes', async () => {
+test('changes nothing without --yes if QUORATE_CONFIRM=always', async () => {
   const before = content();
   expect((await recover('--accept-data-loss', {}, { mustConfirm: true })).exitCode).toBe(2);
   expect(content()).toEqual(before);

@@ -42,7 +42,7 @@ beforeAll(async () => {
 const certificate = (name: string): X509Certificate =>
   new X509Certificate(readFileSync(join(dir, 'certs', `${name}.crt`)));
 
-test('files: one pair each for authority, controllers, brokers and an admin, keys for the owner alone', () => {
+test('writes key pairs for the CA, controllers, brokers and an admin, with keys only the owner can read', () => {
   expect(made).toMatchObject({ exitCode: 0, err: '' });
   const names = ['admin', 'broker', 'ca', ...CONTROLLER_NAMES];
   expect(readdirSync(join(dir, 'certs')).sort()).toEqual(names.flatMap((name) => [`${name}.crt`, `${name}.key`]));
@@ -50,7 +50,7 @@ test('files: one pair each for authority, controllers, brokers and an admin, key
   expect(statSync(join(dir, 'certs')).mode & 0o777).toBe(0o700);
 });
 
-test('--dry-run: says what can be made, and makes nothing', async () => {
+test('a dry run lists the files and writes none', async () => {
   const other = join(dir, 'other');
   const { exitCode, out } = await run(['certs', 'init', '-c', config, '--dir', other, '--dry-run']);
   expect([exitCode, out.split('\n')[0]]).toEqual([0, `An authority and 7 certificates can be created in ${other}:`]);
@@ -59,7 +59,7 @@ test('--dry-run: says what can be made, and makes nothing', async () => {
   expect((await run(['certs', 'init', '-c', config, '--dry-run'])).exitCode).toBe(5);
 });
 
-test('certificates: signed by the authority, named after their owners, controllers with their hosts', () => {
+test('certificates are signed by the CA and name their owners, and those of controllers list their hosts', () => {
   const ca = certificate('ca');
   expect(ca.ca).toBe(true);
   for (const name of [...CONTROLLER_NAMES, 'broker', 'admin']) {
@@ -83,7 +83,7 @@ test('certificates: signed by the authority, named after their owners, controlle
   expect(Date.parse(certificate('admin').validTo)).toBe(1_700_000_000_000 + 90 * 86_400_000);
 });
 
-test('settings: printed, and a configuration with them is accepted', () => {
+test('prints settings that make a valid configuration', () => {
   const settings = made.out.slice(made.out.indexOf('security:'));
   const secured = join(dir, 'secured.yaml');
   writeFileSync(secured, CONTROLLERS + settings);
@@ -92,7 +92,7 @@ test('settings: printed, and a configuration with them is accepted', () => {
   expect(security.roles.controller).toEqual(CONTROLLER_NAMES.map((name) => `User:${name}`));
 });
 
-test('again: refused, and nothing is written', async () => {
+test('refuses to run a second time, and writes nothing', async () => {
   const before = readFileSync(join(dir, 'certs', 'ca.crt'), 'utf8');
   rmSync(join(dir, 'certs', 'admin.key'));
   const again = await run(['certs', 'init', '-c', config]);

@@ -47,7 +47,7 @@ function put(name: string, { certificate, key }: CertificateAndKey): void {
   writeFileSync(join(dir, name, 'ca.key'), key);
 }
 
-test('a file that cannot be written: told by its name, and none is left', async () => {
+test('names a file that cannot be written, and leaves no files behind', async () => {
   // To those who look it is not there, and to those who make it, it is.
   symlinkSync(join(dir, 'nowhere', 'x'), join(dir, 'certs', 'lame.crt'));
   const config = join(dir, 'cluster.yaml');
@@ -62,14 +62,14 @@ test('a file that cannot be written: told by its name, and none is left', async 
 
 goldenTranscripts(join(import.meta.dirname, '..', 'golden', 'certs-issue.txt'), () => dir);
 
-test.each(['five.example:9093', '[::1]', '', ' '])('--host %j: no host, so no certificate', async (host) => {
+test.each(['five.example:9093', '[::1]', '', ' '])('issues no certificate for the invalid --host %j', async (host) => {
   const args = ['certs', 'issue', 'controller', '--id', '5', '--host', host, '-c', join(dir, 'cluster.yaml')];
   const { exitCode, err } = await run(args);
   expect([exitCode, err]).toEqual([2, expect.stringContaining(`--host '${host}' is not valid`)]);
   expect(existsSync(join(dir, 'certs', 'controller-5.key'))).toBe(false);
 });
 
-test('certificates: of the authority, with the names, hosts and uses of their kind', () => {
+test('issues certificates signed by the CA, with the names, hosts and key usages of their kind', () => {
   const ca = new X509Certificate(file('ca.crt'));
   const [server, client] = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
   const described = ['controller-3', 'controller-4', 'broker-101', 'dashboard'].map((name) => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { firstUsers } from '../../../src/cli/security/first-users.ts';
 import { keysOf, salted } from '../../../src/net/sasl/scram-keys.ts';
 
-test('a password, a salted one: the same keys', async () => {
+test('a plain password and its salted form give the same keys', async () => {
   const salt = Buffer.from('salt of alice');
   const key = Buffer.from(await salted('SCRAM-SHA-512', 'secret', salt, 8192)).toString('base64');
   const rest = `iterations=8192,salt=${salt.toString('base64')}`;
@@ -25,7 +25,7 @@ test.each([
   ['SCRAM-SHA-512=[name=alice,password=hunter2,iterations=100]', 'from 4096 to 16384'],
   ['SCRAM-SHA-512=[name=alice,saltedpassword=aHVudGVyMg==]', 'needs its salt'],
   ['SCRAM-SHA-512=[name=alice,password=hunter2,salt=hunter3]', 'its salt is not base64'],
-])('%s: is refused, and no password shown', async (text, why) => {
+])('rejects %s without showing the password', async (text, why) => {
   const refused = firstUsers([text]);
   await expect(refused).rejects.toThrow(why);
   await expect(refused).rejects.not.toThrow(/hunt|hun,|ter2|aHVu/);

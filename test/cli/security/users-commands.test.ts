@@ -20,7 +20,7 @@ const cluster = (): FakeAdmin =>
 
 const dir = scratchForEachTest();
 
-test('add: the password stays here: only keys of it are sent, and nothing of them is printed', async () => {
+test('add sends only keys derived from the password, and prints neither', async () => {
   const file = join(dir, 'password');
   writeFileSync(file, 'alice-secret\n');
   const admin = cluster();
@@ -34,7 +34,7 @@ test('add: the password stays here: only keys of it are sent, and nothing of the
   expect(sent.some((bytes) => Buffer.from(bytes).includes('alice-secret'))).toBe(false);
 });
 
-test('list and remove', async () => {
+test('lists and removes users', async () => {
   const admin = cluster();
   expect((await runOn(admin, 'users list')).out).toMatch(/alice +SCRAM-SHA-512 +4096/);
   expect((await runOn(admin, 'users remove alice')).exitCode).toBe(0);
@@ -42,7 +42,7 @@ test('list and remove', async () => {
   expect(admin.asked.at(-1)).toEqual({ kind: 'AlterUserScramCredentials', deletions, upsertions: [] });
 });
 
-test('--dry-run: looks whether there is a password, and changes none', async () => {
+test('a dry run checks whether the user has a password, and changes nothing', async () => {
   const file = join(dir, 'password');
   writeFileSync(file, 'secret\n');
   const admin = cluster();
@@ -55,7 +55,7 @@ test('--dry-run: looks whether there is a password, and changes none', async () 
   expect(new Set(admin.asked.map(({ kind }) => kind))).toEqual(new Set(['DescribeUserScramCredentials']));
 });
 
-test('a password file that is not there, or empty: usage', async () => {
+test('a missing or empty password file is a usage error', async () => {
   const file = join(dir, 'empty');
   writeFileSync(file, '\n');
   expect((await runOn(cluster(), 'users add a --password-file', file)).err).toMatch(/first line .* is empty/);

@@ -6,7 +6,7 @@ function read(...lines: readonly string[]): { readonly levels: readonly string[]
   return { levels: lines.map((line) => output.add(line)), failure: output.failure };
 }
 
-test('the failure is the first error with the deepest cause', () => {
+test("reports the broker's first error with its root cause", () => {
   const { levels, failure } = read(
     '[main] WARN a.B - retrying',
     'java.io.IOException: harmless',
@@ -20,12 +20,12 @@ test('the failure is the first error with the deepest cause', () => {
   expect(failure).toBe('ERROR kafka.Kafka$ - cannot start: java.net.BindException: in use');
 });
 
-test('without an error of Kafka, the failure is what Java printed last', () => {
+test('reports the last output of Java if Kafka logged no error', () => {
   expect(read('Invalid maximum heap size: -Xmx1Q', 'Error: no machine').failure).toBe(
     'Invalid maximum heap size: -Xmx1Q Error: no machine',
   );
 });
 
-test('debug lines that the operator has turned on are not dropped by the log of the node', () => {
+test("the node's log keeps the broker's debug lines if the operator has enabled them", () => {
   expect(read('[main] DEBUG a.B - detail').levels).toEqual(['info']);
 });

@@ -38,7 +38,7 @@ test.each([
   expect(life.problem(registration, 1)).toBe(problem);
 });
 
-test('gives up a broker that has never served at its third failure', () => {
+test('gives up on a broker that has never served after its third failure', () => {
   const life = new BrokerProcessState(TIMEOUT_MS);
   const pauses = [0, 1, 2].map((nowMs) => {
     life.noteStart(NO_LEADER, nowMs);
@@ -48,8 +48,8 @@ test('gives up a broker that has never served at its third failure', () => {
 });
 
 test.each([
-  ['keeps a broker that times out while no controller leads', NO_LEADER, false],
-  ['gives up a broker that times out although a controller leads', UNREGISTERED, true],
+  ['keeps restarting a broker that times out while no controller leads', NO_LEADER, false],
+  ['gives up on a broker that times out although a controller leads', UNREGISTERED, true],
 ])('%s', (_name, registration, givesUp) => {
   const life = new BrokerProcessState(TIMEOUT_MS);
   const pauses = [0, 1, 2, 3].map((index) => {
@@ -59,7 +59,7 @@ test.each([
   expect(pauses.includes(null)).toBe(givesUp);
 });
 
-test('never gives up a broker that has served, and pauses for at most a minute', () => {
+test('never gives up on a broker that has served, and backs off for at most a minute', () => {
   const life = new BrokerProcessState(TIMEOUT_MS);
   serve(life, 0);
   const pauses = Array.from({ length: 8 }, () => {

@@ -52,7 +52,7 @@ function supervise(script: string, registration: () => Registration) {
   return { supervisor, events };
 }
 
-test('restarts a broker that dies, stops it on request, and writes its file for its owner alone', async () => {
+test('restarts a broker that dies, stops it on request, and writes its file with owner-only access', async () => {
   const seen = join(dir, 'seen');
   const script = `[ -e ${seen} ] && { echo "[main] WARN again"; exec sleep 600; }; touch ${seen}; exit 3`;
   const { supervisor, events } = supervise(script, () => ({ kind: 'unregistered' }));
@@ -96,7 +96,7 @@ test('ready ignores the status that a killed server has left', async () => {
   });
 });
 
-test('a broker that never starts ends the server with its reason', async () => {
+test("stops the server with the broker's error if the broker never starts", async () => {
   useFakeRelease(join(dir, 'release'), 'echo "[main] ERROR no way"; exit 1');
   expect(await run(['server', file])).toMatchObject({
     exitCode: 1,

@@ -43,7 +43,7 @@ test('JMX has no port by default, and none from the variable of a Kubernetes ser
   for (const env of [{}, { KAFKA_JMX_PORT: 'tcp://10.0.0.1:9' }]) expect(await command(env)).not.toContain('.port=');
 });
 
-test("the script of KAFKA_HOME gets the variables of Kafka's images in its own form", async () => {
+test("translates the variables of Kafka's images for the start script in KAFKA_HOME", async () => {
   useFakeRelease(dir);
   const script = `${dir}/bin/kafka-server-start.sh ${dir}/broker.properties`;
   expect(await command({ KAFKA_HOME: dir, JMX_PORT: '1' })).toBe(script);

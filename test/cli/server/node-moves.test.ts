@@ -158,7 +158,7 @@ test('adopts and hands back a node whose meta.properties has version 0', () => {
   expect(whatStarts(handBack(node)).kafka).toBe('ab');
 });
 
-test("gives Kafka's own log back to a node that has no record from Quorate", () => {
+test("restores Kafka's original log on a node that has no record from Quorate", () => {
   const node = handBack(adopt(onKafka()));
   expect(readKafkaMetadata(subDisk(node.files, '/home')).end).toEqual({ offset: 3, epoch: 4 });
   expect(textOf(node, `${KAFKA_LOG}/quorum-state`)).toBe('{"leaderEpoch":4}');
@@ -170,7 +170,7 @@ test("raises the epoch of Kafka's own log if the node has taken part in an elect
   expect(textOf(handBack(node), `${KAFKA_LOG}/quorum-state`)).toContain('"leaderEpoch":3005');
 });
 
-test("gives Quorate's own log back to a node that has no record from Kafka", () => {
+test("restores Quorate's original log on a node that has no record from Kafka", () => {
   const node = adopt(handBack(onQuorate()));
   expect(replayDirectory(subDisk(node.files, node.dir)).end).toEqual({ offset: 2 ** 20 + 9, epoch: 2005 });
 });

@@ -93,18 +93,18 @@ describe('the metadata shell', () => {
     ['ls /constructor', '! ls: /constructor: no such file or directory'],
     ['exit', '(exit)'],
     ['', ''],
-  ])('%s', (text, expected) => {
+  ])('runs the command %s', (text, expected) => {
     expect(say(newShell(), text)).toBe(expected);
   });
 
-  test('a partition: all of it but empty lists; as data, everything', () => {
+  test('omits the empty lists of a partition in text, but not in structured output', () => {
     const [said] = newShell().run(['cat', '/topics/byName/foo/3']);
     if (said?.kind !== 'line') throw new Error('no line');
     expect(said.text()).toContain('replicas=[1,2] isr=[2] leader=2 leaderEpoch=4 partitionEpoch=5');
     expect(said.data?.()).toMatchObject({ path: '/topics/byName/foo/3', value: { isr: [2], elr: [] } });
   });
 
-  test('cd: up, down, by a pattern, to nowhere; paths begin where it stands', () => {
+  test('cd follows relative paths and patterns, and stays in place on an error', () => {
     const shell = newShell();
     expect(say(shell, 'cd image/to*/byName')).toBe('');
     expect(say(shell, 'pwd')).toBe('/image/topics/byName');
@@ -117,7 +117,7 @@ describe('the metadata shell', () => {
     expect(say(shell, 'pwd')).toBe('/');
   });
 
-  test("a user's name with what parts paths, moves cursors and is a pattern: one node, without its secrets", () => {
+  test("escapes slashes and control characters in a user name, and hides the user's secrets", () => {
     const shell = newShell();
     const name = 'al%2Fice%1B b*';
     expect(say(shell, 'ls /image/scram/SCRAM-SHA-256')).toBe(name);
@@ -128,7 +128,7 @@ describe('the metadata shell', () => {
     expect(say(shell, `cat ${completed}`)).toContain('iterations=4096');
   });
 
-  test('nothing that is shown has a secret in it', () => {
+  test('never shows a secret', () => {
     const shell = newShell();
     const [text, data] = [
       say(shell, 'tree /'),
@@ -142,14 +142,14 @@ describe('the metadata shell', () => {
     for (const shown of [text, data]) expect(shown).not.toMatch(/geheim|115|c2VjcmV0|secret/);
   });
 
-  test('on a terminal: names stand side by side, down the columns', () => {
+  test('lists names in columns on a terminal', () => {
     expect(say(newShell(20), 'ls /topics/byName/foo')).toBe(
       '0     5     10\n1     6     id\n2     7     name\n3     8\n4     9',
     );
     expect(say(newShell(1), 'ls /image/topics')).toBe('byId\nbyName');
   });
 
-  test('a million partitions: no more is made than is taken', () => {
+  test('lists a million partitions lazily', () => {
     let made = 0;
     const big: TreeDirectory = {
       kind: 'directory',
@@ -182,7 +182,7 @@ describe('completion', () => {
     ['cat image/topics/byName/foo/1', 'image/topics/byName/foo/1 image/topics/byName/foo/10'],
     ['cat nowhere/x', ''],
     ["cat 'im", ''],
-  ])('%j', (line, expected) => {
+  ])('completes the line %j', (line, expected) => {
     const [fitting] = completionsOf(line, ROOT, []);
     expect(fitting.map((each) => each.trim()).join(' ')).toBe(expected);
   });
@@ -191,7 +191,7 @@ describe('completion', () => {
 describe('words and paths', () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 });
 
-  test('any text as it has to be typed: one word, and a pattern that fits nothing else', () => {
+  test('any quoted text is one word and, as a pattern, matches only itself', () => {
     fc.assert(
       fc.property(text, (any) => {
         const { words, open } = wordsOf(typed(any));
@@ -202,7 +202,7 @@ describe('words and paths', () => {
     );
   });
 
-  test('any text as the name of a node: without a slash, and back', () => {
+  test('any text converts to a node name without a slash, and back', () => {
     fc.assert(
       fc.property(text, (any) => {
         expect(nodeName(any)).not.toMatch(/[/\p{Cc}]/u);
@@ -211,7 +211,7 @@ describe('words and paths', () => {
     );
   });
 
-  test('any line, any pattern: never an exception', () => {
+  test('no line or pattern causes an exception', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'ab/*?{},\\\'" .') }), (line) => {
         say(newShell(), `ls ${line}`);
@@ -220,7 +220,7 @@ describe('words and paths', () => {
     );
   });
 
-  test('patterns: groups, unclosed ones as they stand', () => {
+  test('patterns support groups, and treat unclosed groups as literal text', () => {
     const names = (part: string): string[] =>
       Array.from(nodesAt(ROOT, partsOf(part, ['image'])), ({ path }) => pathText(path));
     expect(names('{acls,scram}')).toEqual(['/image/acls', '/image/scram']);

@@ -116,7 +116,7 @@ test('prefers a higher epoch to a longer log, and starts above both', async () =
   expect(JSON.parse(out)).toMatchObject({ from: { offset: 7, epoch: 5 }, base: { offset: 9 + 2 ** 20 } });
 });
 
-test('names registered brokers whose copy is missing, and goes on with --without-brokers', async () => {
+test('names registered brokers whose copy is missing, and continues with --without-brokers', async () => {
   await expectRefusal(ALL.slice(0, 2), 'add --without-brokers 2,3');
   const { out } = await restore(...ALL.slice(0, 2), '--without-brokers', '2,3');
   expect(out).toContain('No copy of brokers 2, 3 was given');
@@ -135,7 +135,7 @@ test('rejects a copy of another cluster, a damaged copy and a directory without 
   await expectRefusal([], 'either a saved file or --from-brokers');
 });
 
-test('says that the newest copy ends inside a transaction, and leaves that out', async () => {
+test('reports and omits an unfinished transaction at the end of the newest copy', async () => {
   writeCopy(2, [{ kind: 'BeginTransaction', name: 'half' }, topic('half')]);
   expect((await restore(...ALL)).out).toContain('ends inside a transaction');
   expect(restoredTopics()).toEqual(['old']);

@@ -66,14 +66,14 @@ async function save(meanwhile: () => void = () => {}): Promise<Outcome> {
 const restore = (...args: string[]): Promise<Outcome> =>
   run(['snapshot', 'restore', file, '-c', join(dir, 'cluster.yaml'), '--node-id', '1', '-t', CLUSTER, ...args]);
 
-test('saved: everything below the stable end, whole and under its name only', async () => {
+test('save writes all records below the stable end offset, and leaves no other file', async () => {
   expect(await save()).toMatchObject({ exitCode: 0, out: expect.stringContaining('below offset 2 (epoch 3)') });
   expect(readdirSync(dir).sort()).toEqual(['cluster.yaml', 'saved']);
   const { out } = await run(['snapshot', 'status', file, '--json']);
   expect(JSON.parse(out)).toMatchObject({ endOffset: 2, epoch: 3, topics: 1, metadataVersion: 21 });
 });
 
-test('saved to a file that is there, or where there is no directory: refused, nothing changed', async () => {
+test('save rejects an existing file or a missing directory, and changes nothing', async () => {
   writeFileSync(file, 'precious');
   expect(await save()).toMatchObject({ exitCode: 5 });
   expect(readFileSync(file, 'utf8')).toBe('precious');
@@ -83,13 +83,13 @@ test('saved to a file that is there, or where there is no directory: refused, no
   expect(await save()).toMatchObject({ exitCode: 2, err: expect.stringContaining('there is no directory') });
 });
 
-test('saved to a file that appears meanwhile: refused, and that one stays', async () => {
+test('save does not overwrite a file that appears while it runs', async () => {
   expect(await save(() => writeFileSync(file, 'precious'))).toMatchObject({ exitCode: 5 });
   expect(readFileSync(file, 'utf8')).toBe('precious');
   expect(readdirSync(dir).sort()).toEqual(['cluster.yaml', 'saved']);
 });
 
-test('saved beside a file of a like name, and broken off: that file stays, and nothing else is left', async () => {
+test('an interrupted save cleans up after itself, and keeps a file with a similar name', async () => {
   writeFileSync(`${file}.part`, 'precious');
   const broken = await save(() => {
     throw new Error('no more');
@@ -100,7 +100,7 @@ test('saved beside a file of a like name, and broken off: that file stays, and n
   expect(readFileSync(`${file}.part`, 'utf8')).toBe('precious');
 });
 
-test('restored: a formatted directory that begins above what was saved', async () => {
+test('restore writes a formatted directory whose log starts above the saved offset', async () => {
   await save();
   expect(await restore('--standalone')).toMatchObject({ exitCode: 0 });
   const found = replayDirectory(new NodeDisk(join(dir, 'c1')));
@@ -108,7 +108,7 @@ test('restored: a formatted directory that begins above what was saved', async (
   expect(found).toMatchObject({ end: { offset: 2 + 2 ** 20, epoch: 1003 }, voters: [{ id: 1 }] });
 });
 
-test('restored with --dry-run: said to be possible, and nothing is there', async () => {
+test('a dry run of restore checks the file and writes nothing', async () => {
   await save();
   const { exitCode, out } = await restore('--standalone', '--dry-run');
   expect({ exitCode, out }).toMatchObject({
@@ -118,7 +118,7 @@ test('restored with --dry-run: said to be possible, and nothing is there', async
   expect(existsSync(join(dir, 'c1'))).toBe(false);
 });
 
-test('restored above where the cluster was seen later', async () => {
+test('restore starts above the offset and epoch given with --above', async () => {
   await save();
   expect(await restore('--above', '5000000-2000')).toMatchObject({ exitCode: 0 });
   const { end } = replayDirectory(new NodeDisk(join(dir, 'c1')));
@@ -126,21 +126,21 @@ test('restored above where the cluster was seen later', async () => {
   expect(await restore('--above', 'later')).toMatchObject({ exitCode: 2 });
 });
 
-test('restored where there is a file: refused, and it stays', async () => {
+test('restore rejects a file in place of the directory, and keeps it', async () => {
   await save();
   writeFileSync(join(dir, 'c1'), 'precious');
   expect(await restore()).toMatchObject({ exitCode: 1, err: expect.stringContaining('c1 is not a directory') });
   expect(readFileSync(join(dir, 'c1'), 'utf8')).toBe('precious');
 });
 
-test('restored where there is only what an empty directory may hold: formatted', async () => {
+test('restore accepts a directory with only the entries that an empty volume may have', async () => {
   await save();
   mkdirSync(join(dir, 'c1', 'lost+found'), { recursive: true });
   writeFileSync(join(dir, 'c1', '.lock'), '');
   expect(await restore()).toMatchObject({ exitCode: 0 });
 });
 
-test('restored beside a quorum that lives: refused, for its voters would follow what was restored', async () => {
+test('restore refuses to run while the quorum has a leader', async () => {
   await save();
   writeClusterFile(dir, [1, 2, 3]);
   const args = ['snapshot', 'restore', file, '-c', join(dir, 'cluster.yaml'), '--node-id', '1', '-t', CLUSTER];
@@ -158,13 +158,13 @@ test('restored beside a quorum that lives: refused, for its voters would follow 
   expect(await run(args, { openAdmin })).toMatchObject({ exitCode: 0 });
 });
 
-test('restored where there is something: refused', async () => {
+test('restore rejects a directory that is not empty', async () => {
   await save();
   await restore();
   expect(await restore()).toMatchObject({ exitCode: 5, err: expect.stringContaining('is not empty') });
 });
 
-test('cut, changed, another file, no file: one line that says so, and no directory', async () => {
+test('restore reports a truncated, corrupt, foreign or missing file in one line, and writes nothing', async () => {
   await save();
   const whole = readFileSync(file);
   const flipped = Buffer.from(whole);
@@ -180,7 +180,7 @@ test('cut, changed, another file, no file: one line that says so, and no directo
   expect(await restore()).toMatchObject({ exitCode: 2, err: `error: ${dir}: there is no file saved\n` });
   expect(existsSync(join(dir, 'c1'))).toBe(false);
 });
-test("saved without secrets by a reader: not written for Kafka's controllers, who would take the marks for passwords", async () => {
+test('export rejects a snapshot whose secrets are redacted', async () => {
   const name = 'ssl.keystore.password';
   const hidden = { kind: 'Config', resourceType: 'BROKER', resourceName: '', name, value: HIDDEN } as const;
   writeFileSync(file, Buffer.concat([...(await snapshot([...RECORDS.slice(0, 1), hidden])).bytes]));

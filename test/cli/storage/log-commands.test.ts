@@ -19,11 +19,11 @@ beforeEach(() => {
 
 const c1 = (): string => join(dir, 'c1');
 
-describe('log: transcripts', () => {
+describe('transcripts of the log commands', () => {
   goldenTranscripts('test/cli/golden/log.txt', () => dir);
 });
 
-test('log dump: --json: one object a line, columns as lists, every batch of the log', async () => {
+test('log dump --json prints every batch as one line, with columns as lists', async () => {
   const { out, exitCode } = await run(['log', 'dump', '--dir', c1(), '--json']);
   expect(exitCode).toBe(0);
   const batches = jsonLines(out);
@@ -42,7 +42,7 @@ test('log dump: --json: one object a line, columns as lists, every batch of the 
   });
 });
 
-test('log dump: --unfold: as many records as offsets', async () => {
+test('log dump --unfold prints one record for each offset', async () => {
   const { out } = await run(['log', 'dump', '--dir', c1(), '--unfold', '--json']);
   const offsets = jsonLines(out).flatMap(({ records }) =>
     (records as { offset: number }[]).map(({ offset }) => offset),
@@ -50,7 +50,7 @@ test('log dump: --unfold: as many records as offsets', async () => {
   expect(offsets).toEqual(Array.from({ length: offsets.length }, (_, index) => index));
 });
 
-test('log dump: -o yaml: one document a batch', async () => {
+test('log dump -o yaml prints one document for each batch', async () => {
   const { out } = await run(['log', 'dump', '--dir', c1(), '-o', 'yaml', '--from', '30', '--limit', '2']);
   expect(parseAllDocuments(out).map((document) => document.toJS())).toMatchObject([
     { baseOffset: 30, records: [{ type: 'NoOp' }] },
@@ -58,7 +58,7 @@ test('log dump: -o yaml: one document a batch', async () => {
   ]);
 });
 
-test('log dump: --around: every offset: its batch, and three on either side where there are as many', async () => {
+test('log dump --around prints the batch of an offset and up to three on each side', async () => {
   const starts = [0, 1, 2, 3, 24, 25, 26, 27, 28, 29, 30, 31, 32];
   for (let offset = 0; offset < 33; offset++) {
     const { out } = await run(['log', 'dump', '--dir', c1(), '--around', String(offset), '--json']);
@@ -68,14 +68,14 @@ test('log dump: --around: every offset: its batch, and three on either side wher
   }
 });
 
-test('log verify: -o yaml and --json: the same data', async () => {
+test('log verify prints the same data as YAML and as JSON', async () => {
   const json = await run(['log', 'verify', '--dir', c1(), '--json']);
   const yaml = await run(['log', 'verify', '--dir', c1(), '-o', 'yaml']);
   expect(parse(yaml.out)).toEqual(JSON.parse(json.out));
   expect(JSON.parse(json.out)).toMatchObject({ dir: c1(), sound: true, damage: [], tail: null });
 });
 
-test('log verify and dump: nothing on disk is changed, not even a time', async () => {
+test('log verify and log dump change no file and no modification time', async () => {
   const look = () =>
     readdirSync(c1(), { recursive: true, encoding: 'utf8' })
       .sort()

@@ -45,8 +45,8 @@ beforeAll(async () => {
   expect(await run(['storage', 'format', '-t', 'vPeOCWypqUOSepEvx0cbog', ...node])).toMatchObject({ exitCode: 0 });
 });
 
-describe('metadata shell, of files', () => {
-  test('a saved snapshot: one command after the options, by --command, by a pipe', async () => {
+describe('the metadata shell on files', () => {
+  test('takes a command for a saved snapshot from the arguments, --command or a pipe', async () => {
     const file = ['-s', join(dir, 'saved')];
     const expected = { exitCode: 0, out: 'first\n', err: '' };
     expect(await shell(...file, 'ls', '/image/topics/byName')).toEqual(expected);
@@ -56,7 +56,7 @@ describe('metadata shell, of files', () => {
     expect(await run(['metadata', 'shell', ...file], { lines })).toEqual(expected);
   });
 
-  test('-o json: a line for each thing, with its path', async () => {
+  test('with -o json, prints one line for each entry, with its path', async () => {
     const { out } = await shell('-s', join(dir, 'saved'), '-o', 'json', 'tree', '/image/topics/byName');
     expect(jsonLines(out)).toEqual([
       { path: '/image/topics/byName/first/id', value: 'tbxQsAZZS_mF1CNrPQw4cA' },
@@ -64,7 +64,7 @@ describe('metadata shell, of files', () => {
     ]);
   });
 
-  test("a controller's directory and its first snapshot: read, and not changed", async () => {
+  test("reads a controller's directory and its first snapshot without changing them", async () => {
     const before = readdirSync(join(dir, 'c1')).join();
     expect(await shell('--dir', join(dir, 'c1'), 'ls', '/image/cluster/controllers')).toMatchObject({ out: '1\n' });
     const first = join(dir, 'c1', 'bootstrap.checkpoint');
@@ -72,7 +72,7 @@ describe('metadata shell, of files', () => {
     expect(readdirSync(join(dir, 'c1')).join()).toBe(before);
   });
 
-  test('something is wrong: one line that says what, and an exit code', async () => {
+  test('reports an error in one line, with an exit code', async () => {
     writeFileSync(join(dir, 'cut'), readFileSync(join(dir, 'saved')).subarray(0, -1));
     const kafka = Buffer.alloc(80);
     kafka.writeInt32BE(68, 8);
@@ -101,7 +101,7 @@ describe('metadata shell, of files', () => {
     });
   });
 
-  test("the directory and the snapshot of one of Kafka's controllers: are read too", async () => {
+  test('reads the directory and the snapshot of a Kafka controller', async () => {
     const state = new MetadataState();
     state.apply({ kind: 'Topic', name: 'of-kafka', topicId: randomUuid(new SeededRandom(1)) }, 0);
     const id = { offset: offset(9), epoch: epoch(2) };
@@ -117,7 +117,7 @@ describe('metadata shell, of files', () => {
     expect(await shell('-s', join(dir, 'kafka', snapshotPath(id)), 'ls', '/image/topics/byName')).toEqual(seen);
   });
 
-  test('a terminal: gets a thousand lines, and is told that there is more', async () => {
+  test('prints at most 1,000 lines to a terminal, and says that there are more', async () => {
     const lines = Array.from({ length: 1_200 }, () => 'pwd');
     const args = ['metadata', 'shell', '-s', join(dir, 'saved')];
     const { out, err } = await run(args, { lines: [...lines, 'history'], columns: 80, answers: '' });
@@ -126,7 +126,7 @@ describe('metadata shell, of files', () => {
   });
 });
 
-describe('metadata shell, of a running cluster', () => {
+describe('the metadata shell on a running cluster', () => {
   /** Sends these after the snapshot, and then fails as told. */
   class ChangingAdmin extends FakeAdmin {
     readonly positions: unknown[] = [];
@@ -152,7 +152,7 @@ describe('metadata shell, of a running cluster', () => {
     return run(['metadata', 'shell', '--bootstrap-server', 'x:1'], { openAdmin: async () => admin, lines });
   }
 
-  test('what has changed since it began is there, whole transactions alone', async () => {
+  test('shows changes made since it started, but only complete transactions', async () => {
     const admin = new ChangingAdmin();
     const followed = (at: number, record: MetadataRecord): FollowedRecord => ({
       ...{ offset: at, epoch: 4, record, fromSnapshot: false },
@@ -168,7 +168,7 @@ describe('metadata shell, of a running cluster', () => {
     expect(admin.isClosed).toBe(true);
   });
 
-  test('nobody leads: says how to look nevertheless, and does so when told', async () => {
+  test('suggests --consistency local if there is no leader, and works with it', async () => {
     const admin = new ChangingAdmin();
     admin.leader = null;
     const openAdmin = async () => admin;
@@ -184,7 +184,7 @@ describe('metadata shell, of a running cluster', () => {
     });
   });
 
-  test('the cluster falls silent: what is known stays, and is called old', async () => {
+  test('keeps the last state if the cluster becomes unreachable, and warns that it may be stale', async () => {
     const admin = new ChangingAdmin();
     admin.ending = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
     const { out, err } = await talk(admin, 'pwd', 'pwd', 'pwd', 'pwd', 'ls /topics/byName');

@@ -68,7 +68,7 @@ describe("a broker's directories", () => {
     ['a meta.properties that is cut off', (name: string) => write(`${name}/meta.properties`, 'version=1\nnode.id=1')],
   ] as const;
 
-  test.each(FAILURES)('a data directory with %s has failed, and the others are used', async (_what, fail) => {
+  test.each(FAILURES)('a data directory with %s counts as failed, and the others are used', async (_what, fail) => {
     write('a/meta.properties', version1(ID_A));
     fail('b');
     expect([kinds(), brokerDirectoryIds(broker())]).toEqual([['formatted', 'failed'], [ID_A]]);

@@ -30,20 +30,20 @@ const SOUND = [voter(1, 105), voter(2, 100), voter(3, 40)];
 const ALONE: VoterSet = [{ id: 3, directoryId: OWN, endpoints: [], kraftVersion: { min: 0, max: 1 } }];
 
 test.each<[name: string, quorum: QuorumDescription]>([
-  ['one of three, the others have all', quorum(SOUND)],
-  ['one of five, three others have all', quorum([...SOUND, voter(4, 100), voter(5, null)])],
-  ['another directory of that id has the vote', quorum([voter(1, 100), voter(2, 100), voter(3, 100, OTHER)])],
-  ['no voter', quorum([voter(1, 100), voter(2, 100)])],
-  ['its own state is the one that differs', quorum(SOUND, { stateAlarm: STATE_ALARM })],
-])('%s: yes', (_name, described) => {
+  ['one of three voters if the others have caught up', quorum(SOUND)],
+  ['one of five voters if three others have caught up', quorum([...SOUND, voter(4, 100), voter(5, null)])],
+  ['a directory if the voter with its node id has another directory', quorum([voter(1, 100), voter(2, 100), voter(3, 100, OTHER)])],
+  ['a controller that is not a voter', quorum([voter(1, 100), voter(2, 100)])],
+  ["the voter whose state differs from the majority's", quorum(SOUND, { stateAlarm: STATE_ALARM })],
+])('allows the repair of %s', (_name, described) => {
   expect(repairRefusal(IDENTITY, described, () => [])).toBeNull();
 });
 
 test.each<[name: string, quorum: QuorumDescription, why: string]>([
-  ['another cluster answers', quorum(SOUND, { clusterId: 'd' }), 'the leader belongs to cluster d'],
-  ['it leads itself', quorum(SOUND, { leaderId: 3 }), 'controller 3 leads epoch 4'],
+  ['the controllers belong to another cluster', quorum(SOUND, { clusterId: 'd' }), 'the leader belongs to cluster d'],
+  ['this controller is the leader', quorum(SOUND, { leaderId: 3 }), 'controller 3 leads epoch 4'],
   [
-    'its directory is not recorded',
+    'the id of this directory is not recorded',
     quorum([voter(1, 100), voter(2, 100), voter(3, 100, null)]),
     'does not know the directory id of controller 3 yet',
   ],
@@ -53,27 +53,27 @@ test.each<[name: string, quorum: QuorumDescription, why: string]>([
     'the state of the leader, controller 1, may be wrong itself',
   ],
   [
-    'nobody knows whose state is right',
+    'it is unknown whose state is right',
     quorum(SOUND, { stateAlarm: { ...STATE_ALARM, hasMajority: false } }),
     'may be wrong itself',
   ],
-  ['nothing committed in this epoch', quorum(SOUND, { highWatermark: null }), 'has committed nothing in epoch 4 yet'],
+  ['nothing has been committed in this epoch', quorum(SOUND, { highWatermark: null }), 'has committed nothing in epoch 4 yet'],
   [
-    'another voter is behind: what is committed may be here and at the leader alone',
+    'another voter lags, so that only the leader might keep a committed record',
     quorum([voter(1, 105), voter(2, 99), voter(3, 100)]),
     '2 of 3 voters must have all committed data (up to offset 100), but only these have it: 1',
   ],
-  ['another voter is silent', quorum([voter(1, 105), voter(2, null), voter(3, 100)]), 'only these have it: 1'],
-  ['one of two', quorum([voter(1, 100), voter(3, 100)]), '2 of 2 voters must have'],
-])('%s: no', (_name, described, why) => {
+  ['another voter is not fetching', quorum([voter(1, 105), voter(2, null), voter(3, 100)]), 'only these have it: 1'],
+  ['there are only two voters', quorum([voter(1, 100), voter(3, 100)]), '2 of 2 voters must have'],
+])('refuses the repair if %s', (_name, described, why) => {
   expect(repairRefusal(IDENTITY, described, () => [])).toContain(why);
 });
 
-test('the only voter by its own records, unknown to the quorum that answers: no', () => {
+test('refuses the repair of a sole voter that the responding quorum does not know', () => {
   const strange = quorum([voter(1, 100), voter(2, 100)]);
   expect(repairRefusal(IDENTITY, strange, () => ALONE)).toContain('controller 3 is the only voter, and');
 });
 
-test('the only voter by its first records, but the quorum has grown and knows it: yes', () => {
+test('allows the repair of a former sole voter if the quorum has grown and knows it', () => {
   expect(repairRefusal(IDENTITY, quorum(SOUND), () => ALONE)).toBeNull();
 });

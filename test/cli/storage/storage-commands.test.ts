@@ -27,7 +27,7 @@ const format = (...args: string[]) =>
   });
 const formatted = () => readFormatted(new NodeDisk(join(dir, 'c1')));
 
-describe('storage: transcripts', () => {
+describe('transcripts of the storage commands', () => {
   goldenTranscripts(
     'test/cli/golden/storage.txt',
     () => dir,
@@ -35,9 +35,9 @@ describe('storage: transcripts', () => {
   );
 });
 
-describe('storage format: what is written', () => {
+describe('storage format', () => {
   test.each(['MkU3OEVBNTcwNTJENDM2Qk', "it's our #1 cluster = fine", 'groß', '-x'])(
-    'storage format: a cluster id as Kafka takes it: is kept: %s',
+    'keeps the cluster id %s, which Kafka accepts too',
     async (clusterId) => {
       const { exitCode, err } = await format('-t', clusterId);
       expect(exitCode).toBe(0);
@@ -46,7 +46,7 @@ describe('storage format: what is written', () => {
     },
   );
 
-  test('storage format: a line end behind the cluster id, as files have it: is left out', async () => {
+  test('strips a trailing newline from the cluster id', async () => {
     expect((await format('-t', `${CLUSTER}\n`)).exitCode).toBe(0);
     expect(formatted().metaProperties.clusterId).toBe(CLUSTER);
   });
@@ -56,12 +56,12 @@ describe('storage format: what is written', () => {
     [' \n', 'is empty'],
     ['a\tb', 'control character'],
     ['x'.repeat(1001), 'at most 1000'],
-  ])('storage format: a cluster id that nobody meant: is refused: %j', async (clusterId, why) => {
+  ])('rejects the implausible cluster id %j', async (clusterId, why) => {
     const { exitCode, err } = await format('-t', clusterId);
     expect([exitCode, err]).toEqual([2, expect.stringContaining(why)]);
   });
 
-  test('storage format: as cluster.yaml says: three voters without directory ids', async () => {
+  test('writes the three voters of cluster.yaml without directory ids', async () => {
     expect((await format()).exitCode).toBe(0);
     expect(formatted()).toMatchObject({
       metaProperties: { clusterId: CLUSTER, nodeId: 1 },
@@ -75,13 +75,13 @@ describe('storage format: what is written', () => {
     expect(files().filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 
-  test('storage format: --standalone: one voter, with the id of this directory', async () => {
+  test('with --standalone, writes one voter with the id of this directory', async () => {
     await format('--standalone');
     const { metaProperties, bootstrapVoters } = formatted();
     expect(bootstrapVoters).toMatchObject([{ id: 1, directoryId: metaProperties.directoryId }]);
   });
 
-  test('storage format: --initial-controllers: the directory takes the id it has in the list', async () => {
+  test('with --initial-controllers, takes the directory id from the list', async () => {
     await format('--initial-controllers', `2@c2:9093:${OTHER},1@c1:9093:kNKVMSSPSBCWNs_EbeSDVA`);
     expect(formatted()).toMatchObject({
       metaProperties: { directoryId: 'kNKVMSSPSBCWNs_EbeSDVA' },
@@ -92,12 +92,12 @@ describe('storage format: what is written', () => {
     });
   });
 
-  test('storage format: --no-initial-controllers: no voters', async () => {
+  test('with --no-initial-controllers, writes no voters', async () => {
     await format('--no-initial-controllers', '--release-version', '3.8');
     expect(formatted()).toMatchObject({ bootstrapVoters: null, bootstrapRecords: [{ level: 20 }] });
   });
 
-  test('storage format: refused: nothing is created', async () => {
+  test('creates nothing if it rejects the command', async () => {
     const before = files();
     for (const args of [['-s', '-N'], ['-f', 'metadata.version=99'], ['-I', 'x'], ['-r', '9.9'], ['--nope']]) {
       expect((await format(...args)).exitCode).toBe(2);
@@ -105,7 +105,7 @@ describe('storage format: what is written', () => {
     expect(files()).toEqual(before);
   });
 
-  test('storage format: a log without meta.properties: refused, nothing changed', async () => {
+  test('rejects a log without meta.properties, and changes nothing', async () => {
     mkdirSync(join(dir, 'c1', '__cluster_metadata-0'), { recursive: true });
     writeFileSync(join(dir, 'c1', '__cluster_metadata-0', `${'0'.repeat(20)}.log`), 'x');
     const before = files();
@@ -115,28 +115,28 @@ describe('storage format: what is written', () => {
     expect(files()).toEqual(before);
   });
 
-  test('storage format: broken off before meta.properties: goes on as if it had not begun', async () => {
+  test('starts over if an earlier run was interrupted before it wrote meta.properties', async () => {
     await format();
     rmSync(join(dir, 'c1', 'meta.properties'));
     expect((await format('--no-initial-controllers')).exitCode).toBe(0);
     expect(formatted().bootstrapVoters).toBeNull();
   });
 
-  test('storage format: a file where the directory should be: refused', async () => {
+  test('rejects a file in place of the directory', async () => {
     writeFileSync(join(dir, 'c1'), 'not a directory');
     const { exitCode, err } = await format();
     expect(exitCode).toBe(1);
     expect(err).toContain('is not a directory. Nothing was changed');
   });
 
-  test('storage format: --ignore-formatted: the directory stays as it is', async () => {
+  test('with --ignore-formatted, leaves a formatted directory unchanged', async () => {
     await format();
     const before = readFileSync(join(dir, 'c1', 'meta.properties'), 'utf8');
     expect((await format('-g')).out).toBe('All of the log directories are already formatted.\n');
     expect(readFileSync(join(dir, 'c1', 'meta.properties'), 'utf8')).toBe(before);
   });
 
-  test('storage format: --json: what was written, as data', async () => {
+  test('with --json, prints what it has written', async () => {
     const { out } = await format('--json');
     expect(JSON.parse(out)).toMatchObject({
       formatted: [{ dir: join(dir, 'c1'), clusterId: CLUSTER, nodeId: 1, metadataVersion: 21, release: '3.9-IV0' }],
@@ -144,7 +144,7 @@ describe('storage format: what is written', () => {
   });
 });
 
-describe('storage format: beside a quorum that lives', () => {
+describe('storage format while a quorum is running', () => {
   const lives = (...flags: string[]) => {
     const admin = new FakeAdmin();
     const clusterId = admin.quorum.clusterId;
@@ -154,13 +154,13 @@ describe('storage format: beside a quorum that lives', () => {
     });
   };
 
-  test('storage format: --standalone: refused, for it would lead a second one', async () => {
+  test('rejects --standalone, which would start a second quorum', async () => {
     const { exitCode, err } = await lives('--standalone');
     expect([exitCode, err]).toEqual([5, expect.stringContaining('would create a second one with the same cluster id')]);
     expect(files()).toEqual(['cluster.yaml']);
   });
 
-  test('storage format: -I with another directory than that of the voter, or with one that has voted: refused', async () => {
+  test("rejects -I with a directory id that differs from the voter's or has already voted", async () => {
     for (const directory of [OTHER, DIRECTORY_IDS[2]]) {
       const { exitCode } = await lives('-I', `3@127.0.0.1:19093:${directory}`);
       expect(exitCode, directory).toBe(5);
@@ -168,14 +168,14 @@ describe('storage format: beside a quorum that lives', () => {
   });
 
   test.each([['--no-initial-controllers'], ['--ignore-formatted']])(
-    'storage format: %s: it will follow, so nothing speaks against it',
+    'accepts %s, because the node will follow the running quorum',
     async (flag) => {
       expect(await lives(flag)).toMatchObject({ exitCode: 0 });
     },
   );
 });
 
-describe("storage format: Kafka's controller.properties", () => {
+describe("storage format with Kafka's controller.properties", () => {
   const DIRECTORY = 'kNKVMSSPSBCWNs_EbeSDVA';
   /** Formats controller 1 of such a file, and says who votes first. */
   async function voters(line: string, ...args: string[]) {
@@ -202,20 +202,20 @@ describe("storage format: Kafka's controller.properties", () => {
     ['controller.quorum.bootstrap.servers=127.0.0.1:9093'],
     ['controller.quorum.bootstrap.servers=127.0.0.1:9093', '--standalone'],
     ['controller.quorum.bootstrap.servers=other:9093', '--standalone'],
-  ])('storage format: %s %s: this one votes, found under both names', async (line, ...args) => {
+  ])('with %s %s, makes this node the voter, under both listener names', async (line, ...args) => {
     expect(await voters(line, ...args)).toMatchObject([
       voter(1, '127.0.0.1', args.length === 0 ? null : expect.any(String)),
     ]);
   });
 
-  test('storage format: controller.quorum.voters: each is found under both names', async () => {
+  test('records each voter of controller.quorum.voters under both listener names', async () => {
     expect(await voters('controller.quorum.voters=1@127.0.0.1:9093,2@c2:9093')).toMatchObject([
       voter(1, '127.0.0.1', null),
       voter(2, 'c2', null),
     ]);
   });
 
-  test('storage format: --initial-controllers: each is found under both names', async () => {
+  test('records each voter of --initial-controllers under both listener names', async () => {
     const list = `1@c1:9093:${DIRECTORY},2@c2:9093:${OTHER}`;
     expect(await voters('controller.quorum.bootstrap.servers=c1:9093,c2:9093', '-I', list)).toMatchObject([
       voter(1, 'c1', DIRECTORY),
@@ -223,14 +223,14 @@ describe("storage format: Kafka's controller.properties", () => {
     ]);
   });
 
-  test('storage format: other controllers, and nobody says who votes: refused, nothing written', async () => {
+  test('rejects a file that names other controllers but no voters, and writes nothing', async () => {
     const outcome = await voters('controller.quorum.bootstrap.servers=127.0.0.1:9093,c2:9093');
     expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining('the first voters are not known') });
     expect(existsSync(join(dir, 'c1'))).toBe(false);
   });
 });
 
-test('--initial-controllers: an IPv6 host in brackets: is read', () => {
+test('--initial-controllers accepts an IPv6 host in brackets', () => {
   expect(parseInitialControllers(`1@[::1]:9093:${OTHER}`, 'QUORATE')[0]?.endpoints).toEqual([
     { name: 'QUORATE', host: '::1', port: 9093 },
   ]);
@@ -249,18 +249,18 @@ test.each([
   ['1@h:9093:AAAAAAAAAAAAAAAAAAAAAA', 'is reserved'],
   [`1@h:9093:${OTHER},1@g:9093:${CLUSTER}`, 'name node id 1 twice'],
   [`1@h:9093:${OTHER},2@g:9093:${OTHER}`, `name directory id ${OTHER} twice`],
-])('--initial-controllers: %s: %s', (text, message) => {
+])('rejects --initial-controllers \'%s\' with "%s"', (text, message) => {
   expect(() => parseInitialControllers(text, 'QUORATE')).toThrow(message);
 });
 
-test('storage random-uuid: many: 22 characters, none begins with a dash', async () => {
+test('storage random-uuid prints 22 characters and never starts with a dash', async () => {
   for (let seed = 0; seed < 200; seed++) {
     const { out } = await run(['storage', 'random-uuid'], { seed });
     expect(out).toMatch(/^[A-Za-z0-9_][A-Za-z0-9_-]{21}\n$/);
   }
 });
 
-test('storage info: formatted: its metadata, exit 0', async () => {
+test('storage info prints the metadata of a formatted directory, and exits with 0', async () => {
   await format();
   const { directoryId } = formatted().metaProperties;
   const outcome = await run(['storage', 'info', '-c', join(dir, 'cluster.yaml'), '--node-id', '1']);

@@ -78,7 +78,7 @@ function files(): string[] {
     .sort();
 }
 
-test('--dry-run: what is damaged, what would be done and what comes then; nothing is changed', async () => {
+test('a dry run reports the corruption, the plan and the next steps, and changes nothing', async () => {
   damage();
   const before = files();
   const { exitCode, out } = await repair(others(), '--dry-run');
@@ -93,7 +93,7 @@ test('--dry-run: what is damaged, what would be done and what comes then; nothin
   expect(files()).toEqual(before);
 });
 
-test('--yes: all goes aside, another directory id, an account', async () => {
+test('with --yes, moves all files aside, assigns a new directory id and reports what it did', async () => {
   damage();
   const old = directoryId();
   const damaged = readFileSync(firstSegment());
@@ -111,19 +111,19 @@ test('--yes: all goes aside, another directory id, an account', async () => {
   expect(admin.asked).toMatchObject([{ kind: 'CheckHealth' }]);
 });
 
-test('neither --dry-run nor --yes, or both: usage', async () => {
+test('requires exactly one of --dry-run and --yes', async () => {
   expect((await repair(others())).exitCode).toBe(2);
   expect((await repair(others(), '--dry-run', '--yes')).exitCode).toBe(2);
 });
 
 test.each<[name: string, admin: () => FakeAdmin | QuorateError, why: string]>([
   [
-    'nobody answers',
+    'no controller is reachable',
     () => new QuorateError('UNREACHABLE', 'nobody answers'),
     'this directory may hold data that no other has',
   ],
   [
-    'nothing is committed without it',
+    'the quorum cannot commit without this controller',
     () => {
       const admin = others();
       admin.replies.CheckHealth = () => {
@@ -133,8 +133,8 @@ test.each<[name: string, admin: () => FakeAdmin | QuorateError, why: string]>([
     },
     'no leader can commit without this controller (no majority within 5000 ms)',
   ],
-  ['another cluster', () => others({ clusterId: 'elsewhere' }), 'the leader belongs to cluster elsewhere'],
-])('%s: refused, and nothing is changed', async (_name, admin, why) => {
+  ['the controllers belong to another cluster', () => others({ clusterId: 'elsewhere' }), 'the leader belongs to cluster elsewhere'],
+])('refuses and changes nothing if %s', async (_name, admin, why) => {
   const before = files();
   const { exitCode, err } = await repair(admin(), '--yes');
   expect(exitCode).toBe(5);
@@ -146,7 +146,7 @@ test.each([
   ['changed', (text: string) => text.replace('node.id=1', 'node.id=2'), 'is corrupt'],
   ['of another kind', () => 'version=2\n', 'version 2 is not supported'],
   ['missing', () => null, 'is not formatted'],
-])('meta.properties %s: refused, with the directory', async (_name, damaged, why) => {
+])('rejects a meta.properties that is %s, and names the directory', async (_name, damaged, why) => {
   const admin = others();
   const file = join(own, 'meta.properties');
   const text = damaged(readFileSync(file, 'utf8'));
@@ -159,7 +159,7 @@ test.each([
   expect(files()).toEqual(before);
 });
 
-test('a file in place of the directory: told as a repair that cannot be', async () => {
+test('reports that a file in place of the directory cannot be repaired', async () => {
   const admin = others();
   rmSync(own, { recursive: true });
   writeFileSync(own, 'precious');
@@ -167,12 +167,12 @@ test('a file in place of the directory: told as a repair that cannot be', async 
   expect([exitCode, err]).toEqual([1, `error: cannot repair ${own}: ${own} is not a directory. Nothing was changed\n`]);
 });
 
-test('a certificate that is not there: a wrong file, and nothing is said of the quorum', async () => {
+test('reports a missing certificate as a usage error, not as a problem of the quorum', async () => {
   const { exitCode, err } = await repair(new QuorateError('INVALID_ARGUMENT', 'cannot read the key file x'), '--yes');
   expect([exitCode, err]).toEqual([2, 'error: cannot read the key file x\n']);
 });
 
-test('a controller runs on it: refused', async () => {
+test('refuses while a controller is running on the directory', async () => {
   const lock = lockDirectory(own);
   try {
     const { exitCode, err } = await repair(others(), '--yes');
@@ -183,7 +183,7 @@ test('a controller runs on it: refused', async () => {
   }
 });
 
-test('no other controller in the configuration: refused', async () => {
+test('refuses if the configuration names no other controller', async () => {
   writeClusterFile(dir, [1]);
   const { exitCode, err } = await repair(others(), '--yes');
   expect(exitCode).toBe(5);

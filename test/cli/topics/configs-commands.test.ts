@@ -6,7 +6,7 @@ import { changeSettings } from '../../controller/requests.ts';
 import { runOn } from '../fake-admin.ts';
 import { createTopic, WorldAdmin, worldWith } from '../world-admin.ts';
 
-test('settings: lists, blanks and = in values: read as typed', () => {
+test('parses settings whose values contain lists, spaces and =', () => {
   expect(parseConfigs(' a = 1 , b=[x,y],c=k=v,d=')).toEqual([
     { name: 'a', value: '1' },
     { name: 'b', value: 'x,y' },
@@ -15,8 +15,8 @@ test('settings: lists, blanks and = in values: read as typed', () => {
   ]);
 });
 
-describe('configs, on the real decisions', () => {
-  test('describe --documentation: what a setting does, and which values it takes', async () => {
+describe('the configs commands against the real controller logic', () => {
+  test('describe --documentation explains a config and its valid values', async () => {
     const world = worldWith([null]);
     createTopic(world, 't', [[1]]);
     changeSettings(world, { resourceType: 'TOPIC', resourceName: 't' }, { preallocate: 'true' });
@@ -28,7 +28,7 @@ describe('configs, on the real decisions', () => {
     );
   });
 
-  test('describe --entity-type without a name: all of the type that have settings, by name', async () => {
+  test('describe --entity-type without a name lists all entities that have configs, sorted by name', async () => {
     const admin = new WorldAdmin(worldWith([null]));
     for (const name of ['late', 'early'])
       await runOn(admin, `configs alter --group ${name} --add-config consumer.session.timeout.ms=50000`);
@@ -41,7 +41,7 @@ describe('configs, on the real decisions', () => {
     expect((await runOn(admin, 'configs describe --entity-type client-metrics')).out).toContain('interval.ms=1000');
   });
 
-  test('a secret: is set, and shown by nothing', async () => {
+  test('sets a secret config, and never shows its value', async () => {
     const admin = new WorldAdmin(worldWith([null]));
     const typed = 'listener.name.a.ssl.keystore.password=hunter2,my.api.token=hunter2';
     const altered = await runOn(admin, 'configs alter --broker 1 --add-config', typed, '--json');

@@ -25,7 +25,7 @@ beforeEach(() => {
   }
 });
 
-describe('as typed', () => {
+describe('transcripts of the explain commands', () => {
   goldenTranscripts(
     join(import.meta.dirname, '..', 'golden', 'explain.txt'),
     () => '{tmp}',
@@ -33,7 +33,7 @@ describe('as typed', () => {
   );
 });
 
-test('unclean election at a terminal: the cost is told, and a no changes nothing', async () => {
+test('an unclean election at a terminal warns of data loss, and changes nothing if declined', async () => {
   const before = world.endOffset;
   const { exitCode, err } = await run(
     ['partitions', 'elect', '--type', 'unclean', '--topic', 'orders', '--partition', '0', '--bootstrap-server', 'x:1'],
@@ -45,13 +45,13 @@ test('unclean election at a terminal: the cost is told, and a no changes nothing
   expect(world.endOffset).toBe(before);
 });
 
-test('unclean election of all partitions without a terminal: names those that lose records', async () => {
+test('an unclean election of all partitions without a terminal names those that lose records', async () => {
   const { err } = await runOn(new WorldAdmin(world), 'partitions elect --type unclean --all');
   expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');
   expect(err).not.toContain('orders-1');
 });
 
-test('min.insync.replicas above the number of replicas: explain names the setting', async () => {
+test('explain names a min.insync.replicas that exceeds the number of replicas', async () => {
   const assignments = [{ partition: 0, replicas: [3, 4] }];
   const configs = [{ name: 'min.insync.replicas', value: '9' }];
   world.run({ kind: 'CreateTopics', topics: [topic('strict', { assignments, configs })], validateOnly: false });

@@ -23,7 +23,7 @@ beforeEach(() => {
   createTopic(world, 'users', [[1, 3]]);
 });
 
-describe('as typed', () => {
+describe('transcripts of the reassign commands', () => {
   goldenTranscripts(
     join(import.meta.dirname, '..', 'golden', 'reassign.txt'),
     () => dir,
@@ -51,7 +51,7 @@ describe('a plan from another program', () => {
   test.each([
     ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${PLAN}`, 'utf8')],
     ['UTF-16, as PowerShell writes it', Buffer.from(`\ufeff${PLAN}`, 'utf16le')],
-  ])('%s: read', async (_what, bytes) => {
+  ])('is read in %s', async (_what, bytes) => {
     const file = join(dir, 'plan.json');
     writeFileSync(file, bytes);
     const { exitCode, out } = await reassign(null, 'execute', '--dry-run', '--reassignment-json-file', file);
@@ -62,7 +62,7 @@ describe('a plan from another program', () => {
   });
 });
 
-test('execute at a terminal: asked with the difference in sight; no: nothing is changed or written', async () => {
+test('execute shows the changes at a terminal, and changes and writes nothing if declined', async () => {
   const file = join(dir, 'plan.json');
   writeFileSync(file, PLAN);
   const before = world.endOffset;

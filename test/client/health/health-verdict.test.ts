@@ -118,33 +118,33 @@ const TWO_OF_THREE = quorum([replica(2, 0, 40), replica(3, 7, 5_200)]);
  * lost unless it is one.
  */
 const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, ...said: string[]])[] = [
-  ['three voters in step', {}],
-  ['a sole voter', { controllers: [answers(1)], quorum: quorum([]) }, 'can lose 0'],
-  ['five voters in step', { quorum: quorum([2, 3, 4, 5].map((id) => replica(id, 0, 10))) }, 'can lose 2'],
+  ['three voters that have caught up are healthy', {}],
+  ['a sole voter is healthy, but cannot be lost', { controllers: [answers(1)], quorum: quorum([]) }, 'can lose 0'],
+  ['five voters that have caught up can lose two', { quorum: quorum([2, 3, 4, 5].map((id) => replica(id, 0, 10))) }, 'can lose 2'],
   [
-    "a follower's state differs",
+    'recommends a repair for a follower whose state differs',
     { quorum: { ...QUIET, stateAlarm: STATE_ALARM } },
     'states-differ: controller 3 holds another state than the majority (1, 2) at offset 96; repair it from the leader',
   ],
   [
-    "the leader's own state differs",
+    "recommends a leadership transfer if the leader's state differs",
     { quorum: { ...QUIET, leaderId: 3, stateAlarm: STATE_ALARM } },
     'states-differ: at offset 96, and 3 leads; hand leadership over to one of the majority',
   ],
   [
-    'states differ, and nobody can be said to be right',
+    'names all suspects if states differ and no majority agrees',
     { quorum: { ...QUIET, stateAlarm: { ...STATE_ALARM, hasMajority: false, suspects: [1, 2, 3] } } },
     'states-differ: any of 1, 2, 3 may be wrong; find out which one is right',
   ],
   [
-    'a voter is down',
+    'reports a voter that is down, and that no other can be lost',
     { controllers: [answers(1), answers(2), isSilent(3)], quorum: TWO_OF_THREE },
     'voter-silent: voter 3 has not fetched for 5.2 s and does not answer (connection refused): start it',
     'no-spare-voter: of 3 voters 2 are needed, and just as many are in step',
     'can lose 0',
   ],
   [
-    'one of five is down: more may be lost',
+    'five voters can lose another one while one is down',
     {
       controllers: [1, 2, 3, 4].map((id) => answers(id)),
       quorum: quorum([...[2, 3, 4].map((id) => replica(id, 0, 10)), replica(5, 0, null)]),
@@ -152,28 +152,28 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'voter-silent: voter 5 has not fetched in epoch 4, and where it is is not known',
   ],
   [
-    'a voter answers but does not fetch, and has what it does not vouch for: its disk',
+    'blames the disk of a voter that has unflushed records and does not fetch',
     { quorum: TWO_OF_THREE },
     'voter-silent: although its process answers at host3:9090: its disk is slow, 7 records',
     'no-spare-voter',
     'can lose 0',
   ],
   [
-    'a voter answers but does not fetch, and has no more: its disk or its network',
+    'blames disk or network if a voter has no unflushed records and does not fetch',
     { quorum: TWO_OF_THREE, controllers: [answers(1), answers(2), answers(3, END - 7)] },
     'voter-silent: its disk is slow, or it cannot reach the leader',
     'no-spare-voter',
     'can lose 0',
   ],
   [
-    'a voter answers but does not fetch, as its disk is full',
+    'reports a voter that does not fetch because its disk is full',
     { quorum: TWO_OF_THREE, controllers: [answers(1), answers(2), on(answers(3), { diskIsFull: true })] },
     'voter-silent: its disk is full; free space, and it goes on by itself',
     'no-spare-voter',
     'can lose 0',
   ],
   [
-    'a voter answers but does not fetch, and runs on a new disk',
+    'reports a voter that does not fetch because it runs on a new disk',
     {
       quorum: quorum([replica(2, 0, 40), replica(3, 0, null)]),
       controllers: [answers(1), answers(2), on(answers(3), { directoryId: TOPIC_ID })],
@@ -183,35 +183,35 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'can lose 0',
   ],
   [
-    'a voter that the quorum has never heard of has a log',
+    'reports a voter that has another log with the same cluster id',
     { quorum: quorum([replica(2, 0, 40), { ...replica(3, 0, null), directoryId: null }]) },
     'voter-silent: it has another log under this cluster id, up to offset 1000: one of the two clusters',
     'no-spare-voter',
     'can lose 0',
   ],
   [
-    'two controllers lead',
+    'reports two controllers that both lead',
     { controllers: [answers(1), answers(2), answers(3), on(answers(4), { active: true, epoch: epoch(1) })] },
     'several-leaders: controllers 1 (host1:9090) in epoch 4 and 4 (host4:9090) in epoch 1 lead',
   ],
   [
-    'a voter fetches but does not catch up',
+    'reports a voter that fetches but does not catch up',
     { quorum: quorum([replica(2, 0, 40), replica(3, 900, 10, 60_000)]) },
     'voter-behind: voter 3 is 900 records behind the leader, last caught up 60.0 s ago',
     'no-spare-voter',
     'can lose 0',
   ],
   [
-    'a voter is behind for a moment: that is how it goes under load',
+    'accepts a voter that lags briefly, as is normal under load',
     { quorum: quorum([replica(2, 0, 40), replica(3, 900, 10, 300)]) },
   ],
   [
-    'a voter that cannot be asked from here, but the leader hears: a remark',
+    'only remarks on a voter that the leader can reach but the client cannot',
     { controllers: [answers(1), answers(2), isSilent(3)] },
     'remark: controller 3 cannot be asked from here: connection refused',
   ],
   [
-    'no leader',
+    'reports that there is no leader because the majority is down',
     { ...NO_LEADER, controllers: [answers(1), isSilent(2), isSilent(3)] },
     'no-leader: no leader (nobody knows one): 1 of the 3 controllers known here answers, and a majority',
     'remark: controller 2 cannot be asked from here: connection refused',
@@ -219,27 +219,27 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'can lose null',
   ],
   [
-    'no leader, two of three on emptied directories',
+    'explains that there is no leader because two of three directories are empty',
     { ...NO_LEADER, controllers: [answers(1, 0), answers(2, 0), answers(3)] },
     'no-leader: controllers 1 and 2 are empty, and only 3 (up to offset 1000) has a log of this cluster: empty',
     'can lose null',
   ],
   [
-    'no leader on the first day, with one that is late',
+    'says which controller to start if a new cluster has no leader yet',
     { ...NO_LEADER, controllers: [answers(1, 0), answers(2, 0), isSilent(3)] },
     'no-leader: start 3 (host3:9090); those that answer are empty, as on the first day',
     'remark: controller 3 cannot be asked from here: connection refused',
     'can lose null',
   ],
   [
-    'no leader for a moment: the other two answer, and elect one',
+    'expects an election soon if a majority responds but has no leader',
     { ...NO_LEADER, controllers: [answers(1), answers(2), isSilent(3)] },
     'no-leader: 2 of the 3 controllers known here answer, enough to elect one; that takes a moment',
     'remark: controller 3 cannot be asked from here: connection refused',
     'can lose null',
   ],
   [
-    'all brokers are fenced: the partitions that nobody can read come first',
+    'lists offline partitions first if all brokers are fenced',
     { brokers: [broker(101, { fenced: true })], proposal: { tookMs: 3, counts: counts(3, 3, 3) } },
     'offline-partitions: 3 partitions without a leader',
     'under-min-isr-partitions: min.insync.replicas asks for: brokers may refuse writes with acks=all',
@@ -247,7 +247,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'broker-fenced',
   ],
   [
-    'after a recovery one of three votes, and the others follow or are silent',
+    'reports that only one of three controllers votes after a recovery',
     {
       controllers: [answers(1), answers(2), { ...isSilent(3), id: null }],
       quorum: quorum([], [replica(2, 0, 9)]),
@@ -257,23 +257,23 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'can lose 0',
   ],
   [
-    'a clock that is hours off: a remark',
+    'remarks on a clock that is hours off',
     { histories: [clockOf(1, 0), clockOf(2, 2_000), clockOf(3, -3 * 3_600_000)] },
     "remark: the clock of controller 3 is 10800.0 s behind the others': have all follow a time server",
   ],
-  ['no leader, and all run', NO_LEADER, 'no-leader: all run: try again in a moment', 'can lose null'],
+  ['suggests trying again if all controllers run but none leads', NO_LEADER, 'no-leader: all run: try again in a moment', 'can lose null'],
   [
-    'a proposal that is not committed',
+    'reports a proposal that is not committed',
     { proposal: { failed: 'no answer within 10 s' }, brokers: null },
     'proposal-failed: a proposal was not committed: no answer within 10 s',
   ],
   [
-    'a proposal that takes long',
+    'reports a proposal that is slow to commit',
     { proposal: { tookMs: 1400, counts: counts(0, 0, 0) } },
     'proposal-slow: a proposal took 1.4 s to commit',
   ],
   [
-    'brokers: fenced is a problem, on its way out a remark',
+    'reports a fenced broker, and only remarks on one that is shutting down',
     {
       brokers: [
         broker(101, { fenced: true, fencedReason: 'it was shut down' }),
@@ -284,24 +284,24 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'remark: broker 102 is shutting down',
   ],
   [
-    'brokers that the leader does not tell of: not taken for none',
+    'reports that the brokers are unknown if the leader does not describe them',
     { brokers: 'no answer within 10 s' },
     'brokers-unknown: the leader did not describe the brokers: no answer within 10 s',
   ],
   [
-    'partitions: true counts, one and many',
+    'reports the numbers of unhealthy partitions in singular and plural',
     { proposal: { tookMs: 3, counts: counts(1, 40, 2) } },
     'offline-partitions: 1 partition without a leader',
     'under-min-isr-partitions: 2 partitions with fewer',
     'under-replicated-partitions: 40 partitions with replicas out of sync',
   ],
   [
-    'observers that are behind: a remark',
+    'remarks on observers that lag',
     { quorum: quorum([replica(2, 0, 40), replica(3, 0, 9)], [replica(4, 1, 50), replica(5, 0, 50)]) },
     'remark: observer 4 is 1 record behind the leader',
   ],
   [
-    'bounds that are reached, or were: a remark for each',
+    'remarks on each limit that is or was reached',
     {
       controllers: [
         answers(1, END, [
@@ -326,17 +326,17 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'remark: brokers 101, 102 had newer metadata than the restored one',
   ],
   [
-    'a leader gave up for its disk lately: a remark',
+    'remarks on a leader that recently resigned because of its disk',
     { histories: [gaveUp(90_000, 'slow-flush')] },
     'remark: controller 2 gave up leadership 90.0 s ago for its disk: no flush for 300 ms',
   ],
   [
-    'long ago, or for another cause: nothing',
+    'ignores a resignation that is old or had another cause',
     { histories: [gaveUp(RECENT_MS + 1, 'slow-flush'), gaveUp(1000, 'leadership-transferred')] },
   ],
 ];
 
-test('voters that share an address: a problem that names them', () => {
+test('reports voters that share an address, and names them', () => {
   const at = (id: number, host: string, port = 9093): ReplicaDescription => ({
     ...replica(id, 0, 0),
     endpoints: [
@@ -379,13 +379,13 @@ for (const [name, found, ...said] of CASES) {
   });
 }
 
-test('the state of each voter', () => {
+test('reports the state of each voter', () => {
   const voters = [replica(2, 0, 10), replica(3, 5, 10, 9000), replica(4, 0, null), replica(5, 0, 10)];
   const states = evaluateHealth({ ...WELL, quorum: quorum(voters) }).voters.map(({ id, state }) => `${id} ${state}`);
   expect(states).toEqual(['1 leader', '2 in-step', '3 behind', '4 silent', '5 in-step']);
 });
 
-test('a leader that has yet to load its metadata: told at once, and nothing is proposed to it', async () => {
+test('reports at once a leader that has not loaded its metadata, and proposes nothing to it', async () => {
   const offsets = { active: false, logEndOffset: offset(1_000_000), appliedOffset: offset(400_000) };
   const controllers = [on(answers(1), offsets)];
   const admin = { describeElectionHistory: async () => 'none' } as unknown as HealthAdmin;

@@ -42,8 +42,8 @@ function choices<T>(options: readonly (readonly T[])[]): readonly (readonly T[])
   );
 }
 
-describe('a plan', () => {
-  test('without racks: as even, and with as few copies, as the best of all ways', () => {
+describe('a reassignment plan', () => {
+  test('without racks, is as balanced and copies as few replicas as the best possible plan', () => {
     fc.assert(
       fc.property(fc.integer({ min: 3, max: 4 }), partitions(5, 4, 3), (count, before) => {
         const brokers = brokersOf(Array.from({ length: count }, () => null));
@@ -59,7 +59,7 @@ describe('a plan', () => {
     );
   });
 
-  test('with racks: every partition is in as many racks as it can be, and has as many replicas as before', () => {
+  test('with racks, spreads each partition over as many racks as possible and keeps its replica count', () => {
     const racks = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 4, maxLength: 8 });
     fc.assert(
       fc.property(racks, partitions(9, 30, 4), (names, before) => {
@@ -82,7 +82,7 @@ describe('a plan', () => {
     );
   });
 
-  test('preferred leaders: as even as the replicas allow', () => {
+  test('balances preferred leaders as far as the replicas allow', () => {
     fc.assert(
       fc.property(partitions(4, 5, 3), (before) => {
         const brokers = brokersOf([null, null, null, null]);
@@ -102,7 +102,7 @@ describe('a plan', () => {
     );
   });
 
-  test('a plan that is carried out: nothing is left to do', () => {
+  test('is empty once the previous plan has been executed', () => {
     fc.assert(
       fc.property(partitions(7, 40, 3), (before) => {
         const brokers = brokersOf(['a', 'b', 'a', 'b', 'c']);
@@ -119,7 +119,7 @@ describe('a plan', () => {
     );
   });
 
-  test('one more broker: it takes its share, nobody else gets anything', () => {
+  test('gives a new broker its share, and moves nothing to other brokers', () => {
     const before = Array.from({ length: 3000 }, (_, partition) => ({
       topic: 't',
       partition,
@@ -133,7 +133,7 @@ describe('a plan', () => {
     ]);
   });
 
-  test('more replicas than brokers: refused by name', () => {
+  test('is rejected, naming the topic, if there are more replicas than brokers', () => {
     const before = [{ topic: 'orders', partition: 7, replicas: [101, 102, 103] }];
     expect(() => planReassignment(before, brokersOf([null, null]))).toThrow(
       'partition orders-7 has 3 replicas, and there are 2 brokers to have them; name more brokers',

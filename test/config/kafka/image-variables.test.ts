@@ -71,7 +71,7 @@ test('keeps an empty value that has a meaning, and names the others', () => {
   expect(read?.warnings).toEqual(['KAFKA_NUM_PARTITIONS: is empty, and is left out']);
 });
 
-test('tells the ports of plug-ins from those that Kubernetes adds', () => {
+test('distinguishes the ports of plug-ins from those that Kubernetes adds', () => {
   const values = brokerValues(broker({ KAFKA_EXPORTER_PORT: '8080', KAFKA_PORT: 'tcp://10.0.0.1:9092' }));
   expect([values['exporter.port'], values.port]).toEqual(['8080', undefined]);
 });

@@ -7,7 +7,7 @@ const options = (text: string): unknown => {
   return typeof module === 'string' ? module : Object.fromEntries(module.options);
 };
 
-test('a login module: its name and options, with quotes, words, comments and escapes', () => {
+test('parses the name and options of a login module, with quotes, bare words, comments and escapes', () => {
   const text = `a.b.Module required // who
     username="admin" password='it"s' /* all */ user_a-b=x.1 user_ü="q\\"\\\\;=\\t\\101" ;`;
   expect(readJaas(text)).toMatchObject({ name: 'a.b.Module' });
@@ -20,11 +20,11 @@ test.each([
   ['a.B username="x";', "lacks the word 'required' after the login module"],
   ['a.B required', 'does not end with a semicolon'],
   ['a.B required x="secret"', 'does not end with a semicolon'],
-])('%j: %s', (text, problem) => {
+])('rejects %j with "%s"', (text, problem) => {
   expect(readJaas(text)).toBe(problem);
 });
 
-test('a text that cannot be read: says after what, and shows no value', () => {
+test('says where parsing failed without showing a value', () => {
   for (const text of [
     'a.B required user="x" password=;',
     'a.B required user="x" "hunter2" password;',

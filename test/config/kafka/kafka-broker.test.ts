@@ -23,7 +23,7 @@ function read(lines: readonly string[], environment: Readonly<Record<string, str
 }
 
 describe('the broker in a server.properties', () => {
-  test('beside a controller: it is a broker alone, and finds the controllers without being among them', () => {
+  test('on a combined node, runs only as a broker and connects to the controllers', () => {
     const broker = read(COMBINED);
     expect(broker).toMatchObject({
       nodeId: 1,
@@ -53,7 +53,7 @@ describe('the broker in a server.properties', () => {
     expect(brokerValues(read([...COMBINED, 'ssl.cipher.suites=a,\\']))['process.roles']).toBe('broker');
   });
 
-  test('alone: only its directories are written out', () => {
+  test('on a broker-only node, has only its directories rewritten', () => {
     const broker = read([
       'process.roles=broker',
       'node.id=7',
@@ -71,13 +71,13 @@ describe('the broker in a server.properties', () => {
     expect(brokerValues(broker)['controller.quorum.voters']).toBeUndefined();
   });
 
-  test('variables of the environment count more than the file', () => {
+  test('takes environment variables in preference to the file', () => {
     const broker = read(COMBINED, { QUORATE_NODE_ID: '2', QUORATE_LOG_DIRS: '/elsewhere' });
     expect(broker).toMatchObject({ nodeId: 2, dirs: ['/elsewhere'] });
     expect(brokerValues(broker)).toMatchObject({ 'node.id': '2', 'log.dirs': '/elsewhere' });
   });
 
-  test('a file of a controller has none, and one without a listener for the broker is refused', () => {
+  test("is absent from a controller's file, and is rejected if it has no listener", () => {
     expect(read(['process.roles=controller', 'node.id=1'])).toBeNull();
     const lines = COMBINED.map((line) => line.replace(/^listeners=.*/, 'listeners=CONTROLLER://:9093'));
     expect(() => read(lines)).toThrow('server.properties:4:11 listeners: has none for the broker');

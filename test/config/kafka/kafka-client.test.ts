@@ -15,7 +15,7 @@ function read(...lines: string[]): KafkaClient {
   return readKafkaClient(path, { PASSWORD: 'hunter2' });
 }
 
-test('a client in plain text, with certificates, with a user: as the file says', () => {
+test('reads client files for plaintext, certificates and passwords', () => {
   expect(read('client.id=me')).toEqual({ tls: null, sasl: null });
   const pem = ['ssl.truststore.type=PEM', 'ssl.truststore.location=ca.crt'];
   writeFileSync(join(dir, 'ca.crt'), '');
@@ -34,7 +34,7 @@ test('a client in plain text, with certificates, with a user: as the file says',
   });
 });
 
-test('what cannot be used: is named with its place, and no password shown', () => {
+test('reports invalid settings with their position, without showing a password', () => {
   const sasl = 'security.protocol=SASL_PLAINTEXT';
   expect(() => read('security.protocol=TLS')).toThrow(/:1:19 security.protocol: is 'TLS'; allowed: PLAINTEXT, SSL/);
   expect(() => read(sasl)).toThrow("sasl.mechanism: is 'GSSAPI'; allowed: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512");

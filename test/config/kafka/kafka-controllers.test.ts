@@ -18,7 +18,7 @@ function node(lines: readonly string[], hostname = 'this-machine'): NodeConfig {
 }
 const both = (host: string, port = 9093) => ['QUORATE', 'CONTROLLER'].map((name) => ({ name, host, port }));
 
-test("controller.properties: Kafka's own: one port, published under our name and Kafka's", () => {
+test("publishes the port of Kafka's default controller.properties under both listener names", () => {
   const config = node([...KAFKA, 'controller.quorum.bootstrap.servers=127.0.0.1:9093,other:9093']);
   expect(config).toMatchObject({
     nodeId: 1,
@@ -30,7 +30,7 @@ test("controller.properties: Kafka's own: one port, published under our name and
   expect(config.endpoints).toEqual(both('127.0.0.1'));
 });
 
-test('controller.properties: voters: each has both names at its one address', () => {
+test('gives each voter both listener names at its one address', () => {
   const config = node([...KAFKA, 'controller.quorum.voters=1@127.0.0.1:9093,2@c2:9093']);
   expect(config.controllers).toEqual([
     { id: 1, endpoints: both('127.0.0.1') },
@@ -38,7 +38,7 @@ test('controller.properties: voters: each has both names at its one address', ()
   ]);
 });
 
-test('controller.properties: every interface: the bootstrap servers know the whole name of this machine', () => {
+test('a controller that binds every interface takes its full host name from the bootstrap servers', () => {
   const [roles = '', id = '', , ...rest] = KAFKA;
   const wildcard = [roles, id, 'listeners=CONTROLLER://:9093', ...rest];
   const servers = 'controller.quorum.bootstrap.servers=kafka-1.ctl.svc:9093,kafka-10.ctl.svc:9093';
@@ -48,7 +48,7 @@ test('controller.properties: every interface: the bootstrap servers know the who
   expect(node([...wildcard, voters]).endpoints).toEqual(both('c1'));
 });
 
-test("controller.properties: voters and another advertised address: the voters' list counts, as in Kafka", () => {
+test('the voter list overrides the advertised address, as in Kafka', () => {
   const shipped = (id: number) => [
     'process.roles=controller',
     `node.id=${id}`,
@@ -66,7 +66,7 @@ test("controller.properties: voters and another advertised address: the voters' 
   ]);
 });
 
-test('controller.properties: others would find themselves at the advertised address: a warning', () => {
+test('warns about an advertised address that other machines cannot reach', () => {
   const own = [
     'controller.quorum.bootstrap.servers=c1:9093,c2:9093',
     'advertised.listeners=CONTROLLER://localhost:9093',
@@ -77,18 +77,18 @@ test('controller.properties: others would find themselves at the advertised addr
   ]);
 });
 
-test("controller.properties: a voters' list that only this machine can use: the advertised address counts", () => {
+test('the advertised address overrides a voter list that has only local addresses', () => {
   const own = ['controller.quorum.voters=1@localhost:9093', 'advertised.listeners=CONTROLLER://c1:9093'];
   expect(node([...KAFKA, ...own]).endpoints).toEqual(both('c1'));
 });
 
-test('controller.properties: the key of delegation tokens: also by its older name', () => {
+test('accepts the older name of the secret key for delegation tokens', () => {
   const older = 'delegation.token.master.key=old';
   expect(node([...KAFKA, older]).security.tokenSecretKey).toBe('old');
   expect(node([...KAFKA, older, 'delegation.token.secret.key=new']).security.tokenSecretKey).toBe('new');
 });
 
-test('controller.properties: several listeners: Kafka brokers look up the first of controller.listener.names', () => {
+test('with several listeners, Kafka brokers look up the first of controller.listener.names', () => {
   const config = node([
     'process.roles=controller',
     'node.id=1',
@@ -103,12 +103,12 @@ test('controller.properties: several listeners: Kafka brokers look up the first 
   ]);
 });
 
-test('controller.properties: what topics may do: is set', () => {
+test('reads delete.topic.enable and unclean.leader.election.enable', () => {
   const config = node([...KAFKA, 'delete.topic.enable=false', 'unclean.leader.election.enable=true']);
   expect(config.defaults).toMatchObject({ deleteTopicEnable: false, uncleanLeaderElection: true });
 });
 
-test('controller.properties: SSL: the protection of its listener is that of its port', () => {
+test('a port takes its TLS settings from its listener', () => {
   const { ports, security } = node([
     ...KAFKA,
     'listener.security.protocol.map=CONTROLLER:SSL',
@@ -119,7 +119,7 @@ test('controller.properties: SSL: the protection of its listener is that of its 
   expect(security.listeners.QUORATE).toEqual(ports[0]?.security);
 });
 
-test('cluster.yaml: QUORATE alone: Kafka brokers look up that name', () => {
+test('Kafka brokers look up the listener QUORATE if cluster.yaml names no other', () => {
   const text = 'controllers: [{id: 1, dir: d, listeners: {QUORATE: "127.0.0.1:19091"}}]';
   // The only controller need not be named.
   const { kafkaListenerName, endpoints } = nodeConfig(parseConfig('cluster.yaml', text).config, null);
@@ -127,7 +127,7 @@ test('cluster.yaml: QUORATE alone: Kafka brokers look up that name', () => {
   expect(endpoints).toEqual([{ name: 'QUORATE', host: '127.0.0.1', port: 19_091 }]);
 });
 
-test('cluster.yaml: another port with protection of its own: each port has its own', () => {
+test('each port in cluster.yaml can have its own security settings', () => {
   const text = `
 controllers: [{id: 1, dir: d, listeners: {QUORATE: "h:1", KAFKA: "h:2", OTHER: "h:3"}}]
 security:

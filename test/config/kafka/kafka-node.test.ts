@@ -54,7 +54,7 @@ function login(password: string): readonly string[] {
   return [`${MAP}:SASL_PLAINTEXT`, 'sasl.enabled.mechanisms=PLAIN', `${JAAS}=${module} ${options}`];
 }
 
-describe('keys that belong to one half of the node', () => {
+describe('keys that belong only to the broker or only to the controller', () => {
   test("keeps the controller's listener out of the broker's early listeners", () => {
     expect(read(['early.start.listeners=CONTROLLER']).values).not.toHaveProperty(['early.start.listeners']);
     expect(read(['early.start.listeners=CONTROLLER,PLAINTEXT']).values['early.start.listeners']).toBe('PLAINTEXT');
@@ -74,7 +74,7 @@ describe('keys that belong to one half of the node', () => {
     expect(warnings).toBe('');
   });
 
-  test('names the keys that neither half uses in one warning', () => {
+  test('lists the keys that neither broker nor controller uses in one warning', () => {
     const lines = ['controller.quorum.append.linger.ms=5', 'listener.name.controller.max.connections=9'];
     expect(read([...lines, 'listener.name.plaintext.max.connections=9', 'log.retention.hours=1']).warnings).toMatch(
       /^\S+:7:1 controller.quorum.append.linger.ms: is not used here, nor are listener.name.controller.max.connections$/,
@@ -132,7 +132,7 @@ describe('encodings', () => {
     expect(warnings).toContain(`${JAAS}: is saved in UTF-8, but read as Latin-1`);
   });
 
-  test.each(['latin1', 'utf16le'] as const)('gives both halves the characters of a file in %s', (encoding) => {
+  test.each(['latin1', 'utf16le'] as const)('gives broker and controller the same characters from a file in %s', (encoding) => {
     const { node, values, warnings } = read(['delegation.token.secret.key=p§ss'], {}, encoding);
     expect([node.security.tokenSecretKey, values['delegation.token.secret.key'], warnings]).toEqual([
       'p§ss',
@@ -141,7 +141,7 @@ describe('encodings', () => {
     ]);
   });
 
-  test('opens a key with whichever reading of its password fits', () => {
+  test('decrypts a key with whichever encoding of its password works', () => {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     for (const passphrase of ['p§ss', 'pÂ§ss']) {
       const key = put(
@@ -158,7 +158,7 @@ describe('encodings', () => {
     }
   });
 
-  test('takes a no-break space beside a number for a blank', () => {
+  test('treats a no-break space next to a number as whitespace', () => {
     const { node, values } = read(['num.partitions=3\u00a0']);
     expect([node.defaults.partitions, values['num.partitions']]).toEqual([3, '3 ']);
   });
@@ -200,7 +200,7 @@ describe('relative paths', () => {
     expect(read(['log.dirs=a']).dirs).toEqual([join(root, 'etc/a')]);
   });
 
-  test('lead both halves to a store that is only beside the file', () => {
+  test('lead broker and controller to a key store that exists only beside the file', () => {
     const store = put('etc/node.pem', '');
     const { node, values } = read([`${MAP}:SSL`, 'ssl.keystore.location=node.pem']);
     expect([node.security.listeners.QUORATE.keyFile, values['ssl.keystore.location']]).toEqual([store, store]);
@@ -228,12 +228,12 @@ describe('placeholders', () => {
     expect(warnings).not.toContain('hidden');
   });
 
-  test('for a variable that is set are replaced for both halves, but only in keys that the controller reads', () => {
+  test("for a variable that is set are replaced for broker and controller, but only in the controller's keys", () => {
     const { node, values } = read(['num.partitions=${COUNT}', 'broker.rack=${COUNT}'], { environment: { COUNT: '4' } });
     expect([node.defaults.partitions, values['num.partitions'], values['broker.rack']]).toEqual([4, '4', '${COUNT}']);
   });
 
-  test('of a provider that Kafka does not find are replaced for both halves', () => {
+  test('of a provider that Kafka does not find are replaced for broker and controller', () => {
     const provider = ['config.providers=file, env', 'config.providers.env.class=EnvVarConfigProvider'];
     const { node, values } = read([...provider, 'delegation.token.secret.key=${env:KEY}'], {
       environment: { KEY: 'k' },
@@ -254,7 +254,7 @@ describe('placeholders', () => {
 });
 
 describe('--override', () => {
-  test('counts more than the file and the variables, for both halves', () => {
+  test('overrides the file and the variables, for broker and controller', () => {
     const overrides = ['log.dirs=/first', 'log.dirs=/data', 'broker.rack=a=\\b', 'delegation.token.secret.key=hunter2'];
     const { node, values } = read([], { overrides, environment: { QUORATE_LOG_DIRS: '/other' } });
     expect(dirname(node.dir)).toBe('/data');
@@ -262,13 +262,13 @@ describe('--override', () => {
     expect(JSON.stringify(withoutSecrets(node))).not.toContain('hunter2');
   });
 
-  test('counts for the login to brokers', () => {
+  test('applies to the login to brokers', () => {
     const { file, around } = read([]);
     const overrides = ['inter.broker.listener.name=INSIDE'];
     expect(loadInterBrokerLogin(file, { ...around, overrides })?.listener).toBe('INSIDE');
   });
 
-  test('is named as the place of a wrong value', () => {
+  test('is named as the source of an invalid value', () => {
     expect(() => read([], { overrides: ['num.partitions=x'] })).toThrow("--override num.partitions: is 'x'");
   });
 

@@ -31,7 +31,7 @@ function load(...lines: readonly string[]): LoadedConfig {
 const from = (inner: string) => `\${${inner}}`;
 const own = (loaded: LoadedConfig) => loaded.config.security.listeners.QUORATE;
 
-test('PKCS12 stores with passwords from a provider: both are known, and no password is shown', () => {
+test('reads PKCS12 stores with passwords from a provider, and shows no password', () => {
   const loaded = load(
     'listener.name.controlplane-9090.ssl.keystore.location=/tmp/kafka/cluster.keystore.p12',
     `listener.name.controlplane-9090.ssl.keystore.password=${from('strimzienv:CERTS_STORE_PASSWORD')}`,
@@ -65,7 +65,7 @@ test('PKCS12 stores with passwords from a provider: both are known, and no passw
   expect(JSON.stringify(shown)).not.toContain('hunter2');
 });
 
-test('PEM files that a provider reads whole: the files are used, so that new ones are noticed', () => {
+test('uses the paths of PEM files that a provider reads, so that renewed files are noticed', () => {
   const loaded = load(
     `listener.name.controlplane-9090.ssl.keystore.certificate.chain=${from('strimzidir:/certs:my-cluster-controller-0.crt')}`,
     `listener.name.controlplane-9090.ssl.keystore.key=${from('strimzidir:/certs:my-cluster-controller-0.key')}`,
@@ -82,7 +82,7 @@ test('PEM files that a provider reads whole: the files are used, so that new one
   });
 });
 
-test('PEM text within the file: gets its line ends back, and is not shown', () => {
+test('restores the line breaks of inline PEM text, and does not show it', () => {
   const loaded = load(
     'ssl.keystore.type=PEM',
     'ssl.keystore.certificate.chain=-----BEGIN CERTIFICATE----- \\',

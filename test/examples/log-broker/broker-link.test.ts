@@ -46,14 +46,14 @@ function produce(bytes: number): Promise<ProduceResponse> {
   return link.call(LOG_BROKER_SERVICE.Produce, request, { timeoutMs: 20_000 });
 }
 
-test.each([20 * MIB, 70 * MIB])('a request of %i bytes: MESSAGE_TOO_LARGE, and surely not appended', async (bytes) => {
+test.each([20 * MIB, 70 * MIB])('a request of %i bytes fails with MESSAGE_TOO_LARGE and is known not to be appended', async (bytes) => {
   await expect(produce(bytes)).rejects.toMatchObject({ code: 'MESSAGE_TOO_LARGE', maybeAppended: false });
   expect(arrived).toBe(0);
   // The connection is as good as before.
   await expect(produce(MIB)).resolves.toMatchObject({ leaderEpoch: 7 });
 });
 
-test('resources that are exhausted otherwise: the request may have been carried out', async () => {
+test('any other RESOURCE_EXHAUSTED means that the messages may have been appended', async () => {
   refusal = { code: status.RESOURCE_EXHAUSTED, details: 'Too many requests, calm down' };
   await expect(produce(10)).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT', maybeAppended: true });
   expect(arrived).toBe(1);

@@ -14,7 +14,7 @@ function newPath(): string {
   return join(ROOT, `${++directories}`, 'data');
 }
 
-test('DataDir: new: belongs to nobody until it is claimed, then to one broker in one cluster', () => {
+test('a new data directory can be claimed by one broker in one cluster', () => {
   const path = newPath();
   const first = new DataDir(path, 1);
   expect(first.isNew).toBe(true);
@@ -26,20 +26,20 @@ test('DataDir: new: belongs to nobody until it is claimed, then to one broker in
   expect(again.clusterId()).toBe('cluster-a');
 });
 
-test("DataDir: another broker's: refused, with both ids", () => {
+test('rejects the data directory of another broker, and names both ids', () => {
   const path = newPath();
   new DataDir(path, 1).claim('cluster-a');
   expect(() => new DataDir(path, 2).clusterId()).toThrow(`${path} holds the data of broker 1, not of broker 2`);
 });
 
-test('DataDir: damaged meta.json: refused, with its name', () => {
+test('rejects a corrupt meta.json, and names the file', () => {
   const path = newPath();
   const dataDir = new DataDir(path, 1);
   writeFileSync(join(path, 'meta.json'), '{"brokerId":');
   expect(() => dataDir.clusterId()).toThrow(`${join(path, 'meta.json')} cannot be read`);
 });
 
-test('DataDir: the note of a clean shutdown: said once, so that only the start right after it counts as clean', () => {
+test('only the first start after a clean shutdown counts as clean', () => {
   const path = newPath();
   expect(new DataDir(path, 1).takeCleanShutdown()).toBeNull();
   new DataDir(path, 1).noteCleanShutdown(42);
@@ -47,7 +47,7 @@ test('DataDir: the note of a clean shutdown: said once, so that only the start r
   expect(new DataDir(path, 1).takeCleanShutdown()).toBeNull();
 });
 
-test('DataDir: replicas: found by their files alone, removed with their folder when it is the last one', () => {
+test('finds replicas by their files, and removes a folder with its last replica', () => {
   const path = newPath();
   const dataDir = new DataDir(path, 1);
   dataDir.claim('cluster-a');
@@ -71,7 +71,7 @@ test('DataDir: replicas: found by their files alone, removed with their folder w
   expect(existsSync(join(path, 'topic-x', 'notes.txt'))).toBe(true);
 });
 
-test('ReplicaSet: replicas that are missing in the metadata: kept aside, and taken back with the replica', () => {
+test('sets aside replicas that the metadata lacks, and restores them when they reappear', () => {
   const path = newPath();
   const dataDir = new DataDir(path, 1);
   const said: string[] = [];

@@ -50,7 +50,7 @@ function refusalOf(bytes: Uint8Array): LogError {
   return opened;
 }
 
-test('DiskLog: the file ends at any byte: whole entries are kept, the torn one is cut', () => {
+test('keeps complete entries and truncates the torn one, wherever the file ends', () => {
   for (let size = 0; size <= WHOLE.length; size++) {
     const endOffset = STARTS.filter((start) => start > 0 && start <= size).length;
     expect(openBytes(WHOLE.subarray(0, size)), `${size} bytes`).toEqual({
@@ -60,7 +60,7 @@ test('DiskLog: the file ends at any byte: whole entries are kept, the torn one i
   }
 });
 
-test('DiskLog: a bit flips in any byte of an entry that others follow: refused with file and byte, nothing changed', () => {
+test('rejects a flipped bit before the last entry, names the file and byte, and changes nothing', () => {
   for (const index of [0, 1, 2]) {
     const start = STARTS[index] ?? 0;
     for (let at = start; at < (STARTS[index + 1] ?? 0); at++) {
@@ -75,7 +75,7 @@ test('DiskLog: a bit flips in any byte of an entry that others follow: refused w
   }
 });
 
-test('DiskLog: a bit flips in any byte of the last entry: it cannot be told from a torn write, and is cut', () => {
+test('treats a flipped bit in the last entry as a torn write, and truncates it', () => {
   const start = STARTS[3] ?? 0;
   for (let at = start; at < WHOLE.length; at++) {
     const bytes = Buffer.from(WHOLE);
@@ -84,30 +84,30 @@ test('DiskLog: a bit flips in any byte of the last entry: it cannot be told from
   }
 });
 
-test('DiskLog: zeros after the last entry, as a file system leaves them: cut', () => {
+test('truncates zeros after the last entry', () => {
   for (const count of [1, 3, 4, 31, 32, 33, 100_000]) {
     expect(openBytes(Buffer.concat([WHOLE, Buffer.alloc(count)]))).toEqual({ endOffset: 4, cutBytes: count });
   }
 });
 
-test('DiskLog: zeros in the middle: refused', () => {
+test('rejects zeros in the middle of the log', () => {
   const bytes = Buffer.from(WHOLE);
   bytes.fill(0, STARTS[1], STARTS[2]);
   expect(refusalOf(bytes).message).toContain(`damaged at byte ${STARTS[1]}`);
 });
 
-test('DiskLog: an entry is missing: refused, for no torn write leaves a whole entry out', () => {
+test('rejects a log with a missing entry', () => {
   const bytes = Buffer.concat([...ENTRIES.slice(0, 2), ...ENTRIES.slice(3)]);
   const { message } = refusalOf(bytes);
   expect(message).toContain(`damaged at byte ${STARTS[2]}, where offset 2 should be`);
   expect(message).toContain(`of offset 3, stands at byte ${STARTS[2]}`);
 });
 
-test('DiskLog: the epoch goes back: refused', () => {
+test('rejects a log whose epoch decreases', () => {
   expect(refusalOf(Buffer.concat([...ENTRIES, entry(4, 1, 'old')])).code).toBe('CORRUPT');
 });
 
-test('DiskLog: a large damaged entry, and one far behind: refused', () => {
+test('rejects a large corrupt entry even if the next valid entry is far away', () => {
   const large = entry(0, 1, 'x'.repeat(9 * 1024 * 1024));
   large[100] = 0;
   expect(refusalOf(Buffer.concat([large, entry(1, 1, 'kept')])).message).toContain('of offset 1, stands at byte');

@@ -27,7 +27,7 @@ afterAll(() => {
   rmSync(DIRECTORY, { recursive: true });
 });
 
-test('DiskLog: a flush that fails: the next start does not vouch for what may be in memory alone', async () => {
+test('after a failed flush, the next start does not count the unflushed entries as durable', async () => {
   const path = join(DIRECTORY, '0.log');
   const append = (log: DiskLog, text: string): void => log.append([{ key: null, value: Buffer.from(text) }], 1, 1);
   const open = (onFlushed: () => void, onFailed: (error: Error) => void): DiskLog =>

@@ -39,7 +39,7 @@ function textsOf(block: Uint8Array): string[] {
   return decodeEntries(block).map(({ offset, leaderEpoch, value }) => `${offset}/${leaderEpoch}:${Buffer.from(value)}`);
 }
 
-test('DiskLog: append and read: whole entries, from an offset to an end, as many as fit, at least one', () => {
+test('reads whole entries in an offset range up to the size limit, but at least one', () => {
   const log = open(newPath());
   log.append([message('a'), message('bb', 'key'), message('')], 3, 1700);
   log.append([message('d')], 4, 1800);
@@ -54,7 +54,7 @@ test('DiskLog: append and read: whole entries, from an offset to an end, as many
   log.close();
 });
 
-test('DiskLog: opened again: is as it was, epochs included', () => {
+test('has the same entries and epochs after it is reopened', () => {
   const path = newPath();
   const first = open(path);
   first.append([message('a'), message('b')], 0, 1);
@@ -69,7 +69,7 @@ test('DiskLog: opened again: is as it was, epochs included', () => {
   log.close();
 });
 
-test("DiskLog: a leader's block: taken when it goes on at the end, else refused and nothing written", () => {
+test("appends a leader's block only if it continues the log", () => {
   const leader = open(newPath());
   leader.append([message('a'), message('b')], 1, 1);
   leader.append([message('c')], 2, 1);
@@ -85,7 +85,7 @@ test("DiskLog: a leader's block: taken when it goes on at the end, else refused 
   leader.close();
 });
 
-test('DiskLog: a block of a lower epoch: refused', () => {
+test('rejects a block with a lower epoch', () => {
   const [old, log] = [open(newPath()), open(newPath())];
   old.append([message('x'), message('y')], 1, 1);
   log.append([message('x')], 2, 1);
@@ -94,7 +94,7 @@ test('DiskLog: a block of a lower epoch: refused', () => {
   old.close();
 });
 
-test('DiskLog: cut: what is appended then takes its place, on the disk too', () => {
+test('entries appended after a truncation replace the old ones, on disk too', () => {
   const path = newPath();
   const first = open(path);
   first.append([message('a'), message('b'), message('c')], 1, 1);
@@ -108,14 +108,14 @@ test('DiskLog: cut: what is appended then takes its place, on the disk too', () 
   log.close();
 });
 
-test('DiskLog: policy os: what is written counts at once', () => {
+test('with the flush policy os, a write counts as flushed at once', () => {
   const log = open(newPath(), 'os');
   log.append([message('a')], 1, 1);
   expect(log.flushedEndOffset).toBe(1);
   log.close();
 });
 
-test('DiskLog: policy always: what is written counts when the flush that began after it is done', async () => {
+test('with the flush policy always, a write counts once a later flush has finished', async () => {
   const { log, nextFlush } = openFlushing(newPath());
   log.append([message('a')], 1, 1);
   log.append([message('b')], 1, 1);
@@ -128,7 +128,7 @@ test('DiskLog: policy always: what is written counts when the flush that began a
   log.close();
 });
 
-test('DiskLog: cut during a flush: that flush vouches for nothing that took the place', async () => {
+test('a flush that began before a truncation does not cover the entries appended after it', async () => {
   const { log, nextFlush } = openFlushing(newPath());
   log.append([message('a')], 1, 1);
   await nextFlush();
@@ -143,7 +143,7 @@ test('DiskLog: cut during a flush: that flush vouches for nothing that took the 
   log.close();
 });
 
-test('DiskLog: cut below what is flushed: the flushed end goes with it', async () => {
+test('truncating below the flushed end offset lowers that offset', async () => {
   const { log, nextFlush } = openFlushing(newPath());
   log.append([message('a'), message('b')], 1, 1);
   await nextFlush();
@@ -152,7 +152,7 @@ test('DiskLog: cut below what is flushed: the flushed end goes with it', async (
   log.close();
 });
 
-test('DiskLog: closed during a flush: nobody is told any more', async () => {
+test('calls no callback after it is closed during a flush', async () => {
   let told = 0;
   const path = newPath();
   const log = open(path, 'always', () => told++);
@@ -168,7 +168,7 @@ test('DiskLog: closed during a flush: nobody is told any more', async () => {
   other.close();
 });
 
-test('DiskLog: a write that fails: told once, and thrown', () => {
+test('a failed write is reported once and thrown', () => {
   const failed: Error[] = [];
   const log = DiskLog.open({
     path: newPath(),
@@ -205,7 +205,7 @@ const act = fc.oneof(
   },
 );
 
-test('DiskLog: random lives: does what an array does', () => {
+test('behaves like an array under random operations', () => {
   fc.assert(
     fc.property(fc.array(act, { maxLength: 25 }), (acts) => {
       const path = newPath();

@@ -11,13 +11,13 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('produce: interrupted before it reads: does not wait for lines', async () => {
+test('produce does not wait for input if it is interrupted before reading', async () => {
   const read: unknown[] = [];
   for await (const message of messages(FLAGS, AbortSignal.abort(), new PassThrough())) read.push(message);
   expect(read).toEqual([]);
 }, 5_000);
 
-test('produce: interrupted while it reads: the lines so far, and the end', async () => {
+test('produce ends after the lines read so far if it is interrupted', async () => {
   const controller = new AbortController();
   const input = new PassThrough();
   input.write('a\n');
@@ -29,7 +29,7 @@ test('produce: interrupted while it reads: the lines so far, and the end', async
   expect(read).toEqual(['a']);
 }, 5_000);
 
-test('interruption: the first signal ends in order, the same one twice is one, the second ends at once', () => {
+test('the first signal stops cleanly, an immediate duplicate is ignored, and a later one exits at once', () => {
   let nowMs = 1000;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   const exits: number[] = [];
@@ -44,7 +44,7 @@ test('interruption: the first signal ends in order, the same one twice is one, t
   expect(exits).toEqual([143]);
 });
 
-test('interruption: the terminal is gone, which the shell and the system may both tell: ends in order', () => {
+test('stops cleanly when the terminal closes, even if SIGHUP arrives twice', () => {
   const exits: number[] = [];
   const own = Object.assign(new EventEmitter(), { exit: (code: number) => void exits.push(code) });
   const interrupted = interruption(own);

@@ -6,7 +6,7 @@ import { BROKERS, heal, perform, randomCluster, step } from './random-cluster.ts
 
 const RUNS = Number(process.env.RUNS ?? 40);
 
-test('replication of the log broker: random lives: the laws hold after every step, and all heals', () => {
+test('the invariants of replication hold after every random step, and the cluster recovers', () => {
   const reached = { leaderEpochs: 0, cuts: 0, acknowledged: 0, refused: 0, smallIsrs: 0, restarts: 0 };
   fc.assert(
     fc.property(

@@ -59,13 +59,13 @@ function leader() {
 }
 
 describe('a replica without a role', () => {
-  test('a replica without a role: asked for anything: says that it does not lead', () => {
+  test('rejects every request because it is not the leader', () => {
     expect(produce(['a'])).toMatchObject([{ code: 'NOT_LEADER_OR_FOLLOWER', maybeAppended: false }]);
     expect(replica.read(0, 100)).toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
     expect(replica.notePull({ ...PULL, leaderEpoch: -1 }, 0)).toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
   });
 
-  test('a replica that follows: asked for anything: names the leader', () => {
+  test('a follower rejects every request, and names the leader', () => {
     replica.becomeFollower(3, 5);
     expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: broker 3 does' });
     replica.becomeFollower(-1, 6);
@@ -73,13 +73,13 @@ describe('a replica without a role', () => {
   });
 });
 
-test('messages: stored with the time of day they came at, whatever the monotonic clock says', () => {
+test('stamps messages with the wall clock, not the monotonic clock', () => {
   replica.becomeLeader(PARTITION, 0);
   produce(['a', 'b'], 1);
   expect(log.entries.map(({ timestampMs }) => timestampMs)).toEqual([WALL_MS, WALL_MS]);
 });
 
-test('leader epochs: a pull of another epoch: refused, and it vouches for nothing', () => {
+test('rejects a pull with another leader epoch, and does not count it as an acknowledgement', () => {
   replica.becomeLeader(PARTITION, 0);
   const answers = produce(['a']);
   flush();
@@ -93,7 +93,7 @@ test('leader epochs: a pull of another epoch: refused, and it vouches for nothin
   expect(answers).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
 });
 
-test('leader epochs: an older or the same one is told again: nothing changes', () => {
+test('ignores a role change with the same or an older leader epoch', () => {
   replica.becomeLeader(PARTITION, 0);
   const before = leader();
   replica.becomeFollower(2, 4);
@@ -104,7 +104,7 @@ test('leader epochs: an older or the same one is told again: nothing changes', (
   expect(leader().isr).toEqual([1, 2]);
 });
 
-test('leader epochs: the role changes: who waits is told that it may be appended, the high watermark is handed on', () => {
+test('a role change keeps the high watermark, and fails waiting writes as possibly appended', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1] }, 0);
   produce(['a']);
   flush();
@@ -120,7 +120,7 @@ test('leader epochs: the role changes: who waits is told that it may be appended
 describe('produce', () => {
   beforeEach(() => replica.becomeLeader(PARTITION, 0));
 
-  test('produce: acks=0: answered before it is flushed; acks=1: when it is', () => {
+  test('responds before the flush with acks=0, and after it with acks=1', () => {
     expect(produce(['a'], 0)).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
     const answers = produce(['b', 'c'], 1);
     expect(answers).toEqual([]);
@@ -128,7 +128,7 @@ describe('produce', () => {
     expect(answers).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
   });
 
-  test('produce: what cannot be taken: refused for sure, and not in the log', () => {
+  test('rejects an invalid write as not appended, and keeps it out of the log', () => {
     expect(produce([])).toMatchObject([{ code: 'INVALID_REQUEST', maybeAppended: false }]);
     expect(produce(['12345678901'])).toMatchObject([{ code: 'MESSAGE_TOO_LARGE', maybeAppended: false }]);
     expect(produce(['a'], -1, 3)).toMatchObject([{ code: 'NOT_ENOUGH_REPLICAS', maybeAppended: false }]);
@@ -139,7 +139,7 @@ describe('produce', () => {
     expect(log.endOffset).toBe(2);
   });
 
-  test('produce: not acknowledged in time: told so once, and that it may be in the log', () => {
+  test('fails a write that times out once, as possibly appended', () => {
     const answers = produce(['a']);
     flush();
     replica.tick(499);
@@ -153,11 +153,11 @@ describe('produce', () => {
 describe('pulls', () => {
   beforeEach(() => replica.becomeLeader(PARTITION, 0));
 
-  test('pulls: of a broker without a replica: refused', () => {
+  test('rejects a pull from a broker that has no replica', () => {
     expect(replica.notePull({ ...PULL, brokerId: 9 }, 0)).toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
   });
 
-  test('pulls: of a start before the one that has pulled: refused, for its disk may have been another', () => {
+  test('rejects a pull with a stale broker epoch', () => {
     produce(['a']);
     flush();
     expect(replica.notePull({ ...PULL, brokerEpoch: 41 }, 0)).toBeNull();
@@ -166,7 +166,7 @@ describe('pulls', () => {
     expect(replica.highWatermark).toBe(0);
   });
 
-  test('pulls: past the end or of an epoch that is not here: told where to cut, and they vouch for nothing', () => {
+  test('returns the truncation point for a pull past the end or with an unknown epoch', () => {
     produce(['a', 'b']);
     flush();
     for (const [offset, lastEpoch] of [
@@ -190,7 +190,7 @@ describe('pulls', () => {
 });
 
 describe('pulls to a leader with older entries', () => {
-  test('pulls: of an epoch that is not here, though the one before reaches further: told where that one ends', () => {
+  test('returns the end of the previous epoch for a pull with an unknown epoch', () => {
     const messages = ['a', 'b', 'c'].map((text) => ({ key: null, value: Buffer.from(text) }));
     log.append(messages, 3, 0);
     replica.becomeLeader(PARTITION, 0);
@@ -201,7 +201,7 @@ describe('pulls to a leader with older entries', () => {
   });
 });
 
-test('the ISR: one change at a time: the next is asked for when the answer is there', () => {
+test('requests the next ISR change only after the previous one has a response', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1], replicas: [1, 2, 3] }, 0);
   replica.notePull(PULL, 0);
   replica.notePull({ ...PULL, brokerId: 3, brokerEpoch: 41 }, 0);
@@ -216,7 +216,7 @@ test('the ISR: one change at a time: the next is asked for when the answer is th
   expect(asked.at(-1)?.map(({ brokerId }) => brokerId)).toEqual([1, 2, 3]);
 });
 
-test('the ISR: a change is refused: the next one only after a while, and the old ISR counts', () => {
+test('after a rejected ISR change, keeps the old ISR and backs off', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1] }, 0);
   replica.notePull(PULL, 0);
   leader().isrRefused(100);
@@ -226,7 +226,7 @@ test('the ISR: a change is refused: the next one only after a while, and the old
   expect(asked).toHaveLength(2);
 });
 
-test('the ISR: a broker that is fenced or shuts down: not asked for, and not waited for', () => {
+test('neither adds a fenced or stopping broker to the ISR nor waits for it', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1] }, 0);
   dead = [2];
   replica.notePull(PULL, 0);
@@ -236,7 +236,7 @@ test('the ISR: a broker that is fenced or shuts down: not asked for, and not wai
   expect(answers).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
 });
 
-test('the ISR: a broker comes back at once, with much to copy: nobody waits for it, as if it had been away for long', () => {
+test('does not wait for a restarted broker that has much to copy', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1] }, 0);
   produce(['a']);
   flush();
@@ -248,7 +248,7 @@ test('the ISR: a broker comes back at once, with much to copy: nobody waits for 
   expect(answers).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
 });
 
-test('the ISR: a broker that would have to leave at the next look: not asked for until it keeps pace', () => {
+test('does not add a broker to the ISR until it keeps up with the leader', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1, 3] }, 0);
   produce(['a']);
   flush();
@@ -265,7 +265,7 @@ test('the ISR: a broker that would have to leave at the next look: not asked for
   expect(asked).toHaveLength(1);
 });
 
-test('the ISR: elected uncleanly: says at once that it has recovered, else the controller would keep it alone', () => {
+test('reports at once that it has recovered after an unclean election', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1], leaderRecoveryState: 'RECOVERING' }, 0);
   replica.tick(0);
   expect(asked).toEqual([[{ brokerId: 1, brokerEpoch: -1 }]]);
@@ -274,7 +274,7 @@ test('the ISR: elected uncleanly: says at once that it has recovered, else the c
   expect(asked).toHaveLength(1);
 });
 
-test('the ISR: news that is older than what is known: ignored', () => {
+test('ignores an ISR update that is older than the current one', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1] }, 0);
   leader().isrAltered([1, 2], 9, 0);
   replica.updated({ ...PARTITION, partitionEpoch: 8, isr: [1, 3] }, 0);
@@ -284,7 +284,7 @@ test('the ISR: news that is older than what is known: ignored', () => {
   expect(leader().isr).toEqual([1, 3]);
 });
 
-test('the ISR: a replica moves away: it is forgotten, a new one has to catch up', () => {
+test('forgets a replica that moves away, and makes a new replica catch up', () => {
   replica.becomeLeader({ ...PARTITION, isr: [1], replicas: [1, 2] }, 0);
   replica.updated({ ...PARTITION, partitionEpoch: 8, isr: [1], replicas: [1, 4] }, 0);
   expect([...leader().followers.keys()]).toEqual([4]);

@@ -15,12 +15,12 @@ describe('addresses', () => {
     ['localhost:9092', { host: 'localhost', port: 9092 }],
     ['10.0.0.1:9092', { host: '10.0.0.1', port: 9092 }],
     ['[::1]:9092', { host: '::1', port: 9092 }],
-  ])('%s: the host is registered without brackets, and the text is the same again', (text, address) => {
+  ])('parses %s into a host without brackets, and formats it back', (text, address) => {
     expect(hostAndPort(text)).toEqual(address);
     expect(addressText(address)).toBe(text);
   });
 
-  test.each(['::1:9092', '[::1]', '[localhost]:9092', ':9092', 'a:0', 'a:65536', 'a b:1'])('%s: refused', (text) => {
+  test.each(['::1:9092', '[::1]', '[localhost]:9092', ':9092', 'a:0', 'a:65536', 'a b:1'])('rejects %s', (text) => {
     expect(() => hostAndPort(text)).toThrow('must be host:port');
   });
 });
@@ -33,7 +33,7 @@ const change = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('truncate' as const), to: fc.nat(12) }) },
 );
 
-test('EpochIndex: random appends and cuts: answers what a walk over the entries answers', () => {
+test('EpochIndex agrees with a scan of the entries after random appends and truncations', () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
       const index = new EpochIndex();
@@ -57,7 +57,7 @@ test('EpochIndex: random appends and cuts: answers what a walk over the entries 
   );
 });
 
-test('EpochIndex: an older epoch after a newer one: refused', () => {
+test('EpochIndex rejects an older epoch after a newer one', () => {
   const index = new EpochIndex();
   index.append(3, 0);
   index.append(3, 1);
@@ -66,7 +66,7 @@ test('EpochIndex: an older epoch after a newer one: refused', () => {
   expect(() => index.append(5, 2)).toThrow('E1');
 });
 
-test('replicatedEnd: random ends: the largest offset that all of them have', () => {
+test('replicatedEnd is the highest offset that all replicas have', () => {
   const end = fc.nat(20);
   fc.assert(
     fc.property(end, fc.array(fc.option(end)), (leaderEnd, counted) => {
@@ -78,21 +78,21 @@ test('replicatedEnd: random ends: the largest offset that all of them have', () 
   );
 });
 
-test('FollowerProgress: not heard yet: lacks something since the leader began', () => {
+test('a follower that has not pulled yet lags since the start of the leadership', () => {
   const follower = new FollowerProgress(100);
   expect(follower.endOffset).toBeNull();
   expect(follower.behindMs(0, 350)).toBe(250);
   expect(new FollowerProgress(Number.NEGATIVE_INFINITY).behindMs(0, 350)).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('FollowerProgress: at the end: is not behind, however long ago it pulled', () => {
+test('a follower at the end of the log does not lag, however long ago it pulled', () => {
   const follower = new FollowerProgress(Number.NEGATIVE_INFINITY);
   follower.pulled(1, 5, 5, 100);
   expect(follower.behindMs(5, 9000)).toBe(0);
   expect(follower.behindMs(6, 9000)).toBe(8900);
 });
 
-test('FollowerProgress: a step behind under load: had everything at its last pull but one', () => {
+test('a follower that stays one pull behind counts as caught up at its previous pull', () => {
   const follower = new FollowerProgress(0);
   follower.pulled(1, 10, 12, 100);
   follower.pulled(1, 12, 15, 200);
@@ -101,7 +101,7 @@ test('FollowerProgress: a step behind under load: had everything at its last pul
   expect(follower.behindMs(18, 330)).toBe(230);
 });
 
-test('FollowerProgress: it has started again: when its former life had everything says nothing about this one', () => {
+test('a restarted follower does not count as caught up by its earlier pulls', () => {
   const follower = new FollowerProgress(0);
   follower.pulled(1, 4, 4, 100);
   follower.pulled(2, 3, 9, 200);
@@ -110,7 +110,7 @@ test('FollowerProgress: it has started again: when its former life had everythin
   expect(follower.brokerEpoch).toBe(2);
 });
 
-test('FollowerProgress: heard for the first time by this leader: keeps the time that it was given', () => {
+test("a follower's first pull keeps its initial caught-up time", () => {
   const follower = new FollowerProgress(100);
   follower.pulled(1, 3, 9, 200);
   expect(follower.behindMs(9, 250)).toBe(150);
@@ -118,7 +118,7 @@ test('FollowerProgress: heard for the first time by this leader: keeps the time 
 
 const step = fc.record({ takes: fc.nat(4), appends: fc.nat(4), ms: fc.integer({ min: 1, max: 50 }) });
 
-test('FollowerProgress: random pulls: what counts as caught up is no later than when it had everything', () => {
+test('a follower never counts as caught up later than it really was', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 1 }), (steps) => {
       const follower = new FollowerProgress(0);
@@ -140,7 +140,7 @@ test('FollowerProgress: random pulls: what counts as caught up is no later than 
   );
 });
 
-test('PositionIndex: random entries and cuts: gives the last mark at or before an offset, 4 KiB apart', () => {
+test('PositionIndex returns the last mark at or before an offset, with marks 4 KiB apart', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 32, max: 6000 }), { maxLength: 30 }), fc.nat(30), (sizes, cut) => {
       const index = new PositionIndex();
@@ -161,13 +161,13 @@ test('PositionIndex: random entries and cuts: gives the last mark at or before a
   );
 });
 
-test('replica options: none given: the defaults, frozen', () => {
+test('replica options default to frozen default values', () => {
   const options = resolveReplicaOptions();
   expect(options.replicaLagMs).toBe(10_000);
   expect(Object.isFrozen(options)).toBe(true);
 });
 
-test('replica options: a value that makes no sense: refused by name', () => {
+test('rejects an invalid replica option, and names it', () => {
   const refused = (): unknown => resolveReplicaOptions({ replicaLagMs: 0 });
   expect(refused).toThrow(LogError);
   expect(refused).toThrow('the option replicaLagMs must be a whole number of at least 1, not 0');

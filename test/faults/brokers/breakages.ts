@@ -102,43 +102,43 @@ const inPartitions = (change: Partial<FinalTopic['partitions'][number]>): Breaki
 export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   [
     'acked message kept',
-    'an acknowledged message is gone for everyone, as if it never was',
+    'an acknowledged message that no reader sees',
     inAcked((c, { base, contents }) => without(c, base, contents.length)),
   ],
   [
     'acked message kept',
-    'the end of the log is gone in the final reads',
+    'a log whose end is missing from the final reads',
     (history) => {
       const edit = inAcked((c, { base }) => without(c, base, c.ids.length - base), isFinal);
       return edit(history, ackedIn(history).length - 1);
     },
   ],
-  ['nothing changes', 'something live consumers read is gone in the end', inAll(cutLast, isFinal)],
+  ['nothing changes', 'a consumed message that is missing from the final reads', inAll(cutLast, isFinal)],
   [
     'at most once',
-    'a message stands twice in the log',
+    'a duplicate message in the log',
     inAll((c, at) => append(c, c.ids[at % c.ids.length] ?? 0, c.contents[at % c.ids.length] ?? 0)),
   ],
-  ['refused message absent', 'a refused message is read live', refusedAppears('live')],
-  ['refused message absent', 'a refused message is read finally', refusedAppears('final')],
+  ['refused message absent', 'a rejected message that a live consumer reads', refusedAppears('live')],
+  ['refused message absent', 'a rejected message in the final reads', refusedAppears('final')],
   ['nothing invented', 'a message that nobody sent', inAll((c) => append(c, 1_000_000, 1))],
   [
     'nothing invented',
-    'a message with other content, for everyone',
+    'a message whose content changed for all readers',
     inAll((c, at) => {
       c.contents[at % c.ids.length] = 7;
     }),
   ],
   [
     'acked message kept',
-    'an acknowledged message with other content, for everyone',
+    'an acknowledged message whose content changed',
     inAcked((c, { base }) => {
       c.contents[base] = 7;
     }),
   ],
   [
     'acked message kept',
-    'nobody read the log in the end',
+    'a log without final reads',
     (history) => ({ ...history, readings: history.readings.filter(isLive) }),
   ],
   [
@@ -153,7 +153,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'batch whole',
-    'two messages of one call change places',
+    'two swapped messages of one call',
     (history, at) => {
       const log = pick(history.readings, at);
       const i = log?.ids.findIndex((id, j) =>
@@ -168,7 +168,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'real-time order',
-    'a call was acknowledged at an offset behind a later one',
+    'a call with a higher offset than a later call',
     (history, at) => {
       const late = pick(ackedIn(history), at);
       const before = ackedIn(history).find((a) => a.partition === late?.partition && a.endedMs < late.calledMs);
@@ -185,7 +185,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'acked message kept',
-    'an acknowledgement names another epoch',
+    'an acknowledgement with the wrong epoch',
     (history, at) => {
       const one = pick(ackedIn(history), at);
       return {
@@ -198,11 +198,11 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
       };
     },
   ],
-  ['everything consumed', 'one final read ends early', inOne(isFinal, cutLast)],
-  ['everything consumed', 'a live consumer got stuck', inOne(isLive, cutLast)],
+  ['everything consumed', 'a final read that ends early', inOne(isFinal, cutLast)],
+  ['everything consumed', 'a live consumer that is stuck', inOne(isLive, cutLast)],
   [
     'nothing changes',
-    'one live consumer saw another message at an offset',
+    'a consumer that saw a different message at an offset',
     (history, at) => {
       const log = pick(history.readings.filter(isLive), at);
       const lost = history.attempts.find(
@@ -218,14 +218,14 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'nothing changes',
-    'one live consumer saw another epoch at an offset',
+    'a consumer that saw a different epoch at an offset',
     inOne(isLive, (c) => {
       c.leaderEpochs[c.ids.length - 1] = 1_000;
     }),
   ],
   [
     'no gaps',
-    'a consumer skipped an offset',
+    'a consumer that skipped an offset',
     inOne(isAny, (c, at) => {
       const i = at % (c.ids.length - 1);
       for (const column of Object.values(c)) column.splice(i, 1);
@@ -233,7 +233,7 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'no gaps',
-    'a consumer got an offset twice',
+    'a consumer that got an offset twice',
     inOne(isAny, (c, at) => {
       const i = at % c.ids.length;
       for (const column of Object.values(c)) column.splice(i, 0, column[i] ?? 0);
@@ -241,19 +241,19 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
   ],
   [
     'epochs rise',
-    'an epoch falls',
+    'a decreasing epoch',
     inAll((c) => {
       c.leaderEpochs[c.ids.length - 1] = 0;
     }),
   ],
   [
     'acked topic kept',
-    'an acknowledged topic is gone',
+    'an acknowledged topic that is missing',
     (history) => ({ ...history, topics: history.topics.filter(({ name }) => name !== 't') }),
   ],
   [
     'refused topic absent',
-    'a refused topic is there',
+    'a rejected topic that exists',
     (history, at) => {
       const refused = pick(
         history.creations.filter(({ outcome }) => outcome === 'refused'),
@@ -264,15 +264,15 @@ export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
       return { ...history, topics: [...history.topics, { ...like, name: refused.name }] };
     },
   ],
-  ['refused topic absent', 'a topic nobody asked for', inTopic((topic) => ({ ...topic, name: 'strange' }))],
+  ['refused topic absent', 'a topic that was never requested', inTopic((topic) => ({ ...topic, name: 'strange' }))],
   [
     'acked topic kept',
-    'a topic lost a partition',
+    'a topic that lost a partition',
     inTopic((topic) => ({ ...topic, partitions: topic.partitions.slice(1) })),
   ],
-  ['acked topic kept', 'a topic has a replica too few', inPartitions({ replicas: [2, 3], isr: [2, 3] })],
-  ['isr full', 'an ISR stays short', inPartitions({ isr: [2, 3] })],
-  ['isr full', 'a partition stays without a leader', inPartitions({ leader: -1 })],
+  ['acked topic kept', 'a topic with too few replicas', inPartitions({ replicas: [2, 3], isr: [2, 3] })],
+  ['isr full', 'an ISR that stays incomplete', inPartitions({ isr: [2, 3] })],
+  ['isr full', 'a partition that stays without a leader', inPartitions({ leader: -1 })],
 ];
 
 function cutLast(columns: Columns): void {

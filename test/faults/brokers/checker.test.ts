@@ -27,7 +27,7 @@ function aGoodHistory(seed = 1): History {
   return history;
 }
 
-test('good histories: no violation', () => {
+test('finds no violation in valid histories', () => {
   fc.assert(
     fc.property(goodHistory, (history) => {
       expect(check(history, ENOUGH)).toEqual([]);
@@ -37,7 +37,7 @@ test('good histories: no violation', () => {
 });
 
 for (const [law, name, apply] of BREAKAGES) {
-  test(`good histories broken in one way: ${name}: '${law}' is told`, () => {
+  test(`reports a violation of '${law}' for ${name}`, () => {
     let broken = 0;
     fc.assert(
       fc.property(goodHistory, fc.nat(), (history, at) => {
@@ -52,7 +52,7 @@ for (const [law, name, apply] of BREAKAGES) {
   });
 }
 
-test('any breakage: told with evidence that names what is concerned', () => {
+test('every violation comes with evidence that names what is affected', () => {
   const lost = BREAKAGES.find(([law]) => law === 'acked message kept');
   const bad = lost?.[2](aGoodHistory(), 0);
   const [violation] = bad === undefined ? [] : check(bad, ENOUGH).filter(({ law }) => law === 'acked message kept');
@@ -61,7 +61,7 @@ test('any breakage: told with evidence that names what is concerned', () => {
   );
 });
 
-test('a law broken a thousand times: told a few times, and how many more there are', () => {
+test('reports a few of a thousand equal violations, and counts the rest', () => {
   const history = aGoodHistory();
   const creations = Array.from({ length: 1000 }, (_, i) => ({
     name: `gone-${i}`,
@@ -77,7 +77,7 @@ test('a law broken a thousand times: told a few times, and how many more there a
   expect(told.at(-1)?.evidence).toBe('and 992 more of this kind');
 });
 
-test('acks by the leader alone: such a message may be lost', () => {
+test('allows the loss of a message that only the leader has acknowledged', () => {
   fc.assert(
     fc.property(goodHistory, (history) => {
       const kept = new Set(history.readings.flatMap(({ ids }) => ids));
@@ -91,7 +91,7 @@ test('acks by the leader alone: such a message may be lost', () => {
   );
 });
 
-test('a process that ended by itself: told, unless its reason is one that a process may have', () => {
+test('reports a process that exited by itself, unless its reason is allowed', () => {
   const end: ProcessEnd = {
     process: 'controller-1',
     atMs: 5,
@@ -105,12 +105,12 @@ test('a process that ended by itself: told, unless its reason is one that a proc
   expect(lawsBroken({ ...aGoodHistory(), ends: [{ ...end, excused: true }] })).toEqual(new Set());
 });
 
-test('something that did not come back after the faults: told', () => {
+test('reports anything that did not recover after the faults', () => {
   const stuck = [{ what: 'full ISRs', state: 't/0: leader -1' }];
   expect(lawsBroken({ ...aGoodHistory(), stuck })).toEqual(new Set(['progress after faults']));
 });
 
-test('a message id that was sent twice: no verdict at all', () => {
+test('gives no verdict if a message id was sent twice', () => {
   const history = aGoodHistory();
   const [first] = history.attempts;
   if (first === undefined) throw new Error('no attempt');
@@ -128,12 +128,12 @@ describe('void runs', () => {
     stuck: [],
   };
 
-  test('nothing happened: void in every respect', () => {
+  test('a run in which nothing happened misses every minimum', () => {
     const enough = { ...ENOUGH, partitionsThatMoved: 1 };
     expect(check(empty, enough).map(({ law }) => law)).toEqual(new Array(8).fill('run not void'));
   });
 
-  test('each minimum, one above what there is: void', () => {
+  test('a run is void if it misses any one minimum', () => {
     const history = aGoodHistory();
     const minima: readonly Partial<Enough>[] = [
       { faults: 2 },
@@ -149,14 +149,14 @@ describe('void runs', () => {
     }
   });
 
-  test('acknowledged before and after the faults only: void', () => {
+  test('a run is void if messages were acknowledged only before and after the faults', () => {
     const history = aGoodHistory();
     const faults = [{ kind: 'kill', detail: 'broker 1', startedMs: 0, endedMs: 1 }];
     expect(lawsBroken({ ...history, faults })).toEqual(new Set(['run not void']));
   });
 });
 
-test('every law: some test breaks it', () => {
+test('every invariant is violated by some test', () => {
   const broken = new Set<string>([
     ...BREAKAGES.map(([law]) => law),
     ...['processes stay up', 'progress after faults', 'run not void'],

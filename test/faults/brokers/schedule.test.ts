@@ -9,16 +9,16 @@ function strikesOf(faults: readonly Fault[]): readonly Strike[] {
   return faults.flatMap((fault) => (fault.kind === 'strikes' ? fault.strikes : []));
 }
 
-test('equal seeds: equal faults; another seed: others', () => {
+test('the same seed gives the same faults, and another seed gives others', () => {
   expect(drawSchedule(7, 60, TIMEOUTS, TARGETS)).toEqual(drawSchedule(7, 60, TIMEOUTS, TARGETS));
   expect(drawSchedule(7, 60, TIMEOUTS, TARGETS)).not.toEqual(drawSchedule(8, 60, TIMEOUTS, TARGETS));
 });
 
-test('a longer schedule: begins like the shorter one', () => {
+test('a longer schedule starts with the shorter one', () => {
   expect(drawSchedule(7, 60, TIMEOUTS, TARGETS).slice(0, 10)).toEqual(drawSchedule(7, 10, TIMEOUTS, TARGETS));
 });
 
-test('forty faults: every kind at least once, the composed ones several times', () => {
+test('forty faults include every kind, and each composite kind several times', () => {
   for (let seed = 0; seed < 20; seed++) {
     const names = drawSchedule(seed, 40, TIMEOUTS, TARGETS).map(faultName);
     const count = (name: string): number => names.filter((other) => other === name).length;
@@ -28,7 +28,7 @@ test('forty faults: every kind at least once, the composed ones several times', 
   }
 });
 
-test('pauses: from a tenth of the timeout that notices them to ten times as long, both ends met', () => {
+test('pauses range from a tenth of the relevant timeout to ten times that timeout', () => {
   const faults = Array.from({ length: 40 }, (_, seed) => drawSchedule(seed, 60, TIMEOUTS, TARGETS)).flat();
   for (const controllers of [true, false]) {
     const timeoutMs = controllers ? TIMEOUTS.quorumFetchMs : TIMEOUTS.brokerSessionMs;
@@ -44,14 +44,14 @@ test('pauses: from a tenth of the timeout that notices them to ten times as long
   }
 });
 
-test('times down: from none at all to beyond the session', () => {
+test('downtimes range from zero to longer than the session timeout', () => {
   const faults = Array.from({ length: 10 }, (_, seed) => drawSchedule(seed, 60, TIMEOUTS, TARGETS)).flat();
   const down = strikesOf(faults).flatMap((strike) => (strike.kind === 'restart' ? [strike.downMs] : []));
   expect(Math.min(...down)).toBe(0);
   expect(Math.max(...down)).toBeGreaterThan(2 * TIMEOUTS.brokerSessionMs);
 });
 
-test('last one standing: only where one replica may go on alone', () => {
+test('the fault "last one standing" hits only partitions that may run on one replica', () => {
   const partitions = drawSchedule(3, 300, TIMEOUTS, TARGETS).flatMap((fault) =>
     fault.kind === 'last one standing' ? [fault.partition] : [],
   );

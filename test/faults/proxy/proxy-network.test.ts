@@ -64,7 +64,7 @@ async function connection(from: 'clients' | 2 = 'clients'): Promise<{ readonly n
 
 const gets = (end: End, text: string): Promise<void> => until(() => end.got === text, `'${text}'`, 5_000);
 
-test('pass: bytes go both ways, a half-close too', async () => {
+test('passes bytes and a half-close in both directions', async () => {
   const { near, far } = await connection();
   near.socket.write('question');
   await gets(far, 'question');
@@ -74,7 +74,7 @@ test('pass: bytes go both ways, a half-close too', async () => {
   await gets(near, 'answer');
 });
 
-test('hold one way: that way is silent and the other is not; what was sent arrives after healing, in order', async () => {
+test('holding one direction leaves the other open, and delivers the held bytes in order after healing', async () => {
   const { near, far } = await connection();
   network.set('clients', 1, { kind: 'hold' });
   near.socket.write('one ');
@@ -86,7 +86,7 @@ test('hold one way: that way is silent and the other is not; what was sent arriv
   await gets(far, 'one two');
 });
 
-test('hold: a sender that dies is not noticed before the link is healed', async () => {
+test("a held link hides the sender's death until it is healed", async () => {
   const { near, far } = await connection();
   network.setBetween('clients', 1, { kind: 'hold' });
   const other = await connection(2);
@@ -99,7 +99,7 @@ test('hold: a sender that dies is not noticed before the link is healed', async 
   await until(() => far.closed, 'the news', 5_000);
 });
 
-test('a controller is known by its source address: its links are its own', async () => {
+test("identifies a controller's links by its source address", async () => {
   const [client, controller] = [await connection(), await connection(2)];
   expect(network.connections.map(({ from }) => from)).toEqual(['clients', 2]);
   network.set(2, 1, { kind: 'hold' });
@@ -109,7 +109,7 @@ test('a controller is known by its source address: its links are its own', async
   expect(controller.far.got).toBe('');
 });
 
-test('delay: nothing arrives before its time, and order is kept', async () => {
+test('a delay delivers nothing early and keeps the order', async () => {
   const { near, far } = await connection();
   network.set('clients', 1, { kind: 'delay', ms: 60, jitterMs: 60 });
   const startedMs = performance.now();
@@ -118,7 +118,7 @@ test('delay: nothing arrives before its time, and order is kept', async () => {
   expect(performance.now() - startedMs).toBeGreaterThanOrEqual(59);
 });
 
-test('drip: byte by byte', async () => {
+test('a drip delivers byte by byte', async () => {
   const { near, far } = await connection();
   network.set('clients', 1, { kind: 'drip', bytes: 1, everyMs: 5 });
   const startedMs = performance.now();
@@ -127,7 +127,7 @@ test('drip: byte by byte', async () => {
   expect(performance.now() - startedMs).toBeGreaterThanOrEqual(44);
 });
 
-test('reset: both ends are broken off at once; other connections stay', async () => {
+test('a reset breaks both ends of a connection at once, and leaves other connections open', async () => {
   const { near, far } = await connection();
   const other = await connection(2);
   network.reset('clients', 1);
@@ -136,7 +136,7 @@ test('reset: both ends are broken off at once; other connections stay', async ()
   await gets(other.far, 'alive');
 });
 
-test('refuse: a new connection is broken off, one that stands is not', async () => {
+test('a refusing link breaks new connections but keeps established ones', async () => {
   const { near, far } = await connection();
   network.refuse('clients', 1);
   const refused = new End(connect(advertisedPort, '127.0.0.1'));
@@ -148,7 +148,7 @@ test('refuse: a new connection is broken off, one that stands is not', async () 
   await connection();
 });
 
-test('nobody behind the proxy: the connection is broken off', async () => {
+test('breaks the connection if nothing listens behind the proxy', async () => {
   await new Promise((resolve) => server.close(resolve));
   const near = new End(connect(advertisedPort, '127.0.0.1'));
   ends.push(near);
@@ -156,7 +156,7 @@ test('nobody behind the proxy: the connection is broken off', async () => {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
 
-test('source-address.mjs: connections of a process leave from its address', () => {
+test('source-address.mjs makes a process connect from its own address', () => {
   const preload = join(process.cwd(), 'test', 'faults', 'proxy', 'source-address.mjs');
   const script =
     "const net = require('node:net'); const s = net.createServer((c) => { console.log(c.remoteAddress); c.end(); s.close(); });" +

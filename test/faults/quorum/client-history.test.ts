@@ -34,21 +34,21 @@ class Scripted {
   }
 }
 
-test('a look that shows what is there: good', async () => {
+test('accepts a read that shows an acknowledged write', async () => {
   const s = new Scripted();
   await s.ask(CREATE, 0, CREATED, 10);
   await s.ask(LIST, 11, LISTED, 12);
   expect(s.history.problem()).toBeNull();
 });
 
-test('a read that lacks what was acknowledged just before: bad', async () => {
+test('rejects a read that misses an acknowledged write', async () => {
   const s = new Scripted();
   await s.ask(CREATE, 0, CREATED, 10);
   await s.ask(LIST, 11, NONE, 12);
   expect(s.history.problem()).toMatch(/topic t/);
 });
 
-test('an unknown outcome: may show or not; a certain refusal may not show', async () => {
+test('a write with an unknown outcome may be visible, but a rejected write must not be', async () => {
   for (const shown of [LISTED, NONE]) {
     const s = new Scripted();
     await s.ask(CREATE, 0, 'OUTCOME_UNKNOWN', 10);

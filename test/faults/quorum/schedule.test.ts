@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { drawWindows } from './schedule.ts';
 
-test('equal seeds give equal windows, another seed others', () => {
+test('the same seed gives the same windows, and another seed gives others', () => {
   expect(drawWindows(7, 3, 400)).toEqual(drawWindows(7, 3, 400));
   expect(drawWindows(7, 3, 400)).not.toEqual(drawWindows(8, 3, 400));
 });
 
-test('five seeds from a multiple of five: every kind of fault strikes', () => {
+test('five consecutive seeds from a multiple of five cover every kind of fault', () => {
   const kinds = [500, 501, 502, 503, 504].flatMap((seed) =>
     drawWindows(seed, 3, 400).flatMap(({ faults }) => faults.map(({ kind }) => kind)),
   );

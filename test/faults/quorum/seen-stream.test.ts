@@ -19,7 +19,7 @@ function stream(...batches: readonly Uint8Array[]): SeenStream {
 }
 
 describe('one stream', () => {
-  test('in order, without a gap, resumed where it was: nothing is wrong', () => {
+  test('accepts batches in order and without gaps, also after resuming', () => {
     const seen = stream(batch(0), batch(1));
     seen.opens('b');
     seen.takes([batch(2)], 3);
@@ -29,15 +29,15 @@ describe('one stream', () => {
 
   test.each([
     ['a gap', [batch(0), batch(2)], /at 2 where 1 is next/],
-    ['a batch twice', [batch(0), batch(0)], /at 0 where 1 is next/],
-    ['an epoch that falls', [batch(0, 0, 2), batch(1, 0, 1)], /epoch 1 at 1 after a later one/],
-  ])('%s: is told', (_what, batches, expected) => {
+    ['a duplicate batch', [batch(0), batch(0)], /at 0 where 1 is next/],
+    ['a decreasing epoch', [batch(0, 0, 2), batch(1, 0, 1)], /epoch 1 at 1 after a later one/],
+  ])('reports %s', (_what, batches, expected) => {
     const seen = new SeenStream('s');
     seen.takes(batches, 10);
     expect(seen.problems.join()).toMatch(expected);
   });
 
-  test('more than is stable, and a stable end that falls: are told; on another stream it may fall', () => {
+  test('reports batches above the stable end offset, and an offset that decreases within one stream', () => {
     const seen = new SeenStream('s');
     seen.takes([batch(0), batch(1)], 1);
     expect(seen.problems.join()).toMatch(/above the stable end 1/);
@@ -50,7 +50,7 @@ describe('one stream', () => {
     expect(moved.problems).toEqual([]);
   });
 
-  test('a snapshot before its position: is told; one further on moves it', () => {
+  test('reports a snapshot before its position, and moves to a later one', () => {
     const seen = stream(batch(0), batch(1));
     seen.snapshotBegins({ offset: offset(1), epoch: epoch(1) });
     expect(seen.problems.join()).toMatch(/lies before the position 2/);
@@ -62,19 +62,19 @@ describe('one stream', () => {
   });
 });
 
-describe('streams among each other', () => {
+describe('several streams', () => {
   const whole = stream(batch(0), batch(1), batch(2));
 
-  test('all tell of one log, some of less of it: nothing is wrong', () => {
+  test('accepts streams that show parts of the same log', () => {
     expect(checkStreams([whole, stream(batch(0), batch(1), batch(2))], [stream(batch(0), batch(1))])).toEqual([]);
   });
 
-  test('a controller has another batch, whichever is read first: is told', () => {
+  test('reports controllers with different batches, whichever is read first', () => {
     expect(checkStreams([whole, stream(batch(0), batch(1, 7), batch(2))], []).join()).toMatch(/\[1, 2\)/);
     expect(checkStreams([stream(batch(0), batch(1, 7), batch(2)), whole], []).join()).toMatch(/\[1, 2\)/);
   });
 
-  test('an observer saw what is gone, or something else: is told', () => {
+  test('reports an observer that saw a lost or different batch', () => {
     expect(checkStreams([whole], [stream(batch(0), batch(1), batch(2), batch(3))]).join()).toMatch(/nothing there/);
     expect(checkStreams([whole], [stream(batch(0), batch(1, 7))]).join()).toMatch(/saw \[1, 2\)/);
   });

@@ -48,7 +48,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
   const read = (name: string): string => readFileSync(join(side.root, name), 'latin1');
   const names = (): readonly string[] => readdirSync(side.root).sort();
 
-  test('bytes that were not flushed: there after the kill, gone after power loss; flushed ones stay', () => {
+  test('unflushed bytes survive a kill but not a power loss, and flushed bytes survive both', () => {
     run(`const fd = await open(at('f'), flags); flushNames();
       await write(fd, Buffer.from('flushed'), 0, 7, 0); await fdatasync(fd);
       await write(fd, Buffer.from(' lost'), 0, 5, 7); die();`);
@@ -57,7 +57,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('flushed');
   });
 
-  test('a write through a handle with O_DSYNC: it stays, and fails where a flush would', () => {
+  test('a write with O_DSYNC is durable, and fails when a flush would fail', () => {
     side.failFlush(2);
     const said = run(`const fd = await open(at('f'), flags | fs.constants.O_DSYNC); flushNames();
       const put = (text, p) => write(fd, Buffer.from(text), 0, text.length, p).then(() => 'ok', (e) => e.code);
@@ -76,7 +76,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('\0\0\0BBB');
   });
 
-  test('bytes over reserved zeros: the zeros come back, and an overwrite gives back what was there', () => {
+  test('a power loss restores the zeros or old bytes under an unflushed write', () => {
     run(`const fd = await open(at('f'), flags); flushNames();
       await write(fd, Buffer.alloc(8), 0, 8, 0); await write(fd, Buffer.from('ab'), 0, 2, 0); await fsync(fd);
       await write(fd, Buffer.from('XYZ'), 0, 3, 1); die();`);
@@ -84,7 +84,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('ab\0\0\0\0\0\0');
   });
 
-  test('a cut and what was written after it: both are undone, last first', () => {
+  test('a power loss undoes a truncation and the writes after it', () => {
     run(`const fd = await open(at('f'), flags); flushNames();
       await write(fd, Buffer.from('0123456789'), 0, 10, 0); await fdatasync(fd);
       await ftruncate(fd, 4); await write(fd, Buffer.from('new'), 0, 3, 4); die();`);
@@ -93,7 +93,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('0123456789');
   });
 
-  test('a new name without a flush of its directory: gone; a removed one: back', () => {
+  test('a power loss undoes the creation or removal of a file unless its directory was flushed', () => {
     writeFileSync(join(side.root, 'old'), 'old');
     run(`const fd = await open(at('f'), flags); await write(fd, Buffer.from('x'), 0, 1, 0); await fdatasync(fd);
       fs.unlinkSync(at('old')); die();`);
@@ -103,7 +103,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('old')).toBe('old');
   });
 
-  test('a rename over a file: with a flush of the directory it stays, without one the old content is back', () => {
+  test('a rename over a file survives a power loss only if the directory was flushed', () => {
     writeFileSync(join(side.root, 'state'), 'old');
     run(`const replace = (text) => { fs.writeFileSync(at('tmp'), text, { flush: false });
         const fd = fs.openSync(at('tmp'), 'r+'); fs.fsyncSync(fd); fs.closeSync(fd); fs.renameSync(at('tmp'), at('state')); };
@@ -114,7 +114,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(names()).toEqual(['state']);
   });
 
-  test('kept: all stays as it was; notes are cleared, so that the next loss begins from there', () => {
+  test('the mode "kept" keeps unflushed bytes, and a later power loss does not remove them', () => {
     run(`fs.writeFileSync(at('f'), 'never flushed'); die();`);
     lose('kept');
     expect(read('f')).toBe('never flushed');
@@ -122,7 +122,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('never flushed');
   });
 
-  test('torn: between what was flushed and what was written', () => {
+  test('a torn write leaves a mix of old and new bytes', () => {
     run(`const fd = await open(at('f'), flags); flushNames();
       await write(fd, Buffer.alloc(8192, 'a'), 0, 8192, 0); await fdatasync(fd);
       await write(fd, Buffer.alloc(8192, 'b'), 0, 8192, 0); die();`);
@@ -130,7 +130,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toMatch(/^[ab]{8192}$/);
   });
 
-  test('fail-flush: the n-th flush fails with EIO, once; nothing counts as flushed by it', () => {
+  test('fail-flush fails the nth flush once with EIO, and that flush makes nothing durable', () => {
     side.failFlush(2);
     const said = run(`const fd = await open(at('f'), flags); flushNames();
       const flush = () => fdatasync(fd).then(() => 'ok', (e) => e.code);
@@ -142,7 +142,7 @@ describe.skipIf('reason' in shim)('flush shim', () => {
     expect(read('f')).toBe('');
   });
 
-  test('no-space: a file cannot grow, and can be overwritten; with space again it grows', () => {
+  test('no-space lets a file be overwritten but not grow until there is space again', () => {
     writeFileSync(join(side.root, 'f'), 'xx');
     side.takeSpace();
     const script = `const fd = await open(at('f'), flags);

@@ -59,7 +59,7 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
     }
   }
 
-  test('a topic that a client asks a broker for: the controllers refuse it, and create it once an ACL allows it', async () => {
+  test("the controllers create a topic for a broker's client only once an ACL allows it", async () => {
     const kafka = new Kafka({ brokers: [`127.0.0.1:${ports[0]}`], sasl: ALICE, logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
@@ -76,7 +76,7 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
     await admin.disconnect();
   }, 60_000);
 
-  test('a user and his quota: he logs in at every broker until he is removed, and every broker knows the quota', async () => {
+  test("a user can log in at every broker until removed, and every broker knows the user's quota", async () => {
     const carol = ['--entity-type', 'users', '--entity-name', 'carol'];
     const configs = (broker: string, ...args: string[]): Promise<string> =>
       cluster.tool(CONFIGS, ['--bootstrap-server', broker, ...carol, ...args]);
@@ -113,7 +113,7 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
     for (const port of ports) await until(async () => !(await mayLogIn(port)), `carol is gone at ${port}`, 30_000);
   }, 180_000);
 
-  test('a producer: refused, allowed by a prefix, denied by name, allowed again', async () => {
+  test('a producer is allowed by a prefix ACL, denied by a literal ACL, and then allowed again', async () => {
     await cluster.createTopic(TOPIC, 2);
     await cluster.untilBrokersHave(TOPIC);
     expect(await mayProduce()).toBe(false);

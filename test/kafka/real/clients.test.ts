@@ -31,7 +31,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
   }, 240_000);
   afterAll(() => cluster?.destroy());
 
-  test('topics: created by the tool, altered, described, deleted', async () => {
+  test('kafka-topics creates, alters, describes and deletes a topic', async () => {
     const topics = (...args: readonly string[]): Promise<string> =>
       cluster.tool(`${TOOLS}.TopicCommand`, [...bootstrap, ...args]);
     await topics('--create', '--topic', 'made', '--partitions', '2');
@@ -41,7 +41,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
     expect((await topics('--list')).split('\n')).not.toContain('made');
   });
 
-  test('console producer and consumer: a topic that comes by being written to', async () => {
+  test('the console producer and consumer work with an automatically created topic', async () => {
     const lines = ['one', 'two', 'three'];
     await cluster.tool(`${TOOLS}.ConsoleProducer`, [...bootstrap, '--topic', 'typed'], `${lines.join('\n')}\n`);
     const args = ['--topic', 'typed', '--from-beginning', '--max-messages', '3', '--group', 'readers'];
@@ -49,7 +49,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
     expect(read.trim().split('\n').sort()).toEqual([...lines].sort());
   });
 
-  test('settings of a topic: altered and described by the tool', async () => {
+  test('kafka-configs alters and describes the configs of a topic', async () => {
     const entity = ['--entity-type', 'topics', '--entity-name', 'typed'];
     const configs = (...args: readonly string[]): Promise<string> =>
       cluster.tool(`${TOOLS}.ConfigCommand`, [...bootstrap, ...entity, ...args]);
@@ -57,7 +57,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
     expect(await configs('--describe')).toContain('retention.ms=7200000');
   });
 
-  test('transactions: what is committed is read, what is aborted is not', async () => {
+  test('consumers read committed transactions and skip aborted ones', async () => {
     await cluster.createTopic('bookings');
     const producer = kafka.producer({ transactionalId: 'desk', idempotent: true, maxInFlightRequests: 1 });
     await producer.connect();
@@ -82,7 +82,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
     expect(await cluster.tool(`${TOOLS}.consumer.ConsoleConsumer`, [...bootstrap, ...args])).toBe('committed\n');
   });
 
-  test('a Streams application: counts words', async () => {
+  test('a Streams application counts words', async () => {
     const classPath = await kafkaClassPath(KAFKA_VERSION, () => {}, ['kafka-streams', 'kafka-tools']);
     await cluster.createTopic('lines');
     await cluster.createTopic('counts');
@@ -111,7 +111,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
   });
 
   test.skipIf(spawnSync('kcat', ['-V']).status !== 0)(
-    'kcat: starts from a controller, with and without brokers',
+    'kcat bootstraps from a controller, with and without brokers',
     () => {
       const listing = execFileSync('kcat', ['-L', '-b', cluster.controllers], { encoding: 'utf8' });
       expect(listing).toMatch(/broker 101 at/);
@@ -120,7 +120,7 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
     },
   );
 
-  test(`perf test: ${RECORDS} records of 1 KB with acks=all`, async () => {
+  test(`the producer performance test writes ${RECORDS} records of 1 KB with acks=all`, async () => {
     await cluster.createTopic('perf', 3);
     const size = ['--num-records', `${RECORDS}`, '--record-size', '1024', '--throughput', '-1'];
     const props = ['--producer-props', 'acks=all', `bootstrap.servers=${cluster.bootstrap}`];

@@ -104,7 +104,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     return { status: response.statusCode ?? 0, body: (await json(response)) as T & ApiFailure };
   }
 
-  test('alice: reads the messages of the topic that an ACL allows, and is told that she may not read the other', async () => {
+  test('a user can read the messages of a topic only if an ACL allows it', async () => {
     const { body } = await ask<MessagePage>('messages/orders/0', 'alice');
     expect(body.items.map(({ value }) => value?.parts)).toEqual([['unread'], ['<b>orders</b>']]);
     const refused = await ask('messages/salaries/0', 'alice');
@@ -112,7 +112,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     expect(refused.body.message).toContain('you have no right to read this topic');
   });
 
-  test('groups and sizes: with lag, messages and bytes', async () => {
+  test('shows groups with their lag, and topics with their message counts and sizes', async () => {
     const { body } = await ask<GroupList>('groups', 'alice');
     expect(body.items).toEqual([{ id: 'billing', type: 'classic', state: 'Empty', members: 0, topics: 1, lag: 1 }]);
     const group = (await ask<GroupDetail>('groups/billing', 'alice')).body;
@@ -121,7 +121,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     expect(size?.partitions).toMatchObject([{ partition: 0, start: 0, end: 2 }]);
   });
 
-  test("admin, whom only the controllers know: the brokers' refusal names the way out", async () => {
+  test('says what to do when the brokers reject a user whom only the controllers know', async () => {
     const { status, body } = await ask('groups', 'admin');
     expect([status, body.code]).toEqual([403, 'CLUSTER_AUTHORIZATION_FAILED']);
     expect(body.message).toContain('quorate users add');

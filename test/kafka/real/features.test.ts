@@ -31,7 +31,7 @@ describe.skipIf(kafkaProblem() !== null)('feature levels under real brokers', ()
   ): Promise<void> =>
     until(async () => (await cluster.describeTopics([name]))[0]?.partitions.every(isSo) === true, what, 60_000);
 
-  test('from 3.9 to 4.4 and back, with a producer at work: nothing is lost, no broker ends', async () => {
+  test('upgrading from 3.9 to 4.4 and back under load loses no message and stops no broker', async () => {
     cluster = await KafkaProcesses.start(1, REPLICATED);
     await Promise.all([101, 102].map((id) => cluster.startBroker(id, { properties: INTERNAL })));
     await cluster.createTopic('load', 4);
@@ -64,7 +64,7 @@ describe.skipIf(kafkaProblem() !== null)('feature levels under real brokers', ()
     expect([101, 102].filter((id) => /FATAL|Encountered .*fault/.test(cluster.log(`broker-${id}`)))).toEqual([]);
   });
 
-  test('a broker of 3.9.2 is there: its name is said, and nothing changes', async () => {
+  test('rejects an upgrade that a 3.9.2 broker does not support, and names the broker', async () => {
     cluster = await KafkaProcesses.start(1);
     await Promise.all([cluster.startBroker(101), cluster.startBroker(102, { version: '3.9.2' })]);
     const refusal = await features('upgrade', '--release-version', '4.4').catch((thrown) => String(thrown.stdout));

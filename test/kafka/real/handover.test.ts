@@ -15,7 +15,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker and changes of the quoru
   }, 180_000);
   afterAll(() => cluster?.destroy());
 
-  test('what clients ask their broker for goes to the controller that leads now, each time', async () => {
+  test('a broker forwards client requests to the new leader after each leadership transfer', async () => {
     const tool = 'org.apache.kafka.tools.TopicCommand';
     const create = (topic: string): Promise<string> =>
       cluster.tool(tool, ['--bootstrap-server', cluster.bootstrap, '--create', '--topic', topic, '--partitions', '1']);
@@ -28,7 +28,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker and changes of the quoru
     }
   }, 180_000);
 
-  test("Kafka's tool takes a controller's vote, and gives it back: asked of the controllers, and through a broker", async () => {
+  test("Kafka's tool removes and adds a voter, both directly and through a broker", async () => {
     const tool = 'org.apache.kafka.tools.MetadataQuorumCommand';
     const file = join(cluster.dir, 'controller-3.properties');
     const { 1: directory = '' } = /^directory.id=(.*)$/m.exec(

@@ -11,7 +11,7 @@ describe.skipIf(kafkaProblem() !== null)('metadata and real brokers', () => {
   let cluster: KafkaProcesses;
   afterEach(() => cluster?.destroy());
 
-  test(`${PARTITIONS} new partitions with three brokers attached: no election, no heartbeat missed`, async () => {
+  test(`creating ${PARTITIONS} partitions with three brokers causes no election and no missed heartbeat`, async () => {
     cluster = await KafkaProcesses.start(3);
     // A broker opens files and threads for each of its partitions.
     await Promise.all(BROKERS.map((id) => cluster.startBroker(id, { heap: '1g' })));
@@ -23,7 +23,7 @@ describe.skipIf(kafkaProblem() !== null)('metadata and real brokers', () => {
     expect(cluster.events('broker-fenced')).toEqual([]);
   });
 
-  test('a transaction that its controller did not end: no broker ever shows it, nor one that starts afterwards', async () => {
+  test('no broker shows an unfinished metadata transaction, even one that starts later', async () => {
     cluster = await KafkaProcesses.start(3);
     await cluster.startBroker(101);
     // The transaction is long enough to be interrupted. The broker is paused meanwhile, so that it costs no time.

@@ -7,7 +7,7 @@ import { KafkaProcesses } from './kafka-processes.ts';
 const TOPICS = 'org.apache.kafka.tools.TopicCommand';
 const CONFIGS = 'org.apache.kafka.tools.ConfigCommand';
 
-describe.skipIf(kafkaProblem() !== null)('quotas of mutations and a real broker', () => {
+describe.skipIf(kafkaProblem() !== null)('mutation quotas with a real broker', () => {
   let cluster: KafkaProcesses;
   beforeAll(async () => {
     cluster = await KafkaProcesses.start(1);
@@ -18,7 +18,7 @@ describe.skipIf(kafkaProblem() !== null)('quotas of mutations and a real broker'
   const tool = (mainClass: string, ...args: string[]): Promise<string> =>
     cluster.tool(mainClass, ['--bootstrap-server', cluster.bootstrap, ...args]);
 
-  test('a client that has created too much: a new one is refused, an old one told to wait, and the log says who', async () => {
+  test('over its quota, a new client is rejected and an old client is throttled, and the log names them', async () => {
     // Without authentication, the clients of a broker are ANONYMOUS. With this quota, each partition costs them 100 seconds.
     const quota = [
       '--entity-type',

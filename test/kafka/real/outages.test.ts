@@ -40,14 +40,14 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
       120_000,
     );
 
-  test('a broker is killed and comes back: its partitions have leaders meanwhile, its ISRs afterwards', async () => {
+  test("a killed broker's partitions get new leaders, and it rejoins their ISRs after a restart", async () => {
     await cluster.kill('broker-101');
     await load.goesOn();
     await cluster.startBroker(101);
     await fullIsrs();
   });
 
-  test('the active controller is killed five times: brokers follow the next one', async () => {
+  test('brokers follow the new active controller after each of five kills', async () => {
     for (let i = 0; i < 5; i++) {
       const active = await cluster.activeController();
       await cluster.kill(`controller-${active}`);
@@ -58,7 +58,7 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
     await fullIsrs();
   });
 
-  test('all controllers are away for 30 s: brokers serve on, and take up with them afterwards', async () => {
+  test('brokers keep serving while all controllers are down for 30 s, and reconnect afterwards', async () => {
     await Promise.all(cluster.controllerIds.map((id) => cluster.kill(`controller-${id}`, 'SIGTERM')));
     await pause(30_000);
     for (const id of cluster.controllerIds) cluster.startController(id);
@@ -67,7 +67,7 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
     await fullIsrs();
   });
 
-  test('the active controller stands still for 20 s: another one leads, and it takes its place behind it', async () => {
+  test('an active controller that pauses for 20 s is replaced, and then follows the new one', async () => {
     const active = await cluster.activeController();
     cluster.signal(`controller-${active}`, 'SIGSTOP');
     await cluster.createTopic('during-the-pause');
@@ -77,7 +77,7 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
     await fullIsrs();
   });
 
-  test('afterwards: every acknowledged message is there, and no broker has ended', async () => {
+  test('after all outages, no acknowledged message is lost and no broker has exited', async () => {
     await load.stop();
     const acknowledged = load.acknowledged();
     expect(acknowledged.size).toBeGreaterThan(2000);

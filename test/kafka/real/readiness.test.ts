@@ -123,7 +123,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
     expect(existsSync(node.data)).toBe(false);
   });
 
-  test('a broker that fails at every start ends the node with its reason', async () => {
+  test("the node exits with the broker's error if the broker fails at every start", async () => {
     const node = await writeNode(3, null);
     const server = start(node, ['--standalone', '--override', 'kafka.metrics.reporters=no.such.Reporter']);
     expect((await server.ended).code).toBe(1);

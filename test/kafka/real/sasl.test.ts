@@ -60,12 +60,12 @@ describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
       '--status',
     ]);
 
-  test('a topic: is created through the broker, for its client', async () => {
+  test('a client creates a topic through the broker', async () => {
     await createThrough(cluster, 'orders');
     expect(cluster.events('topics-created')).toEqual([expect.stringContaining('"principal":"User:ANONYMOUS"')]);
   }, 60_000);
 
-  test("Kafka's tools: a user is let in for what he may do, and a wrong password for nothing", async () => {
+  test("Kafka's tools work within the user's permissions, and fail with a wrong password", async () => {
     expect(await quorum(client('admin', 'of-admin'))).toContain('LeaderId:');
     await expect(quorum(client('alice', 'of-alice'))).rejects.toThrow(/ClusterAuthorizationException/);
     await expect(quorum(client('admin', 'guessed'))).rejects.toThrow(/SaslAuthenticationException/);
@@ -74,18 +74,18 @@ describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
     expect(cluster.logTail('controller-1', 1000)).not.toMatch(/guessed|of-admin|of-alice/);
   }, 120_000);
 
-  test('a broker with a wrong password: is refused and named, and the others go on', async () => {
+  test('a broker with a wrong password is rejected and logged, and the others keep running', async () => {
     await cluster.launchBroker(102, { properties: broker('of-bröker') });
     await until(() => cluster.events('authentication-failed').some((line) => line.includes('User:broker')), 'the line');
     expect(cluster.isRunning('broker-101')).toBe(true);
     await createThrough(cluster, 'more-orders');
   }, 120_000);
 
-  test('sessions that end: the broker has shown its password again in time, on the connections that it has', () => {
+  test('the broker reauthenticates before its sessions expire', () => {
     expect(cluster.events('kafka-request-refused')).toEqual([]);
   });
 
-  test("quorate: as the user of the controller's own file", async () => {
+  test("quorate logs in with the user in the controller's own file", async () => {
     const file = `${cluster.dir}/controller-1.properties`;
     expect(await quorate('topics', 'list', '-c', file)).toContain('orders');
     await expect(quorate('topics', 'list', '--bootstrap-server', cluster.controllers)).rejects.toThrow(
@@ -133,13 +133,13 @@ describe.skipIf(kafkaProblem() !== null)('SASL_SSL with SCRAM-SHA-512', () => {
     certificates?.remove();
   });
 
-  test('the first broker, as the user whom the cluster began with: a topic is created through it', async () => {
+  test('the first broker logs in as the initial user, and forwards the creation of a topic', async () => {
     await createThrough(cluster, 'orders');
     expect(cluster.events('topics-created')).toHaveLength(1);
     expect(cluster.events('authentication-failed')).toEqual([]);
   }, 60_000);
 
-  test("a user given a password by Kafka's tool: comes to the controllers with it", async () => {
+  test("a user whose password was set by Kafka's tool can log in at the controllers", async () => {
     const trust = `ssl.truststore.type=PEM\nssl.truststore.location=${certificates.path('ca.crt')}\n`;
     const file = (user: string): string =>
       cluster.writeFile(

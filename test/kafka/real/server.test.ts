@@ -20,7 +20,7 @@ describe.skipIf(problem !== null)('three nodes with the server.properties of Kaf
   });
   afterAll(() => nodes?.destroy());
 
-  test('one command a node moves them over, and back: all messages stay, and a killed node comes back', async () => {
+  test('one command for each node moves them to Quorate and back without losing a message', async () => {
     const sent: string[] = [];
     /** Sends messages through all brokers, and reads everything from the beginning. */
     const works = async (stage: string): Promise<void> => {

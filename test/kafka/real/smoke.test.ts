@@ -21,7 +21,7 @@ describe.skipIf(problem !== null)('real Kafka brokers on three controllers', () 
   }, 180_000);
   afterAll(() => cluster?.destroy());
 
-  test('topics, an idempotent producer, a consumer group: across a kill of the active controller', async () => {
+  test('topics, an idempotent producer and a consumer group survive a kill of the active controller', async () => {
     const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();

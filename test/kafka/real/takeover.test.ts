@@ -23,7 +23,7 @@ describe.skipIf(problem !== null)("metadata of Kafka's own controllers", () => {
   });
   afterAll(() => cluster?.destroy());
 
-  test('taken over while brokers run, and given back: topics, messages, settings and users are there, and all can be changed', async () => {
+  test('is taken over and handed back while brokers run, with all topics, messages, configs and users', async () => {
     const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
@@ -103,7 +103,7 @@ describe.skipIf(problem !== null)('a cluster with the files of Strimzi', () => {
     files?.remove();
   });
 
-  test('its id is no uuid, its controllers have TLS, and ACLs decide: moves over and back with its messages and ACLs', async () => {
+  test('moves to Quorate and back with its non-uuid cluster id, TLS, ACLs and messages', async () => {
     const kafka = new Kafka({
       brokers: cluster.bootstrap.split(','),
       logLevel: logLevel.NOTHING,

@@ -42,7 +42,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker on a controller with mtl
       .split('\n')
       .filter((line) => line.includes('access-refused'));
 
-  test('its own certificate: topics, a producer, a consumer group with the topic that it needs', async () => {
+  test('serves topics, a producer and a consumer group with its own certificate', async () => {
     const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
@@ -61,7 +61,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker on a controller with mtl
     expect(refusals()).toEqual([]);
   }, 180_000);
 
-  test('the certificate of another broker: is not registered, and told so; the controller says it once', async () => {
+  test("cannot register with another broker's certificate, which the controller logs once", async () => {
     await cluster.launchBroker(102, { properties: await secured('broker-103') });
     const refused = 'returned error CLUSTER_AUTHORIZATION_FAILED';
     await until(() => cluster.log('broker-102').split(refused).length > 3, 'three refusals', 90_000);

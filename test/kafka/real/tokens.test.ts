@@ -52,7 +52,7 @@ describe.skipIf(kafkaProblem() !== null)('delegation tokens and a real broker', 
   const rowOf = (printed: string): readonly string[] =>
     (printed.split('\n').find((line) => line.includes('==')) ?? '').trim().split(/\s+/);
 
-  test('created, used, described, renewed, expired', async () => {
+  test('a token can be created, used, described, renewed and expired', async () => {
     await cluster.createTopic('orders');
     const [id = '', hmac = '', owner] = rowOf(
       await tokens('alice', '--create', '--max-life-time-period', '-1', '--renewer-principal', 'User:bob'),
@@ -92,7 +92,7 @@ describe.skipIf(kafkaProblem() !== null)('delegation tokens and a real broker', 
     expect(cluster.events('command-done').filter((line) => line.includes(id))).toHaveLength(3);
   }, 480_000);
 
-  test('without a name: refused by the broker, and by the controllers', async () => {
+  test('the broker and the controllers refuse to create a token for an anonymous client', async () => {
     const create = ['--create', '--max-life-time-period', '-1'];
     const anonymous = cluster.writeFile('anonymous.properties', '');
     await expect(
@@ -118,7 +118,7 @@ describe.skipIf(kafkaProblem() !== null)('delegation tokens at the controllers',
   }, 120_000);
   afterAll(async () => await cluster?.destroy());
 
-  test("Kafka's tool: comes in with a token, and not when it has gone", async () => {
+  test("Kafka's tool can log in with a token until the token is removed", async () => {
     const tokens = (...args: string[]): Promise<string> =>
       quorate('tokens', ...args, '-c', `${cluster.dir}/controller-1.properties`);
     const made: string[] = [];

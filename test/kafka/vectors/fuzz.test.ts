@@ -27,7 +27,7 @@ const LENGTHS = [
   [0x00],
 ];
 
-it(`${RUNS} messages with bad bytes: a typed error, or no more elements than bytes`, () => {
+it(`each of ${RUNS} corrupted messages gives a typed error or no more elements than bytes`, () => {
   const outcomes = { read: 0, refused: 0 };
   for (let run = 0; run < RUNS; run++) {
     const random = new SeededRandom(SEED, run);

@@ -51,7 +51,7 @@ const RECORDS: Readonly<Record<string, SingleRecord>> = {
   },
 };
 
-test('every level that can be finalised: the bytes are those of Kafka', () => {
+test("records have the same bytes as Kafka's at every level that can be finalised", () => {
   const seen = new Set<number>();
   for (const line of LEVELS) {
     const [level, what = '', hex] = line.split(' ');

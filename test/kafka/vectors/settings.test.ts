@@ -41,14 +41,14 @@ describe('single settings', () => {
   const rows = LINES.slice(1).flatMap(([type = '', names = '', accepted = '', ...more]) =>
     more.length > 0 ? [] : names.split(',').map((name) => [type as Type, name, accepted] as const),
   );
-  test.each(rows)('%s %s: takes what Kafka takes', (type, name, accepted) => {
+  test.each(rows)('the %s config %s accepts the same values as in Kafka', (type, name, accepted) => {
     const taken = TEXTS.filter((text) => outcome(one, type, `${name}=${text}`, true) === 'ok');
     const theirs = accepted === 'all' ? TEXTS : accepted.split('|').slice(1);
     expect(taken).toEqual(theirs);
   });
 });
 
-test('settings together: what Kafka refuses is refused', () => {
+test('rejects the same combinations of configs as Kafka', () => {
   const different = LINES.flatMap(([type = '', tiers = '', defaults = '', before = '', now = '', expected = '']) => {
     if (expected === '') return [];
     const one = world(tiers === 'tiers');

@@ -56,7 +56,7 @@ function written(write: (writer: WireWriter) => void): Uint8Array {
 }
 
 describe("the bytes of Kafka's own classes", () => {
-  it.each(byName('request'))('%s requests: read and written alike in every version', (name, vectors) => {
+  it.each(byName('request'))('reads and writes %s requests as Kafka does, in every version', (name, vectors) => {
     const api = name as ApiName;
     const { versions, request: schema } = APIS[api];
     expect([...new Set(vectors.map(({ version }) => version))]).toEqual(range(versions));
@@ -71,7 +71,7 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it('requests that are not served: are refused by their name in every version', () => {
+  it('rejects unsupported requests by name, in every version', () => {
     expect(new Set(REQUESTS_NOT_SERVED.map(({ name }) => name))).toEqual(new Set(NOT_SERVED.values()));
     for (const { name, bytes } of REQUESTS_NOT_SERVED)
       expect(() => decodeRequest(bytes)).toThrow(
@@ -79,7 +79,7 @@ describe("the bytes of Kafka's own classes", () => {
       );
   });
 
-  it.each(byName('response'))('%s responses: read and written alike in every version', (name, vectors) => {
+  it.each(byName('response'))('reads and writes %s responses as Kafka does, in every version', (name, vectors) => {
     const api = name as ApiName;
     const { response: schema } = APIS[api];
     for (const vector of vectors) {
@@ -92,7 +92,7 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it.each(byName('record'))('%s: read and written alike in every version', (name, vectors) => {
+  it.each(byName('record'))('reads and writes %s as Kafka does, in every version', (name, vectors) => {
     const { fields: schema, versions } = METADATA_RECORDS[name as RecordName];
     expect([...new Set(vectors.map(({ version }) => version))]).toEqual(range(versions));
     for (const vector of vectors) {
@@ -104,7 +104,7 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it.each(byName('control'))('%s: read and written alike', (name, vectors) => {
+  it.each(byName('control'))('reads and writes %s as Kafka does', (name, vectors) => {
     for (const vector of vectors) {
       const { key, write } = controlWriter(name as ControlName);
       const record = readControl(key, new WireReader(vector.bytes));
@@ -113,14 +113,14 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it.each(byName('principal'))('%s: read and written alike', (_, [vector]) => {
+  it.each(byName('principal'))('reads and writes %s as Kafka does', (_, [vector]) => {
     const bytes = vector?.bytes ?? new Uint8Array(0);
     const principal = decodePrincipal(bytes);
     expect(principal).toEqual(filled({ type: 'string', name: 'string', tokenAuthenticated: 'bool' }, 0));
     expect(encodePrincipal(principal)).toEqual(bytes);
   });
 
-  it.each(byName('batch'))('a batch with a %s: read and written alike', (name, [vector]) => {
+  it.each(byName('batch'))('reads and writes a batch with a %s as Kafka does', (name, [vector]) => {
     const bytes = vector?.bytes ?? new Uint8Array(0);
     const [batch] = readBatches(bytes);
     if (batch?.control !== true) throw new Error('not a control batch');
