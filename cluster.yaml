@@ -88,7 +88,7 @@ timers:
 limits:
   # Largest batch of records. A larger change becomes a transaction of several batches. At most 8 MiB.
   maxBatchBytes: 8 MiB # default
-  # Largest answer to a fetch. At least maxBatchBytes.
+  # Largest response to a fetch. At least maxBatchBytes.
   maxFetchBytes: 8 MiB # default
   # Uncommitted records in the log, in bytes. Above that, commands are rejected. At least maxBatchBytes.
   maxUncommittedBytes: 64 MiB # default

@@ -124,7 +124,7 @@ async function command(line) {
 async function stop() {
   clearTimeout(rejoinTimer);
   const { clean } = await broker.shutdown();
-  report(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
+  report(clean ? 'stopped' : 'stopped without confirmation from the controllers');
   process.exit(0);
 }
 

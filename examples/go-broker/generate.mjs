@@ -19,7 +19,7 @@ if (check) {
   rmSync(out, { recursive: true });
   const stale = [...new Set([...made.keys(), ...kept.keys()])].filter((file) => made.get(file) !== kept.get(file));
   if (stale.length > 0) {
-    console.error(`not what proto/ generates: ${stale.join(', ')}: run node examples/go-broker/generate.mjs`);
+    console.error(`out of date with proto/: ${stale.join(', ')}: run node examples/go-broker/generate.mjs`);
     process.exit(1);
   }
 }

@@ -20,7 +20,7 @@ export function broken(message: string): never {
 
 /** Ends a `switch` over a tagged union: the compiler rejects a missing case, and an unknown value throws at run time. */
 export function assertNever(value: never): never {
-  throw new InvariantError(`a case was not handled: ${JSON.stringify(value)}`);
+  throw new InvariantError(`unhandled case: ${JSON.stringify(value)}`);
 }
 
 /** Returns the value, or throws if it is missing. For lookups whose absence would be a bug. */

@@ -77,7 +77,7 @@ export function uuidProblem(text: string): string | null {
   }
   if ((valueAt(text, 21) & 15) !== 0) {
     const canonical = text.slice(0, 21) + ALPHABET.charAt(valueAt(text, 21) & 48);
-    return `the last character does not end a canonical uuid (did you mean ${canonical}?)`;
+    return `its last character is not canonical (did you mean ${canonical}?)`;
   }
   return null;
 }

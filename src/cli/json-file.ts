@@ -19,7 +19,7 @@ export function readJsonFile<T>(file: string, schema: ZodType<T>, example: strin
   if (checked.success) return checked.data;
   const [issue] = checked.error.issues;
   const where = issue === undefined || issue.path.length === 0 ? '' : `${pathText(issue.path)}: `;
-  throw usageError(`${file}: ${where}${issue?.message ?? 'this is something else'}; write ${example}`);
+  throw usageError(`${file}: ${where}${issue?.message ?? 'the content is not valid'}; write ${example}`);
 }
 
 function pathText(path: readonly PropertyKey[]): string {

@@ -13,7 +13,7 @@ export function writeNewFile(file: string, text: string): void {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (thrown) {
     const code = thrown instanceof Error && 'code' in thrown ? thrown.code : null;
-    if (code === 'EEXIST') throw usageError(`${file} exists already: choose another name`);
+    if (code === 'EEXIST') throw usageError(`${file} already exists: choose another name`);
     if (code === 'ENOENT') checkDirectory(dirname(file));
     throw usageError(`cannot write ${file}: ${messageOf(thrown)}`);
   }
@@ -29,7 +29,7 @@ export function checkDirectory(path: string): void {
 
 /** Call this before the work for a large file begins. */
 export function checkNewFile(path: string): void {
-  if (existsSync(path)) throw stateError(`${path} exists already: choose another name`);
+  if (existsSync(path)) throw stateError(`${path} already exists: choose another name`);
   checkDirectory(dirname(path));
 }
 

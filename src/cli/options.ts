@@ -45,7 +45,7 @@ export const DEFAULT_TIMEOUT_SECONDS = 30;
 export const COMMON_OPTIONS = [
   option('-o, --output <format>', 'format of the results').choices(OUTPUT_FORMATS),
   option('--json', 'the same as -o json'),
-  option('--timeout <seconds>', `how long to wait for an answer (default: ${DEFAULT_TIMEOUT_SECONDS})`, seconds),
+  option('--timeout <seconds>', `how long to wait for a response (default: ${DEFAULT_TIMEOUT_SECONDS})`, seconds),
   option('--debug', 'print stack traces of errors'),
   option('-c, --config <file>', `cluster.yaml or a Kafka .properties file (default: ${DEFAULT_CONFIG_FILE})`),
   option('--bootstrap-server <host:port,…>', 'controllers to connect to, instead of those in the configuration')

@@ -32,7 +32,7 @@ export function restoredPartitionsText(
   }
   return [
     'Each partition gets its leader when all its replicas have reported their log ends, so start all brokers.',
-    `If a broker stays away, see what an election would lose: ${decide} --dry-run`,
+    `If a broker does not come back, see what an election would lose: ${decide} --dry-run`,
     ...(listsAllBrokers(state)
       ? []
       : ['This cluster is too large to look for moved partitions on every broker: see docs/partitions.md.']),

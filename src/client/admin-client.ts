@@ -169,7 +169,7 @@ export class AdminClient {
   /** Creates one topic. Throws if it was not created: TOPIC_ALREADY_EXISTS, INVALID_REPLICATION_FACTOR, … */
   async createTopic(topic: TopicToCreate, options: ExecuteOptions = {}): Promise<CreatedTopic> {
     const { topics } = await this.createTopics([topic], options);
-    return succeeded(topics[0]?.result ?? failure('UNKNOWN_SERVER_ERROR', 'the answer names no topic'));
+    return succeeded(topics[0]?.result ?? failure('UNKNOWN_SERVER_ERROR', 'the response contains no topic'));
   }
 
   /** Deletes topics by name or id. */
@@ -425,7 +425,7 @@ export class AdminClient {
       const after = await this.describeQuorum(options);
       if (highWatermark !== null && after.leaderEpoch === leaderEpoch) return highWatermark;
     }
-    throw new QuorateError('REQUEST_TIMED_OUT', 'no leader stayed for long enough to say how far its log is committed');
+    throw new QuorateError('REQUEST_TIMED_OUT', 'no leader lasted long enough to report its high watermark');
   }
 
   #followSource(): FollowSource {

@@ -154,7 +154,7 @@ export class BrokerClient {
    * next). Throws if the controller refuses it, such as with INCONSISTENT_CLUSTER_ID.
    */
   async start(): Promise<void> {
-    if (this.#startCalled) throw new QuorateError('INVALID_REQUEST', 'a broker client starts once');
+    if (this.#startCalled) throw new QuorateError('INVALID_REQUEST', 'a broker client can be started only once');
     this.#startCalled = true;
     try {
       this.#core = this.#newCore(this.#options.clusterId ?? (await this.#findClusterId()));
@@ -191,7 +191,7 @@ export class BrokerClient {
     const topicId = typeof topic === 'string' ? image?.topics.byName(topic)?.id : topic.topicId;
     if (image === null || topicId === undefined) {
       const name = typeof topic === 'string' ? topic : topic.topicId;
-      return Promise.reject(new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `this broker knows no topic '${name}'`));
+      return Promise.reject(new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `the topic '${name}' is not in this broker's metadata`));
     }
     const members = isr.map((member) =>
       typeof member === 'number'

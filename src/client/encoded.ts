@@ -23,5 +23,5 @@ export function orFailure<T>(read: () => T): T | Failure {
 
 /** Reads an answer to `what`. */
 export function readOrFailure<T>(what: string, read: () => T): T | Failure {
-  return orFailure(() => readResponse(`answer to ${what}`, () => readBytes(`answer to ${what}`, read)));
+  return orFailure(() => readResponse(`response to ${what}`, () => readBytes(`response to ${what}`, read)));
 }

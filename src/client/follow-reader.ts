@@ -44,13 +44,13 @@ export class FollowReader {
         return [{ kind: 'batches', batches, stableEndOffset: event.stableEndOffset }];
       }
       default:
-        throw new QuorateError('MALFORMED_MESSAGE', `a ${event.kind} frame was not asked for`);
+        throw new QuorateError('MALFORMED_MESSAGE', `received an unexpected ${event.kind} frame`);
     }
   }
 
   #open(): SnapshotDecoder {
     if (this.#snapshot === null)
-      throw new QuorateError('MALFORMED_MESSAGE', 'a piece of a snapshot came outside of one');
+      throw new QuorateError('MALFORMED_MESSAGE', 'a snapshot chunk arrived before the start of the snapshot');
     return this.#snapshot;
   }
 }

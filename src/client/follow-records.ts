@@ -102,7 +102,7 @@ export async function* followMessages(
     problems = problems.slice(-addresses.length);
     failedSinceMs ??= performance.now();
     if (performance.now() - failedSinceMs >= source.unreachableAfterMs) {
-      throw new QuorateError('UNREACHABLE', `no controller can be followed (${problems.join('; ')})`);
+      throw new QuorateError('UNREACHABLE', `cannot follow the metadata at any controller (${problems.join('; ')})`);
     }
     const backoffMs = source.retryBackoffMs * 2 ** Math.min(Math.floor(attempt / addresses.length), 20);
     await sleep(Math.min(backoffMs, source.retryBackoffMaxMs), undefined, { signal }).catch(() => undefined);

@@ -13,7 +13,7 @@ import { respondsAsBroker } from './broker-port.ts';
 const HANDSHAKE_MS = 1_000;
 
 const NO_GRPC =
-  'what listens there does not speak gRPC: a web console, or another program? Commands go to a listener of the controller';
+  "this port does not speak gRPC, so it may be the web console or another program: give the address of a controller's listener";
 
 const A_BROKER =
   "this is a Kafka broker, but Quorate's commands go to a controller: give an address from " +
@@ -31,16 +31,16 @@ export function foreignPort(hasTls: boolean, error: ServiceError): Failure | nul
 
 function foundInstead(hasTls: boolean, error: ServiceError): string | null {
   const { code, details } = error;
-  if (code === Status.UNIMPLEMENTED) return 'a gRPC server listens there, but not Quorate: is it another port?';
+  if (code === Status.UNIMPLEMENTED) return 'this port has a gRPC server that is not Quorate: check the port number';
   if (code !== Status.UNAVAILABLE) return null;
   if (!hasTls && /Protocol error/.test(details)) return NO_GRPC;
   if (!hasTls) return null;
   if (/wrong version number|packet length too long|http request/.test(details))
-    return 'this port has no TLS: leave out --tls-ca, or tls in a program';
+    return 'this port has no TLS: leave out --tls-ca (in the library, the option tls)';
   if (/certificate has expired/.test(details))
     return 'the certificate of this controller has expired: renew it (docs/security.md, "Renew certificates")';
   if (/self-signed certificate|unable to (get|verify)/.test(details))
-    return `its certificate is of another authority than --tls-ca names, or tls.caFile in a program (${wordsOf(error)})`;
+    return `its certificate is not signed by an authority in --tls-ca or, in the library, tls.caFile (${wordsOf(error)})`;
   return null;
 }
 
@@ -59,7 +59,7 @@ export async function silentPort(address: string, hasTls: boolean): Promise<stri
     if (await respondsAsBroker(connect({ host, port, rejectUnauthorized: false }), HANDSHAKE_MS)) return A_BROKER;
     return hasTls
       ? null
-      : 'this port has TLS: name the authority of its certificate with --tls-ca, or tls.caFile in a program';
+      : 'this port has TLS: give the authority of its certificate with --tls-ca (in the library, tls.caFile)';
   }
   if (await respondsAsBroker(connectPlain({ host, port }), HANDSHAKE_MS)) return A_BROKER;
   return (await respondsToHttp(host, port)) ? NO_GRPC : null;

@@ -62,7 +62,7 @@ export async function replayMetadata(
       return snapshotOf(replayer, last, clusterId);
   }
   const what = end === null ? 'the metadata' : `the metadata below offset ${end}`;
-  throw new QuorateError('REQUEST_TIMED_OUT', `${what} did not come in time`);
+  throw new QuorateError('REQUEST_TIMED_OUT', `${what} did not arrive in time`);
 }
 
 function snapshotOf(
@@ -86,6 +86,6 @@ export function* savedSnapshotBytes(
 }
 
 function known(snapshotId: OffsetAndEpoch | null): OffsetAndEpoch {
-  if (snapshotId === null) throw new QuorateError('MALFORMED_MESSAGE', 'a piece of a snapshot came outside of one');
+  if (snapshotId === null) throw new QuorateError('MALFORMED_MESSAGE', 'a snapshot chunk arrived before the start of the snapshot');
   return snapshotId;
 }

@@ -24,7 +24,7 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
     const twin = indexOfId.get(entry.id);
     if (twin === undefined) indexOfId.set(entry.id, index);
     else {
-      const what = `${entry.id} is also the id of controllers[${twin}]; allowed: ids that differ`;
+      const what = `${entry.id} is also the id of controllers[${twin}]; allowed: a unique id`;
       problems.push(problem([...path, 'id'], what));
     }
     const listeners = listenersOf(entry.listeners, entry.advertised);
@@ -41,14 +41,14 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
       }
       const advertisedText = entry.advertised[name];
       if (advertisedText !== undefined && reached !== null) {
-        const by = `advertised for ${name} of controller ${entry.id}`;
+        const by = `the advertised ${name} address of controller ${entry.id}`;
         take(sameFor(reached), `the address ${advertisedText}`, [...path, 'advertised', name], index, by);
       }
     }
     const http = entry.http === null ? null : parseAddress(entry.http);
     if (http !== null) problems.push(...httpProblems(http, listeners, path));
     if (http !== null && !isWildcardHost(http.host))
-      take(sameFor(http), `the address ${entry.http}`, [...path, 'http'], index, `the http of controller ${entry.id}`);
+      take(sameFor(http), `the address ${entry.http}`, [...path, 'http'], index, `the http address of controller ${entry.id}`);
     if (entry.dir === null) continue;
     // The directories of a Kafka file were checked when they were read.
     const foreign = kind === 'yaml' ? foreignPathProblem(entry.dir) : null;
@@ -84,7 +84,7 @@ function listenerProblems(listeners: readonly Listener[], path: ConfigPath): Con
   for (const { name, writtenAs, reached } of listeners) {
     if (reached !== null || name !== writtenAs) continue;
     const why = 'binds every interface, so others cannot know where to reach it';
-    const allowed = `this, with advertised.${name}: host:port beside it`;
+    const allowed = `this address together with advertised.${name}: host:port`;
     problems.push(problem([...path, 'listeners', name], `${why}; allowed: ${allowed}`));
   }
   return problems;
@@ -131,6 +131,6 @@ function advertisedProblems(
 export function controllerWarnings({ controllers }: ClusterFile): ConfigProblem[] {
   const count = controllers.length;
   if (count % 2 === 1) return [];
-  const same = `${count} voters survive the loss of ${count / 2 - 1}, as ${count - 1} would; an odd number is better`;
+  const same = `${count} voters tolerate no more failures (${count / 2 - 1}) than ${count - 1} voters do; use an odd number`;
   return [{ path: ['controllers'], atKey: true, message: same }];
 }

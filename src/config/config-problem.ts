@@ -34,7 +34,7 @@ const LONGEST_SHOWN = 100;
 export function shown(text: string | null): string {
   if (text === null) return 'empty';
   if (text.length <= LONGEST_SHOWN && !/[\r\n]/.test(text) && !LIKE_A_SECRET.test(text)) return `'${visible(text)}'`;
-  return `a text of ${text.length} characters`;
+  return `a string of ${text.length} characters`;
 }
 
 /** Makes invisible characters visible, and special spaces, which are common on web pages. */

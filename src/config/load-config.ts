@@ -84,7 +84,7 @@ export function readConfigFile(file: string): { readonly bytes: Uint8Array; read
   }
   const text = fileText(bytes, isKafkaFile(file, Buffer.from(bytes).toString('latin1')) ? 'latin1' : null);
   // Invalid bytes would become other characters, so that a directory with an umlaut would become another directory.
-  if (text === null) throw unreadable('it is no text in UTF-8; save it in that encoding');
+  if (text === null) throw unreadable('it is not valid UTF-8; save it in that encoding');
   return { bytes, text };
 }
 

@@ -117,7 +117,7 @@ const principal = z.string(PRINCIPAL_ALLOWED).regex(/^[A-Za-z]+:.+$/, PRINCIPAL_
 const certificateFiles = {
   certificateFile: optionalFile,
   keyFile: optionalFile,
-  keyPassword: text('a text, or nothing').nullable().default(null),
+  keyPassword: text('a string, or nothing').nullable().default(null),
   caFile: optionalFile,
 };
 const mechanism = oneOf(SASL_MECHANISMS);
@@ -212,7 +212,7 @@ function clusterFile(kind: FileKind) {
       anonymousPrincipal: principal.default('User:ANONYMOUS'),
       superUsers: z.array(principal, 'a list of principals').default([]),
       authorizer: oneOf(AUTHORIZERS).default('roles'),
-      tokenSecretKey: text('a text, or nothing').nullable().default(null),
+      tokenSecretKey: text('a string, or nothing').nullable().default(null),
       allowEveryoneIfNoAclFound: trueOrFalse(false),
     }),
   });
@@ -283,7 +283,7 @@ function whatItIs(data: unknown, path: ConfigPath, allowed: string): string {
   const value = valueAt(data, path);
   if (value === undefined) return 'is missing';
   if (value === null) return 'is empty';
-  if (SECRET_KEYS.includes(String(path.at(-1)))) return 'is not what is allowed';
+  if (SECRET_KEYS.includes(String(path.at(-1)))) return 'is not valid';
   if (Array.isArray(value)) return value.length === 0 ? 'is an empty list' : 'is a list';
   if (typeof value === 'string') {
     // A string in place of a map may be anything, even a password, so do not print it.

@@ -58,8 +58,8 @@ function sharedPortProblems({ listeners }: SecurityConfig, controllers: readonly
       .filter(({ bound }) => main !== undefined && addressText(bound) === addressText(main.bound))
       .filter(({ name }) => differs(name))
       .map(({ name }) => {
-        const what = `has the address of ${QUORATE} (${listeners.QUORATE.protocol}), but not its protection`;
-        return problem(['security', 'listeners', name], `${what}; allowed: the same, or no section ${name}`);
+        const what = `has the address of ${QUORATE} (${listeners.QUORATE.protocol}), but different security settings`;
+        return problem(['security', 'listeners', name], `${what}; allowed: the same settings, or no section ${name}`);
       });
   });
 }
@@ -77,7 +77,7 @@ function listenerProblems(listener: ListenerSecurity, path: ConfigPath): ConfigP
   const { protocol } = listener;
   if (protocol === 'plaintext') {
     return given(listener).map((key) =>
-      problem([...path, key], 'is for tls and mtls; allowed: nothing, or protocol: mtls beside it'),
+      problem([...path, key], 'only applies to tls and mtls; allowed: no value, or protocol: mtls'),
     );
   }
   return PATH_KEYS.filter((key) => listener[key] === null && (key !== 'caFile' || protocol === 'mtls')).map((key) =>
@@ -88,7 +88,7 @@ function listenerProblems(listener: ListenerSecurity, path: ConfigPath): ConfigP
 function clientProblems({ listeners, client }: SecurityConfig): ConfigProblem[] {
   const path = ['security', 'client'];
   if (listeners.QUORATE.protocol === 'plaintext') {
-    const why = 'is for a listener QUORATE with tls or mtls; allowed: nothing';
+    const why = 'only applies if the listener QUORATE uses tls or mtls; allowed: no value';
     return given(client).map((key) => problem([...path, key], why));
   }
   if ((client.certificateFile === null) === (client.keyFile === null)) return [];
@@ -129,7 +129,7 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
     ),
     ...(needsPassword ? controllerProblems(security, sasl, hasOthers) : []),
     ...(client.sasl !== null && sasl === null
-      ? [problem(['security', 'client', 'sasl'], `is for a listener ${QUORATE} with sasl; allowed: nothing`)]
+      ? [problem(['security', 'client', 'sasl'], `only applies if the listener ${QUORATE} uses sasl; allowed: no value`)]
       : []),
   ];
 }
@@ -137,11 +137,11 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
 function loginProblems({ mechanisms, controller, users }: SaslConfig, path: ConfigPath): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   if (mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
-    problems.push(problem([...path, 'users'], 'is empty, so nobody could log in with PLAIN; allowed: users'));
+    problems.push(problem([...path, 'users'], 'is empty, so no client could log in with PLAIN; allowed: at least one user'));
   const names = users.map(({ name }) => name);
   for (const [index, name] of names.entries())
     if (names.indexOf(name) < index)
-      problems.push(problem([...path, 'users', index, 'name'], `${name} is there twice; allowed: once`));
+      problems.push(problem([...path, 'users', index, 'name'], `${name} appears twice; allowed: each name once`));
   if (controller === null) return problems;
   const { mechanism, name, password } = controller;
   if (!mechanisms.includes(mechanism)) {
@@ -150,7 +150,7 @@ function loginProblems({ mechanisms, controller, users }: SaslConfig, path: Conf
   }
   if (users.some((user) => user.name === name && user.password !== password))
     problems.push(
-      problem([...path, 'controller', 'password'], `is not the same as for the user ${name}; allowed: the same`),
+      problem([...path, 'controller', 'password'], `differs from the password of the user ${name}; allowed: the same password`),
     );
   return problems;
 }
@@ -169,7 +169,7 @@ function controllerProblems(
   const principal = `User:${controller.name}`;
   if (superUsers.includes(principal) || roles.controller.some((entry) => fits(entry, principal))) return [];
   if (!hasOthers && authorizer === 'acls') return [];
-  const what = `does not contain ${principal}, as which controllers log in to each other; allowed: ${principal} among them`;
+  const what = `does not contain ${principal}, the user that controllers log in as; allowed: a list with ${principal}`;
   return [problem(['security', 'roles', 'controller'], what)];
 }
 

@@ -165,7 +165,7 @@ const limits = {
     what: 'Largest batch of records. A larger change becomes a transaction of several batches.',
   }),
   maxFetchBytes: bytes(8 * MIB, 64 * KIB, 256 * MIB, {
-    what: 'Largest answer to a fetch. At least maxBatchBytes.',
+    what: 'Largest response to a fetch. At least maxBatchBytes.',
   }),
   maxUncommittedBytes: bytes(64 * MIB, 64 * KIB, 4 * GIB, {
     what: 'Uncommitted records in the log, in bytes. Above that, commands are rejected. At least maxBatchBytes.',

@@ -24,7 +24,7 @@ export function renameSynonyms(data: unknown, source: ConfigSource): WrittenConf
       const synonym = known?.section === section ? known : undefined;
       const name = synonym?.name ?? key;
       if (Object.hasOwn(ours, name)) {
-        problems.push(problem([section, key], `says the same as another key of this section; allowed: one of the two`));
+        problems.push(problem([section, key], 'duplicates another key of this section; allowed: one of the two'));
       }
       const wrong = synonym === undefined ? null : unitProblem(synonym.setting, value);
       if (wrong !== null) {

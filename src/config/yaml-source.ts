@@ -83,7 +83,7 @@ function fillScalars(document: Document, environment: Environment): readonly Pro
     },
     Alias(_key, node) {
       if (node.resolve(document) !== undefined) return;
-      refuse(node, 'not valid YAML: a text that begins with * needs quotes around it');
+      refuse(node, 'not valid YAML: a value that begins with * must be quoted');
     },
     Scalar(key, node) {
       if (key === 'key' || typeof node.value !== 'string' || !node.value.includes('${')) return;

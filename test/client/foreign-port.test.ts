@@ -63,13 +63,13 @@ describe('a client that connects to the wrong kind of port', () => {
 
   test('recognises a web server at once', async () => {
     const port = await listening(createHttpServer((_, response) => response.end('hello')));
-    expect(await whyNot(port)).toEqual(isTold(`127.0.0.1:${port}: what listens there does not speak gRPC`));
+    expect(await whyNot(port)).toEqual(isTold(`127.0.0.1:${port}: this port does not speak gRPC`));
   });
 
   test('recognises a web server that closes the connection, as the console does', async () => {
     const server = createHttpServer((_, response) => response.end('hello'));
     server.on('clientError', (_, socket) => socket.destroy());
-    expect(await whyNot(await listening(server))).toEqual(isTold('what listens there does not speak gRPC'));
+    expect(await whyNot(await listening(server))).toEqual(isTold('this port does not speak gRPC'));
   });
 
   /** Answers ApiVersions with one request, and closes the connection after anything else, as Kafka does. */
@@ -108,20 +108,20 @@ describe('a client that connects to the wrong kind of port', () => {
 
   test('recognises another gRPC server at once, and does not report an unknown outcome', async () => {
     const port = await grpcServer(ServerCredentials.createInsecure());
-    expect(await whyNot(port)).toEqual(isTold('a gRPC server listens there, but not Quorate'));
+    expect(await whyNot(port)).toEqual(isTold('a gRPC server that is not Quorate'));
   });
 
   test('says at once that the port needs TLS', async () => {
     const port = await grpcServer(await withTls());
     expect(await whyNot(port)).toEqual(
-      isTold('this port has TLS: name the authority of its certificate with --tls-ca'),
+      isTold('this port has TLS: give the authority of its certificate with --tls-ca'),
     );
   });
 
   test('says at once that another CA has signed the certificate, and what to check', async () => {
     const port = await grpcServer(await withTls());
     const caFile = certificates.write('other.crt', (await newAuthority('Another authority')).own.certificate);
-    expect(await whyNot(port, { caFile })).toEqual(isTold('another authority than --tls-ca names'));
+    expect(await whyNot(port, { caFile })).toEqual(isTold('not signed by an authority in --tls-ca'));
   });
 
   test("says at once that the controller's certificate has expired, and what to do", async () => {

@@ -182,7 +182,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     const pages = await Promise.all([0, 1, 2].map(() => context.newPage()));
     for (const page of pages) {
       await page.goto(server.url);
-      await page.getByText('told by c1').waitFor();
+      await page.getByText('served by c1').waitFor();
     }
     expect(server.streams).toBe(1);
     await Promise.all(pages.map(turn('hidden')));
@@ -196,7 +196,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await context.addInitScript('delete globalThis.SharedWorker');
     const page = await context.newPage();
     await page.goto(server.url);
-    await page.getByText('told by c1').waitFor();
+    await page.getByText('served by c1').waitFor();
     expect(server.streams).toBe(1);
     await turn('hidden')(page);
     await until(() => server.streams === 0, 'the stream to end');

@@ -65,7 +65,7 @@ export function List<T, P extends Page<T> = Page<T>>(props: ListProps<T, P>): JS
       </div>
       <Failure failure={failure} />
       {problem !== null && <p class="failure">{problem}</p>}
-      {data?.items.length === 0 && <p class="none">{isFiltered ? 'Nothing fits these filters.' : none}</p>}
+      {data?.items.length === 0 && <p class="none">{isFiltered ? 'Nothing matches these filters.' : none}</p>}
       {data !== null && data.items.length > 0 && (
         <Table items={data.items} columns={columns(data)} isPart={data.total > data.items.length} {...table} />
       )}

@@ -166,7 +166,7 @@ export function TransferLeadership({ voters }: { readonly voters: readonly numbe
   const options = voters.map((id) => [String(id), `controller ${id}`] as const);
   return (
     <Change name="Transfer leadership" verb="Transfer it" read={read}>
-      <Options label="To" name="to" options={[['', 'whoever is closest'], ...options]} />
+      <Options label="To" name="to" options={[['', 'the most up-to-date voter'], ...options]} />
     </Change>
   );
 }

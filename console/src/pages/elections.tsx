@@ -137,13 +137,13 @@ function Epochs(props: { readonly epochs: readonly EpochSummary[]; readonly nowM
 function EpochLine({ summary, nowMs }: { readonly summary: EpochSummary; readonly nowMs: number }): JSX.Element {
   const { epoch, leader, loss } = summary;
   const name = <b>Epoch {count(epoch)}</b>;
-  if (leader === null) return <span>{name} Nobody led it.</span>;
+  if (leader === null) return <span>{name} It had no leader.</span>;
   return (
     <span>
       {name} <Controller id={leader.nodeId} /> was elected {clockTime(leader.wallMs, nowMs)}
       {loss === null
         ? `. ${sentence(leader.reason)}`
-        : `, ${shortTime(leader.wallMs - loss.wallMs)} after the leader before was lost. ${sentence(loss.reason)}`}
+        : `, ${shortTime(leader.wallMs - loss.wallMs)} after the previous leader was lost. ${sentence(loss.reason)}`}
     </span>
   );
 }
@@ -154,7 +154,7 @@ function columnsOf(nowMs: number): readonly Column<SeenChange>[] {
     {
       head: 'Time',
       cell: ({ wallMs }) => (
-        <a href={momentOf(wallMs)} title={`${exactTime(wallMs)}: look at this second`}>
+        <a href={momentOf(wallMs)} title={`${exactTime(wallMs)}: zoom in on this second`}>
           {clockTime(wallMs, nowMs)}
           <small>{preciseTime(wallMs).slice(8)}</small>
         </a>

@@ -91,7 +91,7 @@ function Records({ page }: { readonly page: LogPageData }): JSX.Element {
         </button>
       ) : (
         <p class="none">
-          Here the log begins.{logStartOffset > 0 && ` What was before ${count(logStartOffset)} is in a snapshot.`}
+          Here the log begins.{logStartOffset > 0 && ` Records before ${count(logStartOffset)} are in a snapshot.`}
         </p>
       )}
     </>

@@ -29,7 +29,7 @@ export function PartitionMapView({ views }: { readonly views: JSX.Element }): JS
               ? pointed
               : total === all.length
                 ? `${counted(total, 'partition')}, each a square.`
-                : `${counted(total, 'partition')} in ${counted(all.length, 'square')}: each shows the worst of its own.`}
+                : `${counted(total, 'partition')} in ${counted(all.length, 'square')}: each shows the worst state among its partitions.`}
           </p>
           <p class="legend">
             {[...SHOWN.map(([, text]) => text), WELL].map((text) => (

@@ -53,7 +53,7 @@ function Partitions({ topic, sizes }: PartitionGridProps): JSX.Element {
         <ElectLeaders topic={topic.topic.name} />
       </div>
       {topic.items.length === 0 ? (
-        <p class="none">No partition fits.</p>
+        <p class="none">No partition matches.</p>
       ) : (
         <PartitionGrid topic={topic} sizes={sizes} />
       )}

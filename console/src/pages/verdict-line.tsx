@@ -106,7 +106,7 @@ function Leadership(): JSX.Element | null {
       </Changing>{' '}
       <Changing value={epoch}>epoch {count(epoch)}</Changing>{' '}
       <span class="teller" title="The controller that serves this page, and whose data it shows">
-        told by c{nodeId}
+        served by c{nodeId}
       </span>
     </p>
   );

@@ -44,7 +44,7 @@ export function alertsOf({ partitions, brokers }: Overview): readonly Alert[] {
     {
       count: underMinIsr,
       what: `${partition(underMinIsr)} may refuse writes`,
-      meaning: 'Fewer replicas are in sync than min.insync.replicas asks for, so writes with acks=all can fail.',
+      meaning: 'Fewer replicas are in sync than min.insync.replicas requires, so writes with acks=all can fail.',
       href: '/topics?only=under-min-isr',
       tone: 'bad',
     },

@@ -38,7 +38,7 @@ export class BrokerLink {
           options.signal?.removeEventListener('abort', cancel);
           if (error !== null) reject(failureOf(error, this.address));
           else if (response === undefined)
-            reject(new LogError('REQUEST_TIMED_OUT', `${this.address} answered nothing`, true));
+            reject(new LogError('REQUEST_TIMED_OUT', `${this.address} sent an empty response`, true));
           else resolve(response);
         },
       );

@@ -118,7 +118,7 @@ export class LogBroker {
   async start(): Promise<void> {
     const { dir, flush, minInsyncReplicas, report } = this.#options;
     report(
-      `data in ${dir}; flush policy: ${FLUSH_TEXT[flush]}; min.insync.replicas ${minInsyncReplicas} unless the topic says`,
+      `data in ${dir}; flush policy: ${FLUSH_TEXT[flush]}; min.insync.replicas ${minInsyncReplicas} unless the topic overrides it`,
     );
     try {
       await this.#listen();

@@ -69,11 +69,11 @@ command(program, 'produce', 'append messages: the lines of standard input, or --
   .requiredOption('--topic <topic>', 'the topic')
   .option('--partition <n>', 'the partition (default: by key, or each in turn)', wholeNumber(0, MAX_INT))
   .option('--acks <acks>', '0: do not wait, 1: the leader has it, all: the whole ISR has it', acks, -1)
-  .option('--timeout-ms <ms>', 'how long to try a message', wholeNumber(1, MAX_INT), 30_000)
+  .option('--timeout-ms <ms>', 'how long to retry a message', wholeNumber(1, MAX_INT), 30_000)
   .option('--key-separator <text>', 'text between key and message in each line')
   .option('--count <n>', 'number of messages to generate', wholeNumber(1, MAX_INT))
   .option('--rate <n>', 'generated messages per second; 0: as fast as possible', wholeNumber(0, 1_000_000), 0)
-  .option('--json', 'one JSON object a line')
+  .option('--json', 'one JSON object per line')
   .action(async (flags: ProduceFlags) => {
     exitCode = await produce(flags);
   });
@@ -84,7 +84,7 @@ command(program, 'consume', 'print committed messages as they arrive, until Ctrl
   .option('--offset <n>', 'first offset', wholeNumber(0, Number.MAX_SAFE_INTEGER), 0)
   .option('--max-messages <n>', 'number of messages to print', wholeNumber(1, MAX_INT))
   .option('--exit-at-end', 'stop after the last committed message')
-  .option('--json', 'one JSON object a line')
+  .option('--json', 'one JSON object per line')
   .action(async (flags: ConsumeFlags) => {
     exitCode = await consume(flags);
   });

@@ -151,7 +151,7 @@ export class Puller {
     if (pulled.diverging !== null && pulled.diverging !== undefined) {
       const { epoch, endOffset } = pulled.diverging;
       const cut = follower.cut({ epoch: epoch ?? 0, endOffset: fromLong(endOffset) });
-      const loss = cut.lostCommitted ? ', committed messages among it: the leader was elected uncleanly' : '';
+      const loss = cut.lostCommitted ? ', including committed messages, because the leader was elected uncleanly' : '';
       this.#options.report(
         `cuts ${name} to offset ${cut.endOffset}: the leader of epoch ${follower.leaderEpoch} has other entries${loss}`,
       );

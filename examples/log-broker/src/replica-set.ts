@@ -178,7 +178,7 @@ export class ReplicaSet {
       if (!(thrown instanceof QuorateError)) throw thrown;
       if (!UNCLEAR.has(thrown.code)) asked.leader.isrRefused(performance.now());
       const ids = members.map(({ brokerId }) => brokerId);
-      this.#options.report(`isr ${ids} of ${replica.name} was not taken: ${thrown.code}: ${thrown.message}`);
+      this.#options.report(`isr ${ids} of ${replica.name} was rejected: ${thrown.code}: ${thrown.message}`);
     }
   }
 }

@@ -73,7 +73,7 @@ export class Routing {
       return routed;
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
-      throw new LogError('UNREACHABLE', `the controllers do not tell who leads ${name}: ${thrown.message}`);
+      throw new LogError('UNREACHABLE', `cannot get the leader of ${name} from the controllers: ${thrown.message}`);
     }
   }
 }

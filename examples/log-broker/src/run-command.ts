@@ -31,7 +31,7 @@ export async function run(flags: RunFlags): Promise<number> {
     });
     const stop = async (): Promise<void> => {
       const { clean } = await broker.shutdown();
-      report(clean ? 'stopped' : 'stopped without the controllers having confirmed it');
+      report(clean ? 'stopped' : 'stopped without confirmation from the controllers');
       resolve(0);
     };
     interrupted.addEventListener('abort', () => void stop().catch(reject), { once: true });

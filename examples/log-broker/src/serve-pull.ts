@@ -46,7 +46,7 @@ function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet
 
 function responseTo({ hosted, pull, refused }: Asked): PullResult {
   if (refused !== null) return { kind: 'refused', failure: refused };
-  if (hosted === null) throw new Error('a pull without a replica is refused');
+  if (hosted === null) throw new Error('a pull without a replica must have been rejected');
   return hosted.replica.handlePull(pull);
 }
 

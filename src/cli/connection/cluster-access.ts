@@ -61,7 +61,7 @@ async function explainWait(io: CliIo, admin: Admin, done: AbortSignal): Promise<
   try {
     const { nodeId, leader } = await admin.describeCluster();
     if (leader !== null || done.aborted) return;
-    const todo = "a majority of the voters must run and be connected; see 'quorate cluster health'";
+    const todo = "a majority of the voters must be running and connected; see 'quorate cluster health'";
     io.err(`note: waiting for a leader; controller ${nodeId} knows none: ${todo}\n`);
   } catch (thrown) {
     // No controller answers. The command reports that at its timeout.

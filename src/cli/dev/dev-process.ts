@@ -51,7 +51,7 @@ export class DevProcess {
   }
 
   start(): void {
-    if (this.#ended === null || this.#isExternal) throw usageError(`${this.name} runs already`);
+    if (this.#ended === null || this.#isExternal) throw usageError(`${this.name} is already running`);
     clearInterval(this.#probeTimer);
     this.#ended = null;
     this.#isWanted = true;
@@ -100,7 +100,7 @@ export class DevProcess {
 
   #running(): SupervisedProcess {
     if (this.#isExternal) throw usageError(`${this.name} was started outside the lab: stop it there`);
-    if (this.#ended !== null) throw usageError(`${this.name} does not run: start it first`);
+    if (this.#ended !== null) throw usageError(`${this.name} is not running: start it first`);
     return this.#child;
   }
 

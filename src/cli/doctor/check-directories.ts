@@ -55,7 +55,7 @@ function checkController(config: NodeConfig, broker: NodeBroker | null, rules: C
     const isKafkas = (): boolean => kafkaMetadataIn({ files: new LocalFiles(), home, dir }) !== null;
     if (rules.runBy === 'kafka' || (rules.runBy === 'either' && isKafkas())) {
       checkWritable(home, 'write to');
-      return [ok('format', `${home} is left to \`quorate adopt\``)];
+      return [ok('format', `${home} has not been adopted yet: run \`quorate adopt\``)];
     }
     if (broker !== null) refuseKafkaMetadata(broker, dir, config.file);
     const exists = existsSync(dir);
@@ -128,7 +128,7 @@ function checkBrokerDirectory(broker: NodeBroker, found: BrokerDirectory, todo: 
   if (typeof foreign === 'string')
     return [dir === broker.dirs[0] ? problem('log-dirs', foreign, 'KAFKA_STORAGE_ERROR') : offline(foreign)];
   if (foreign.length > 0) {
-    const what = `Kafka does not start with other folders than its own in ${dir}: ${foreign.join(', ')}`;
+    const what = `Kafka does not start while ${dir} contains folders that are not its own: ${foreign.join(', ')}`;
     return [problem('log-dirs', `${what}. Move them away, or use a subfolder in log.dirs`, 'STORAGE_STATE')];
   }
   if (found.kind === 'formatted') return [ok('log-dirs', `${dir} is formatted for the broker, and writable`)];

@@ -63,8 +63,8 @@ function checkScript(home: string, version: string, env: Environment): readonly 
   const logDir = env.LOG_DIR || join(home, 'logs');
   const logsCollections = !env.KAFKA_GC_LOG_OPTS && (env.EXTRA_ARGS?.includes('-loggc') ?? true);
   if (logsCollections && caught(() => checkWritable(logDir, 'write to')) instanceof QuorateError) {
-    const what = `Java cannot write its log of garbage collections in ${logDir}, and would not start`;
-    findings.push(problem('kafka', `${what}: set LOG_DIR to a directory of this user`));
+    const what = `Java cannot write its garbage collection log in ${logDir}, and would not start`;
+    findings.push(problem('kafka', `${what}: set LOG_DIR to a directory that this user can write to`));
   }
   if (version.startsWith('3.') && hasLogLevels(env)) {
     const what = `KAFKA_LOG4J_ROOT_LOGLEVEL and KAFKA_LOG4J_LOGGERS are ignored with Kafka ${version}`;

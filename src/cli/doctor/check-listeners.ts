@@ -53,7 +53,7 @@ async function checkListener({ name, address, holder }: Listener): Promise<Findi
     const todo = 'check that it is an address of this machine, and that this user may use the port';
     return problem('listener', `${what} cannot be bound (${messageOf(error)}): ${todo}`);
   }
-  if (holder !== null) return ok('listener', `${what} is in use, and this node runs (process ${holder})`);
+  if (holder !== null) return ok('listener', `${what} is in use, and this node is running (process ${holder})`);
   return problem('listener', `${what} is in use by another program: stop it, or use another port`);
 }
 

@@ -38,5 +38,5 @@ export function checkBrokerStores({ stores }: NodeBroker, wallMs: number): reado
 function checkExpiry({ subject, validTo }: CertificateSummary, wallMs: number): Finding {
   const days = Math.floor((Date.parse(validTo) - wallMs) / DAY_MS);
   const what = `the certificate of ${subject} is valid until ${validTo}`;
-  return days >= NOTICE_DAYS ? ok('tls', what) : warning('tls', `${what}, for ${days} more days: renew it`);
+  return days >= NOTICE_DAYS ? ok('tls', what) : warning('tls', `${what}, only ${days} more days: renew it`);
 }

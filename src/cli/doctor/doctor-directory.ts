@@ -28,7 +28,7 @@ function ownerFindings(dir: string, owner: number): readonly Finding[] {
 function lockFinding(dir: string, holder: number | null): Finding {
   return holder === null
     ? ok('lock', `${dir} is free`)
-    : ok('lock', `${dir} is in use by process ${holder}: a controller runs`);
+    : ok('lock', `${dir} is in use by process ${holder}: a controller is running`);
 }
 
 function spaceFinding({ dir, log }: NodeConfig): Finding {

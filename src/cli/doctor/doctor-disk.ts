@@ -45,12 +45,12 @@ function measure(dir: string, nowMs: () => number): number[] {
 export function checkLatency(tookMs: readonly number[], flushBoundMs: number): Finding {
   const sorted = [...tookMs].sort((a, b) => a - b);
   const [median, p99] = [at(sorted, 0.5), at(sorted, 0.99)];
-  const what = `write and flush of 4 KiB: median ${median.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, of ${sorted.length}`;
+  const what = `write and flush of 4 KiB: median ${median.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${sorted.length} samples`;
   const limit = `timers.flushBoundMs is ${flushBoundMs}`;
   if (p99 >= flushBoundMs) {
     return problem(
       'disk',
-      `${what}; ${limit}, so a leader here would hand over leadership: use a faster disk, or raise it`,
+      `${what}; ${limit}, so a leader here would hand over leadership: use a faster disk, or raise that setting`,
     );
   }
   if (p99 >= flushBoundMs / 4) return warning('disk', `${what}; ${limit}, which is close`);

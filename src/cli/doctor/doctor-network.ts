@@ -49,7 +49,7 @@ async function examinePeer(
   try {
     await lookup(endpoint.host);
   } catch (thrown) {
-    return [problem('peer', `${who}: its name does not resolve (${messageOf(thrown)}): correct it, or DNS`)];
+    return [problem('peer', `${who}: its name does not resolve (${messageOf(thrown)}): correct the name or its DNS entry`)];
   }
   const { admin } = view;
   if (typeof admin === 'string')

@@ -28,7 +28,7 @@ export function checkNodeVersion(version: string): Finding {
     );
   }
   if (!WITHOUT_FIXES.has(major)) return ok('node', `Node ${version}`);
-  return warning('node', `Node ${version} works, but gets no security fixes any more: install ${RECOMMENDED_NODE}`);
+  return warning('node', `Node ${version} works, but no longer gets security fixes: install ${RECOMMENDED_NODE}`);
 }
 
 export function checkOpenFiles(limit: number, hasBroker = false): Finding {

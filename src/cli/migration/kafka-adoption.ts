@@ -126,7 +126,7 @@ function newestEpochOf(disk: DiskReader, end: OffsetAndEpoch): Epoch {
   if (found !== undefined) return epoch(Math.max(Number(found), end.epoch));
   throw new QuorateError(
     'CORRUPT',
-    `${QUORUM_STATE} is missing or damaged, so nobody knows in which epoch the controller voted`,
+    `${QUORUM_STATE} is missing or damaged, so the epoch of the controller's last vote is not known`,
   );
 }
 

@@ -85,8 +85,8 @@ function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer
 /** Throws STORAGE_STATE if the metadata.version is too old, or the move from ZooKeeper is not finished. */
 export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
   if (isMigrating) {
-    const what = 'its move from ZooKeeper is not finished, and Quorate writes nothing to ZooKeeper';
-    throw stateError(`${what}: start Kafka's controllers, finish the move, and stop them`);
+    const what = 'its migration from ZooKeeper is not finished, and Quorate writes nothing to ZooKeeper';
+    throw stateError(`${what}: start Kafka's controllers, finish the migration, and stop them`);
   }
   const { metadataVersion } = state.features;
   if (metadataVersion >= MIN_METADATA_VERSION) return;

@@ -22,7 +22,7 @@ const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change 
 
 export const BROKERS_COMMANDS = group(
   command('list', 'list the registered brokers', [CONSISTENCY], list),
-  command('describe', 'show all about a broker, and why it is fenced', DESCRIBE, describe),
+  command('describe', 'show the details of a broker, and why it is fenced', DESCRIBE, describe),
   command(
     'explain',
     'explain why a broker is fenced or lacks a disk, and how to fix it',

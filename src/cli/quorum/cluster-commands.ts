@@ -90,5 +90,5 @@ function fencedOf(brokers: readonly BrokerDescription[]): number {
 
 function clusterIdOf(controllers: HealthFindings['controllers']): string {
   for (const { status } of controllers) if (typeof status !== 'string') return status.clusterId;
-  throw new Error('a survey in which nobody answers is an error');
+  throw new Error('a survey without any response must have thrown');
 }

@@ -157,7 +157,7 @@ function observerNamed(quorum: QuorumDescription, id: number, directory: Uuid | 
 function refuseIfVoter({ voters, observers }: QuorumDescription, id: number, directory: Uuid | undefined): void {
   const voter = voters.find((each) => each.id === id && (directory ?? each.directoryId) === each.directoryId);
   if (voter === undefined || (directory === undefined && observers.some((each) => each.id === id))) return;
-  throw new QuorateError('DUPLICATE_VOTER', `${nameOf(voter)} is a voter already: there is nothing to do`);
+  throw new QuorateError('DUPLICATE_VOTER', `${nameOf(voter)} is already a voter: there is nothing to do`);
 }
 
 function voterNamed(quorum: QuorumDescription, id: number, directory: Uuid | undefined): ReplicaDescription {

@@ -25,7 +25,7 @@ export const RECOVER = [
   option('--dry-run', 'show what the directory holds, what may be lost and what would be done'),
   ALLOW_OLDER,
   TRUST_ISR,
-  option('--accept-data-loss', 'do it, and lose what only the lost controllers had'),
+  option('--accept-data-loss', 'recover the quorum, and lose the changes that only the lost controllers had'),
 ] as const;
 
 export async function recover({ io, print }: CliContext, options: OptionsOf<typeof RECOVER>): Promise<void> {

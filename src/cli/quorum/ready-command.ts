@@ -65,7 +65,7 @@ async function askController(io: CliIo, options: ConfigOptions, broker: KafkaBro
 }
 
 async function askBroker(broker: KafkaBroker): Promise<Verdict> {
-  const { problem } = readBrokerStatus(broker) ?? { problem: 'no `quorate server` runs it on this machine' };
+  const { problem } = readBrokerStatus(broker) ?? { problem: '`quorate server` is not running it on this machine' };
   const verdict = { nodeId: broker.nodeId, kind: 'broker' } as const;
   if (problem !== null || (await isListening(broker))) return { ...verdict, problem };
   return { ...verdict, problem: 'the broker accepts no connections' };

@@ -26,7 +26,7 @@ export const RESOURCE = [
   option('--user-principal <User:name>', 'a user whose tokens others may create or describe', gather),
   option(
     '--resource-pattern-type <type>',
-    'literal: this name; prefixed: names that begin with it. For list and remove also match: all ACLs that apply to this name; any',
+    'literal: exactly this name; prefixed: names that begin with it. For list and remove also: match (all ACLs that apply to this name) and any',
   ).choices(PATTERN_CHOICES),
 ] as const;
 type ResourceOptions = OptionsOf<typeof RESOURCE>;

@@ -67,7 +67,7 @@ async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>):
   const data = { dir, files, validTo: validTo.toISOString(), settings };
   print(data, () => [
     `Created an authority and ${planned.length} certificates in ${dir}, valid until ${data.validTo}.`,
-    'Keep ca.key in a safe place: with it, anyone can create valid certificates. Copy only its own files and ca.crt to each machine.',
+    'Keep ca.key in a safe place: with it, anyone can create valid certificates. Give each machine only its own files and ca.crt.',
     ...advice,
     '',
     ...settings.trimEnd().split('\n'),

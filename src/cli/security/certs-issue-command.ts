@@ -48,7 +48,7 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
   const validTo = new Date(now + options.days * DAY_MS);
   if (validTo > authority.validTo) {
     const days = Math.floor((authority.validTo.getTime() - now) / DAY_MS);
-    const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and so are its certificates`;
+    const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
     throw usageError(days < 1 ? what : `${what}: give --days ${days} or less`);
   }
   const dryRun = options.dryRun === true;
@@ -60,7 +60,7 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
   const data = { principal, role: ROLE_OF[kind], hosts, files, validTo: validTo.toISOString() };
   const what = `${files.join(' and ')}, valid until ${data.validTo}${hosts.length > 0 ? `, for ${hosts.join(', ')}` : ''}`;
   if (dryRun) {
-    print({ ...data, dryRun }, () => [`${principal} can be given ${what}.`]);
+    print({ ...data, dryRun }, () => [`${principal} can be issued ${what}.`]);
     return;
   }
   print(data, () => [
@@ -68,7 +68,7 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
     options.config?.endsWith('.properties') === true
       ? `It is User:CN=${name} in super.users and ACLs, unless ssl.principal.mapping.rules gives it another name.`
       : `It is ${principal}. On every controller, security.roles.${data.role} must contain this name, or a pattern for it.`,
-    'Copy only both files and ca.crt to its machine.',
+    'Copy only these two files and ca.crt to the machine that uses them.',
   ]);
 }
 

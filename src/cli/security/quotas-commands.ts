@@ -49,7 +49,7 @@ function entityOf(options: EntityOptions): QuotaEntity {
     name: string | undefined,
     isDefault: true | undefined,
   ): QuotaEntity => {
-    if (name !== undefined && isDefault === true) throw usageError(`--${flag} or --${flag}-defaults, not both`);
+    if (name !== undefined && isDefault === true) throw usageError(`give --${flag} or --${flag}-defaults, not both`);
     return name === undefined && isDefault !== true ? [] : [{ type, name: name ?? null }];
   };
   return [

@@ -26,7 +26,7 @@ const CREATE = [
   option('--renewer-principal <User:name>', 'a user who may renew the token, besides its owner; repeatable', gather),
   option(
     '--max-life-time-period <ms>',
-    'when the token expires at the latest, renewed or not (default: the most that controllers allow)',
+    'maximum lifetime of the token, including renewals (default: the most that controllers allow)',
     milliseconds,
   ),
   DRY_RUN,

@@ -33,8 +33,8 @@ import { hasIdentity, KAFKA_FOLDER, kafkaLogOf, type NodeLayout } from './node-l
 const ADOPT = [
   YES,
   argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
-  option('--back', "the other way: move the node back to Kafka's own controller"),
-  option('--dry-run', 'read and check everything, write nothing; Kafka may run'),
+  option('--back', "hand the node back to Kafka's own controller"),
+  option('--dry-run', 'read and check everything, write nothing; Kafka may be running'),
   OVERRIDE,
 ] as const;
 
@@ -78,11 +78,11 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   if (dryRun) {
     print({ ...data, kafkaRuns: runningPid !== null }, () => [
       ...lines,
-      `Quorate's controller would go on with it in ${dir}. Kafka's own files would be kept in ${kept}.`,
+      `Quorate's controller would continue with this metadata in ${dir}. Kafka's own files would be kept in ${kept}.`,
       ...metrics,
       ...(runningPid === null
         ? []
-        : [`Kafka runs on this node (process ${runningPid}). Stop it before you adopt the node.`]),
+        : [`Kafka is running on this node (process ${runningPid}). Stop it before you adopt the node.`]),
     ]);
     return;
   }
@@ -90,18 +90,18 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   adoptNode(layout, adoption);
   print(data, () => [
     ...lines,
-    `Quorate's controller goes on with it in ${dir}. Kafka's own files are kept in ${kept}.`,
+    `Quorate's controller continues with this metadata in ${dir}. Kafka's own files are kept in ${kept}.`,
     ...metrics,
     start,
   ]);
 }
 
 const UNUSED_HAND_BACK =
-  "No leader of Kafka has written to this node since it was handed back, so Quorate's controller gets its own files back.";
+  "No Kafka leader has written to this node since it was handed back, so Quorate's controller gets its own files back.";
 const NO_METADATA =
-  'No leader of Kafka has written to this node. Unless other nodes have metadata, the cluster begins empty.';
+  'No Kafka leader has written to this node. Unless other nodes have metadata, the cluster starts empty.';
 const FETCHED_FROM_QUORATE =
-  "Kafka has fetched this metadata from Quorate's controllers, which already have a leader. This one fetches it anew.";
+  "Kafka has fetched this metadata from Quorate's controllers, which already have a leader. This controller will fetch it again.";
 
 interface Inspection {
   readonly found: KafkaMetadata;

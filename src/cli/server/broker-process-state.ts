@@ -99,7 +99,7 @@ export class BrokerProcessState {
     if (phase.kind === 'ended') return `the broker ${this.#lastEnd ?? 'has not been started'}`;
     if (phase.kind === 'starting') {
       const waits = registration.kind === 'unavailable' ? `, and waits for the controllers: ${registration.why}` : '';
-      return `the broker is starting${waits}${this.#lastEnd === null ? '' : `; before, it ${this.#lastEnd}`}`;
+      return `the broker is starting${waits}${this.#lastEnd === null ? '' : `; previously it ${this.#lastEnd}`}`;
     }
     const problem = registrationProblem(registration);
     if (problem !== null || nowMs >= phase.readyMs) return problem;

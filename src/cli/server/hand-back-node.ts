@@ -72,7 +72,7 @@ export function planHandBack(layout: NodeLayout, source: string): HandBackPlan {
     exists(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY)) ||
     (guardState(layout) === 'handingBack' && exists(files, kafkaLogOf(layout)));
   if (restoresKafkaLog && !hasKafkaLog) {
-    const what = `this controller has never followed a leader of Quorate, and the folder ${KAFKA_FOLDER} is gone`;
+    const what = `this controller has never followed a Quorate leader, and the folder ${KAFKA_FOLDER} is gone`;
     throw stateError(`${what}: put it back, or let the controller catch up with \`quorate server\` first`);
   }
   if (!restoresKafkaLog && found.state.features.metadataVersion === 0)

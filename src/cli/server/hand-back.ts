@@ -26,7 +26,7 @@ interface Target {
 }
 
 const RESTORES_KAFKA_LOG =
-  "No leader of Quorate has written to this node since it was adopted, so Kafka's controller gets its own log back.";
+  "No Quorate leader has written to this node since it was adopted, so Kafka's controller gets its own log back.";
 
 export async function handBack(
   { io, print }: CliContext,
@@ -50,7 +50,7 @@ export async function handBack(
     return;
   }
   const source = quorateFilesIn(layout);
-  if (source === null) throw stateError(`${dir} has no controller of Quorate's: there is nothing to hand back`);
+  if (source === null) throw stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
   const checkStopped = (controller: number | null): void =>
     checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
   checkStopped(holderOf(dir));
@@ -64,7 +64,7 @@ export async function handBack(
   if (dryRun) {
     print(data, () => [
       ...lines,
-      `Kafka's own controller would go on with it in ${home}. Quorate's files would be kept in ${kept}.`,
+      `Kafka's own controller would continue with this metadata in ${home}. Quorate's files would be kept in ${kept}.`,
     ]);
     return;
   }
@@ -76,7 +76,7 @@ export async function handBack(
     const leftOut = handBackNode(layout, { ...node, hasVoters: broker.hasVoters });
     print({ ...data, leftOut }, () => [
       ...lines,
-      `Kafka's own controller goes on with it in ${home}. Quorate's files are kept in ${kept}.`,
+      `Kafka's own controller continues with this metadata in ${home}. Quorate's files are kept in ${kept}.`,
       ...leftOut.map((what) => `Left out: ${what}.`),
       start,
     ]);

@@ -48,7 +48,7 @@ async function run(context: CliContext, given: ServerOptions, named?: string): P
 
 function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, command: BrokerCommand): Promise<void> {
   const layout = { files: new LocalFiles(), home: broker.dirs[0], dir: config.dir };
-  const owner = must(readIdentity(config.dir), 'a prepared controller is formatted');
+  const owner = must(readIdentity(config.dir), 'a prepared controller must be formatted');
   // Kafka must be locked out before the controller can commit anything.
   const guarded = prepareGuardedBroker(layout, broker, owner, context.io.random);
   const { nodeId: brokerId, registrationTimeoutMs } = broker;

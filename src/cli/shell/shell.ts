@@ -155,7 +155,7 @@ export class MetadataShell {
       else if (found.node.kind === 'file') yield usageError(`cd: ${pathText(found.path)} is a file, not a directory`);
       else directories.push(found);
       if (directories.length > 1) {
-        yield usageError(`cd: ${path} fits more than one directory`);
+        yield usageError(`cd: ${path} matches more than one directory`);
         return;
       }
     }

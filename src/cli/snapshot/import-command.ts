@@ -17,7 +17,7 @@ import { lackText } from './saved-file.ts';
 
 export const IMPORT = [
   argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs"),
-  argument('<file>', 'must not exist yet; snapshot restore takes it'),
+  argument('<file>', 'the file to write, for snapshot restore; must not exist yet'),
   option('--dry-run', 'read and check everything, write nothing'),
 ] as const;
 

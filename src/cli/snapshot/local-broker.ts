@@ -19,7 +19,7 @@ import { listText } from './saved-file.ts';
 
 export const ALLOW_OLDER = option(
   '--allow-older',
-  "go on although this node's broker has newer metadata; it may lose the partitions that only it knows",
+  "continue although this node's broker has newer metadata; it may lose the partitions that only it knows",
 );
 
 export interface RestoredMetadata {
@@ -44,7 +44,7 @@ export function checkLocalBroker(
   if (finding === null) return;
   const better = 'Use the current copies of all brokers instead, with quorate snapshot restore --from-brokers';
   if (finding.isLoss && allowOlder !== true)
-    throw stateError(`${finding.text}. ${better}. To go on anyway, add --allow-older`);
+    throw stateError(`${finding.text}. ${better}. To continue anyway, add --allow-older`);
   io.err(`warning: ${finding.text}${finding.isLoss ? '' : `. ${better}`}\n`);
 }
 

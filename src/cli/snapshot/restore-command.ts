@@ -32,10 +32,10 @@ import { lackText } from './saved-file.ts';
 export const RESTORE = [
   argument('[file]', 'a saved file, the same for every controller'),
   option('--from-brokers <directory...>', "instead of a file: use the newest copy in these brokers' directories"),
-  option('--without-brokers <id,…>', 'with --from-brokers: go on without the copies of these brokers', brokerIds),
+  option('--without-brokers <id,…>', 'with --from-brokers: continue without the copies of these brokers', brokerIds),
   NODE,
   option('-t, --cluster-id <id>', "the old cluster's id, if the file of an earlier release does not have it"),
-  option('--change-cluster-id', 'accept another cluster id than the old one; its brokers cannot join then'),
+  option('--change-cluster-id', "accept a different cluster id; the old cluster's brokers then cannot join"),
   ...FIRST_VOTERS,
   option(
     '--above <offset-epoch>',
@@ -173,7 +173,7 @@ function checkEmpty(dir: string, base: OffsetAndEpoch, broker: KafkaBroker | nul
   if (unfinishedCommand(disk) === 'restore') return true;
   if (disk.list('').every((name) => OF_AN_EMPTY_DIRECTORY.includes(name))) return false;
   if (listSnapshots(disk).some((id) => id.offset === base.offset && id.epoch === base.epoch))
-    throw stateError(`${dir} is not empty: it was restored at ${positionText(base)} already. Start the controller`);
+    throw stateError(`${dir} is not empty: it has already been restored at ${positionText(base)}. Start the controller`);
   const away = broker === null ? 'away, or choose another dir' : "out of the broker's directories";
   throw stateError(`${dir} is not empty: a restore never overwrites; move it ${away}`);
 }

@@ -54,7 +54,7 @@ export function brokersSource(
   const { all, newest, metadata, inTransaction, missingBrokers } = copies;
   const missing = `${missingBrokers.length === 1 ? 'broker' : 'brokers'} ${missingBrokers.join(', ')}`;
   if (missingBrokers.some((id) => !withoutBrokers.includes(id))) {
-    const what = `no copy of registered ${missing} was given, and it may be newer than ${positionText(newest.end)}`;
+    const what = `no copy was given for registered ${missing}, which may have metadata newer than ${positionText(newest.end)}`;
     const todo = `Give every voter the same copies, of all brokers. If some are lost, add --without-brokers ${missingBrokers.join(',')}`;
     throw stateError(`${what}. ${todo}`);
   }
@@ -70,7 +70,7 @@ export function brokersSource(
     voters: formerVoters(metadata, node),
     secrets: {
       cause: `${name} is the newest, but that broker was not allowed to read secrets`,
-      todo: 'give a copy that is as new and complete',
+      todo: 'give a complete copy that is at least as new',
     },
     data: { copies: all, missingBrokers, inTransaction },
     lines: [

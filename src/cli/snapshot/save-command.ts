@@ -9,7 +9,7 @@ import { argument, type GlobalOptions } from '../options.ts';
 import { contentText } from '../storage/state-text.ts';
 import { lackText, readSavedFile } from './saved-file.ts';
 
-export const SAVE = [argument('<file>', 'must not exist yet')] as const;
+export const SAVE = [argument('<file>', 'the file to write; must not exist yet')] as const;
 
 export async function save({ io, print }: CliContext, options: GlobalOptions, file: string): Promise<void> {
   const path = resolve(file);

@@ -46,7 +46,7 @@ export function readBrokerDirectories(
     if (directoryId === null) continue;
     const other = owners.get(directoryId);
     if (other !== undefined || isReservedDirectoryId(directoryId)) {
-      const what = `${dir} has directory.id=${directoryId}, ${other === undefined ? 'which is reserved' : `like ${other}`}`;
+      const what = `${dir} has directory.id=${directoryId}, ${other === undefined ? 'which is reserved' : `the same as ${other}`}`;
       throw stateError(`${what}. Delete that line from its ${META_PROPERTIES}, and Kafka gives it a new id`);
     }
     owners.set(directoryId, dir);
@@ -111,7 +111,7 @@ export function refuseKafkaMetadata({ dirs: [first] }: KafkaBroker, dir: string,
   refuseInterruptedMove(layout, file);
   if (kafkaMetadataIn(layout) === null) return;
   const what = `${first} has the metadata of Kafka's own controller`;
-  throw stateError(`${what}. To go on with it, run \`${adoptCommand(file)}\``);
+  throw stateError(`${what}. To keep that metadata, run \`${adoptCommand(file)}\``);
 }
 
 /** The process that uses one of the directories, and which one; null: none is in use. */

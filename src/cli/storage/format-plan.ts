@@ -110,7 +110,7 @@ function readClusterId(given: string | undefined, node: NodeConfig): string {
 export function warnOfClusterId(io: Pick<CliIo, 'err'>, { clusterId }: FormatPlan): void {
   const problem = uuidProblem(clusterId);
   if (problem === null) return;
-  const todo = 'Keep it if brokers or other controllers have it already; otherwise run `quorate storage random-uuid`';
+  const todo = 'Keep it if brokers or other controllers already use it; otherwise run `quorate storage random-uuid`';
   io.err(`warning: the cluster id '${clusterId}' is not a uuid: ${problem}. ${todo}\n`);
 }
 

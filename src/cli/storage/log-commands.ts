@@ -52,7 +52,7 @@ type DumpOptions = OptionsOf<typeof DUMP>;
 
 export const LOG_COMMANDS = group(
   command('dump', 'print the batches and records of the log or a snapshot', DUMP, dump),
-  command('verify', 'check all files, and that they fit together', DIRECTORY, verify),
+  command('verify', 'check each file, and that the files are consistent with each other', DIRECTORY, verify),
 );
 
 function dump(context: CliContext, options: DumpOptions): void {

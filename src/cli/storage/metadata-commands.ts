@@ -121,7 +121,7 @@ class Session {
       this.#shell.history.push(line);
       await this.#source.refresh();
       const problem = this.#source.problem();
-      if (problem !== null) io.err(`note: this may be old: ${problem}\n`);
+      if (problem !== null) io.err(`note: this may be out of date: ${problem}\n`);
       if (open !== null)
         this.#print([{ kind: 'problem', code: 'INVALID_ARGUMENT', message: `a ${open} is not closed` }]);
       else if (this.#print(this.#shell.run(words.map(({ text }) => text)))) break;

@@ -29,16 +29,16 @@ export function repairRefusal(
   if (leaderId === nodeId)
     return `controller ${nodeId} leads epoch ${leaderEpoch}, so it is running, with this directory or another one. Stop it first`;
   if (voters.some((voter) => voter.id === nodeId && voter.directoryId === null))
-    return `the quorum does not know the directory id of controller ${nodeId} yet, so it would take a new directory for the old one: start the controller with this directory once, or remove it (quorum remove-controller)`;
+    return `the quorum does not know the directory id of controller ${nodeId} yet, so it would mistake a new directory for the old one: start the controller with this directory once, or remove it (quorum remove-controller)`;
   if (stateAlarm !== null && (!stateAlarm.hasMajority || stateAlarm.suspects.includes(leaderId)))
-    return `the state of the leader, controller ${leaderId}, may be wrong itself: transfer leadership to a controller whose state is right (quorate quorum transfer-leader --to), or see docs/disaster.md, "A controller whose state differs"`;
+    return `the state of the leader, controller ${leaderId}, may itself be wrong: transfer leadership to a controller whose state is right (quorate quorum transfer-leader --to), or see docs/disaster.md, "A controller whose state differs"`;
   if (highWatermark === null)
     return `controller ${leaderId} has committed nothing in epoch ${leaderEpoch} yet: try again in a moment`;
   if (roleOf(identity, quorum) === 'no-voter') {
     const own = ownVoters();
     const isSole = own.length === 1 && own[0]?.id === nodeId;
     return isSole
-      ? `according to its own files, controller ${nodeId} is the only voter, and the quorum does not know this directory: no other controller may have its data`
+      ? `according to its own files, controller ${nodeId} is the only voter, and the quorum does not know this directory: its data may exist nowhere else`
       : null;
   }
   const having = voters.filter(({ id, logEndOffset }) => id !== nodeId && (logEndOffset ?? -1) >= highWatermark);

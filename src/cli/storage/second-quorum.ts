@@ -15,7 +15,7 @@ export async function refuseSecondQuorum(
   if (flags.standalone !== true && flags.initialControllers === undefined) return;
   await refuseIfLed(io, flags, node, {
     clusterId: plan.clusterId,
-    todo: 'this controller would create a second one with the same cluster id. To let it join, format it with --no-initial-controllers (docs/change-the-quorum.md)',
+    todo: 'this controller would create a second quorum with the same cluster id. To let it join, format it with --no-initial-controllers (docs/change-the-quorum.md)',
     expects: (quorum) => isAwaited(quorum, plan),
   });
 }

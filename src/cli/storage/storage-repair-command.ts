@@ -75,7 +75,7 @@ function plannedFor(dir: string, newDirectoryId: Uuid): RepairPlan {
   if (!(plan instanceof QuorateError)) return plan;
   if (plan.code !== 'CORRUPT') throw plan;
   const todo = 'Nothing was changed: treat it as a lost disk (docs/change-the-quorum.md)';
-  throw stateError(`${plan.message}. So its controller and its vote are not known. ${todo}`, { cause: plan });
+  throw stateError(`${plan.message}. So it is not known which controller this is, or how it voted. ${todo}`, { cause: plan });
 }
 
 /**
@@ -84,9 +84,9 @@ function plannedFor(dir: string, newDirectoryId: Uuid): RepairPlan {
  */
 async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): Promise<QuorumDescription> {
   const bootstrap = options.bootstrapServer ?? options.bootstrapController ?? otherControllers(node);
-  const keep = 'this directory may hold data that no other has: leave it as it is, and see docs/disaster.md';
+  const keep = 'this directory may hold data that no other controller has: leave it as it is, and see docs/disaster.md';
   if (bootstrap.length === 0) {
-    const what = `${node.file} has no other controller than ${node.nodeId}, so there is no leader to repair it from`;
+    const what = `${node.file} has no controller other than ${node.nodeId}, so there is no leader to repair it from`;
     throw stateError(`${what}; ${keep}`);
   }
   const timeoutMs = options.timeout === undefined ? LEADER_WAIT_MS : options.timeout * 1000;

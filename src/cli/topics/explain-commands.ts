@@ -67,7 +67,7 @@ function chosenPartition({ topic, partition }: OptionsOf<typeof PARTITION>, name
   return { topic: named, partition: Number(number) };
 }
 
-const NOTHING = failure('UNKNOWN_SERVER_ERROR', 'the answer explains nothing');
+const NOTHING = failure('UNKNOWN_SERVER_ERROR', 'the response contains no explanation');
 
 function stateLines({ summary, reason, remedy }: BrokerExplanation | PartitionExplanation): readonly string[] {
   return [

@@ -35,7 +35,7 @@ export async function checkMoves(
 
   const added = new Set(moves.flatMap(({ now, to }) => to.filter((id) => !now.replicas.includes(id))));
   for (const id of [...added].filter((one) => brokers.get(one)?.fenced))
-    io.err(`warning: broker ${id} is fenced: moves to it do not finish until it serves\n`);
+    io.err(`warning: broker ${id} is fenced: moves to it do not finish until it is active again\n`);
 
   const shrinking = moves.filter(({ now, to }) => to.length < now.replicas.length);
   const names = [...new Set(shrinking.map(({ now }) => now.topic))].map((name) => ({ name }));

@@ -95,7 +95,7 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
     const validateOnly = options.dryRun === true;
     const reply = await admin.execute({ kind: 'CreateTopics', topics: [topic], validateOnly });
     const result = reply.topics[0]?.result;
-    if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer names no topic');
+    if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the response contains no topic');
     if ('code' in result) {
       if (result.code !== 'TOPIC_ALREADY_EXISTS' || options.ifNotExists !== true) throw errorOf(result);
       print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
@@ -167,7 +167,7 @@ function isHidden(name: string, { excludeInternal }: OptionsOf<typeof LIST>): bo
 
 function partitionFilter(options: DescribeOptions): PartitionFilter | null {
   const given = (Object.keys(PARTITION_FILTERS) as PartitionFilter[]).filter((filter) => options[filter]);
-  if (given.length > 1) throw usageError('give only one of the filters of describe');
+  if (given.length > 1) throw usageError('give only one filter option');
   return given[0] ?? null;
 }
 

@@ -227,7 +227,7 @@ export class AdminCore {
     } else {
       if (why.code !== 'OUTCOME_UNKNOWN' && !isQuery(command.request)) this.#link.confirm(link);
       const isOpen = command.inDoubt && hasEffects(command.request);
-      const again = `an answer was lost, and sent again it was refused: ${why.code}: ${why.message}`;
+      const again = `the first response was lost, and the retry was rejected: ${why.code}: ${why.message}`;
       this.#settle(command, isOpen ? unknownOutcome(command.request, again) : why, out);
     }
   }
@@ -249,7 +249,7 @@ export class AdminCore {
     if (this.#leaving === null || link === null) return;
     if (this.#inFlight() > 0 && nowMs < this.#leaving.untilMs) return;
     this.#link.redirect(link, this.#leaving.leader, nowMs, out);
-    this.#linkGone(`the connection to a former controller was given up`, out);
+    this.#linkGone('the client closed its connection to a former active controller', out);
   }
 
   #linkLost(link: LinkNumber, reason: string, nowMs: number, out: AdminEffect[]): void {
@@ -308,7 +308,7 @@ export class AdminCore {
       const late = nowMs >= this.#linkSinceMs + connectTimeoutMs;
       if (late) this.#linkLost(link, `no connection within ${connectTimeoutMs} ms`, nowMs, out);
     } else if (this.#inFlight() > 0 && nowMs >= this.#heardMs + silenceTimeoutMs) {
-      this.#linkLost(link, `no answer for ${silenceTimeoutMs} ms`, nowMs, out);
+      this.#linkLost(link, `no response for ${silenceTimeoutMs} ms`, nowMs, out);
     }
   }
 
@@ -331,7 +331,7 @@ export class AdminCore {
       if (deadlineMs > nowMs) {
         next = Math.min(next, deadlineMs);
       } else if (mayBeApplied(command)) {
-        this.#settle(command, unknownOutcome(request, `no answer within ${timeoutMs} ms`), out);
+        this.#settle(command, unknownOutcome(request, `no response within ${timeoutMs} ms`), out);
       } else if (!this.#connected && this.#contactMs < deadlineMs - timeoutMs) {
         this.#settle(command, this.#unreachable(), out);
       } else {

@@ -193,7 +193,7 @@ export class BrokerCore {
     this.#link.confirm(link);
     const { reply } = result;
     if (reply.kind !== request.kind) {
-      this.#linkLost(link, `a ${request.kind} was answered as a ${reply.kind}`, nowMs);
+      this.#linkLost(link, `got a ${reply.kind} response to a ${request.kind} request`, nowMs);
     } else if (reply.kind === 'RegisterBroker') {
       this.#lifecycle.registered(reply, nowMs, this.#out);
     } else if (reply.kind === 'BrokerHeartbeat') {
@@ -255,7 +255,7 @@ export class BrokerCore {
     if (link === null) return;
     for (const { kind, sentMs } of this.#pending.values()) {
       if (nowMs < sentMs + this.#options.requestTimeoutMs) continue;
-      this.#linkLost(link, `no answer to ${kind} for ${Math.round(nowMs - sentMs)} ms`, nowMs);
+      this.#linkLost(link, `no response to ${kind} for ${Math.round(nowMs - sentMs)} ms`, nowMs);
       return;
     }
   }
@@ -275,7 +275,7 @@ export class BrokerCore {
       if (failed !== null) this.#followAgain(event.stream, failed, nowMs);
     } catch (thrown) {
       if (!(thrown instanceof ReplayError)) throw thrown;
-      this.#lifecycle.fail(failure('CORRUPT', `metadata cannot be followed: ${thrown.message}`), this.#out);
+      this.#lifecycle.fail(failure('CORRUPT', `cannot apply the metadata stream: ${thrown.message}`), this.#out);
     }
   }
 

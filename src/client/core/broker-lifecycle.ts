@@ -89,7 +89,7 @@ export class BrokerLifecycle {
   }
 
   start(nowMs: number): void {
-    assert(this.#phase === 'idle', 'a broker starts once');
+    assert(this.#phase === 'idle', 'a broker can be started only once');
     this.#phase = 'registering';
     this.#dueMs = nowMs;
     this.#giveUpMs = nowMs + this.#options.registrationTimeoutMs;
@@ -128,7 +128,7 @@ export class BrokerLifecycle {
       this.#end(out, { kind: 'stopped', clean: false });
     } else if (this.#phase === 'registering') {
       const why = this.#lastFailure;
-      const last = why === null ? 'no controller answered' : `last answer: ${why.code}: ${why.message}`;
+      const last = why === null ? 'no controller answered' : `last response: ${why.code}: ${why.message}`;
       const text = `broker ${this.#options.brokerId} could not register within ${this.#options.registrationTimeoutMs} ms (${last}; tried ${this.#options.bootstrap.join(', ')})`;
       this.#end(out, { kind: 'fatal', failure: failure(why?.code ?? 'UNREACHABLE', text) });
     }
@@ -235,7 +235,7 @@ export class BrokerLifecycle {
       this.#end(out, { kind: 'stopped', clean: false });
       return;
     }
-    const text = `the controller no longer knows this start of broker ${this.#options.brokerId}: it was unregistered, another process registered under its id, or the cluster's metadata was restored. Restart the broker (${why.message})`;
+    const text = `the controller no longer knows this registration of broker ${this.#options.brokerId}: it was unregistered, another process registered under its id, or the cluster's metadata was restored. Restart the broker (${why.message})`;
     this.#end(out, { kind: 'fatal', failure: failure('STALE_BROKER_EPOCH', text) });
   }
 

@@ -89,7 +89,7 @@ export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrok
   );
   check(options.clusterId !== '', 'clusterId', 'the cluster id that storage format was given');
   check(options.listeners.length > 0, 'listeners', 'at least one listener');
-  check(new Set(options.logDirs).size === options.logDirs.length, 'logDirs', 'directory ids without repetition');
+  check(new Set(options.logDirs).size === options.logDirs.length, 'logDirs', 'distinct directory ids');
   check(!options.logDirs.some(isReservedDirectoryId), 'logDirs', 'directory ids that are not reserved');
   for (const [name, value] of Object.entries(numbers)) check((value ?? 1) >= 1, name, 'a number of at least 1');
   check(options.retryBackoffMaxMs <= MAX_BACKOFF_MS, 'retryBackoffMaxMs', `at most ${MAX_BACKOFF_MS}, a day`);

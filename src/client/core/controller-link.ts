@@ -97,7 +97,7 @@ export class ControllerLink {
   #hint: { readonly address: string; readonly epoch: number } | null = null;
 
   constructor(bootstrap: readonly string[], random: Random, times: LinkTimes) {
-    assert(bootstrap.length > 0, 'a client needs at least one address to begin with');
+    assert(bootstrap.length > 0, 'a client needs at least one bootstrap address');
     this.#bootstrap = [...new Set(bootstrap)];
     this.#random = random;
     this.#times = times;

@@ -150,7 +150,7 @@ export class IsrChanges {
     const byTopic = new Map<Uuid, AlterPartitionCommand['topics'][number]['partitions'][number][]>();
     for (const key of this.#queue) {
       if (keys.length >= this.#limits.maxIsrChangesPerRequest) break;
-      const entry = must(this.#entries.get(key), 'I1: what is queued exists');
+      const entry = must(this.#entries.get(key), 'I1: every queued change has an entry');
       const { request, topicId, partition } = entry;
       const partitions = byTopic.get(topicId) ?? [];
       byTopic.set(topicId, partitions);
@@ -337,7 +337,7 @@ function isSendable({ brokerId, brokerEpoch }: IsrMember): boolean {
 }
 
 function superseded(): Failure {
-  return failure('OPERATION_NOT_ATTEMPTED', 'a newer ISR change for the same partition took its place');
+  return failure('OPERATION_NOT_ATTEMPTED', 'replaced by a newer ISR change for the same partition');
 }
 
 function alteredFrom(state: PartitionState): AlteredPartition {

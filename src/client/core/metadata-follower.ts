@@ -113,14 +113,14 @@ export class MetadataFollower {
 
   #snapshotRecords(records: readonly MetadataRecord[]): Followed {
     const id = this.#snapshotId;
-    if (id === null || this.#loading === null) return this.#broken('a piece of a snapshot came outside of one');
+    if (id === null || this.#loading === null) return this.#broken('a snapshot chunk arrived before the start of the snapshot');
     for (const record of records) this.#loading.applySnapshotRecord(record, id.offset);
     return NOTHING;
   }
 
   #snapshotEnd(): Followed {
     const id = this.#snapshotId;
-    if (id === null || this.#loading === null) return this.#broken('the end of a snapshot came outside of one');
+    if (id === null || this.#loading === null) return this.#broken('the end of a snapshot arrived before its start');
     this.#loading.advanceTo(id.offset);
     this.#snapshotId = null;
     this.#position = id;
@@ -134,7 +134,7 @@ export class MetadataFollower {
     brokerEpoch: number,
     out: EffectSink<LeadershipEffect>,
   ): Followed {
-    if (this.#snapshotId !== null) return this.#broken('batches came before the end of the snapshot');
+    if (this.#snapshotId !== null) return this.#broken('log batches arrived in the middle of a snapshot');
     const endBefore = this.endOffset;
     for (const batch of batches) {
       const expected = this.#position?.offset ?? 0;
@@ -193,7 +193,7 @@ export class MetadataFollower {
   #broken(what: string): Followed {
     this.#startOver();
     this.streamGone();
-    return { ...NOTHING, failed: failure('MALFORMED_MESSAGE', `the metadata stream cannot be right: ${what}`) };
+    return { ...NOTHING, failed: failure('MALFORMED_MESSAGE', `the metadata stream is invalid: ${what}`) };
   }
 }
 

@@ -28,6 +28,6 @@ export function isIdempotent(request: AdminRequest): boolean {
 export function unknownOutcome(request: AdminRequest, why: string): Failure {
   return failure(
     'OUTCOME_UNKNOWN',
-    `${request.kind} may or may not have been carried out (${why}); look before you repeat it`,
+    `${request.kind} may or may not have been applied (${why}); check before you repeat it`,
   );
 }

@@ -26,14 +26,14 @@ export function adviceWithoutLeader(controllers: readonly SurveyedController[]):
   if (empty.length > 0 && full.length > 0) {
     const have = full.map(({ nodeId, logEndOffset }) => `${nodeId} (up to offset ${logEndOffset})`);
     const what = `${named(empty)} ${empty.length === 1 ? 'is' : 'are'} empty, and only ${have.join(' and ')} ${full.length === 1 ? 'has' : 'have'} a log of this cluster`;
-    return `${what}: empty controllers elect no leader beside it; see ${EMPTIED}`;
+    return `${what}: empty controllers elect no leader while another one has a log; see ${EMPTIED}`;
   }
   const silent = controllers.filter(({ status }) => typeof status === 'string');
-  const advice = 'try again in a moment, then see why in their logs (quorum-stands-still)';
-  if (silent.length === 0) return `all run: ${advice}`;
-  if (full.length >= majorityOf(controllers.length)) return `that takes a moment: ${advice}`;
-  const first = 'a first leader is elected without those that stay silent for 10 s';
-  const isNew = full.length === 0 ? `; those that answer are empty, as on the first day: ${first}` : '';
+  const advice = 'try again in a moment; if there is still no leader, look for quorum-stands-still in their logs';
+  if (silent.length === 0) return `all are running: ${advice}`;
+  if (full.length >= majorityOf(controllers.length)) return `an election takes a moment: ${advice}`;
+  const first = 'they elect a first leader once the others have been silent for 10 s';
+  const isNew = full.length === 0 ? `; those that answer are empty, as in a new cluster: ${first}` : '';
   return `start ${silent.map(({ id, address }) => (id === null ? address : `${id} (${address})`)).join(' and ')}${isNew}`;
 }
 
@@ -42,10 +42,10 @@ export function directoryProblem(voter: ReplicaDescription, status: ControllerDe
   const { directoryId, id } = voter;
   if (directoryId === null && status.logEndOffset > 0) {
     const what = `it has another log under this cluster id, up to offset ${status.logEndOffset}`;
-    return `${what}: one of the two clusters was formed anew, on empty directories; see ${EMPTIED}`;
+    return `${what}: one of the two clusters was formed again from empty directories; see ${EMPTIED}`;
   }
   if (directoryId === null || directoryId === status.directoryId) return null;
-  const what = `it runs on directory ${status.directoryId}, and ${directoryId} is the one that votes`;
+  const what = `it runs on directory ${status.directoryId}, but the voter's directory is ${directoryId}`;
   return `${what}: if that one is lost, quorum replace-controller --controller-id ${id} gives its vote to the new one`;
 }
 
@@ -55,7 +55,7 @@ export function severalLeaders(controllers: readonly SurveyedController[]): stri
   if (leaders.length < 2) return null;
   const they = leaders.map(({ address, status }) => `${status.nodeId} (${address}) in epoch ${status.epoch}`);
   const what = `controllers ${they.join(' and ')} lead at the same time`;
-  return `${what}: if that is still so in a few seconds, there are two clusters under one cluster id; stop the one that was begun by mistake`;
+  return `${what}: if this lasts more than a few seconds, two clusters share one cluster id; stop the one that was started by mistake`;
 }
 
 function named(statuses: readonly ControllerDescription[]): string {

@@ -37,7 +37,7 @@ function loadingLeader(leaderId: number, controllers: Survey['controllers']): st
   const { appliedOffset, logEndOffset } = status;
   if (logEndOffset - appliedOffset < LONG_LOAD) return null;
   const share = Math.floor((100 * appliedOffset) / logEndOffset);
-  return `controller ${leaderId} leads, but has loaded only ${share} % of its metadata; it takes commands as soon as it has all`;
+  return `controller ${leaderId} leads, but has loaded only ${share} % of its metadata; it accepts commands once it has loaded the rest`;
 }
 
 /** Commits a record with the command for this purpose. Throws if the client is not authorized. `nowMs`: a monotonic clock. */

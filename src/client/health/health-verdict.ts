@@ -128,11 +128,11 @@ function voterProblems(
   const others = withoutVote(controllers, states);
   if (states.length > 1 && problems.length > 0) {
     const needed = majorityOf(states.length);
-    const message = `no voter can be lost any more: of ${states.length} voters ${needed} are needed, and just as many are in step`;
+    const message = `no more voters can be lost: the quorum needs ${needed} of its ${states.length} voters, and only that many are caught up`;
     problems.push({ code: 'no-spare-voter', message });
   } else if (others > 0) {
     const votesOf = `${states.length} of the ${states.length + others} controllers known here`;
-    const message = `no voter can be lost: only ${votesOf} can vote; give the others a vote (quorate quorum add-controller)`;
+    const message = `no voter can be lost: only ${votesOf} can vote; make the others voters (quorate quorum add-controller)`;
     problems.push({ code: 'no-spare-voter', message });
   }
   return problems;
@@ -156,14 +156,14 @@ function silentMessage(
   const since = ms === null ? `in epoch ${quorum.leaderEpoch}` : `for ${seconds(ms)}`;
   const what = `voter ${voter.id} has not fetched ${since}`;
   const asked = controllers.find(({ id }) => id === voter.id);
-  if (asked === undefined) return `${what}, and where it is is not known`;
+  if (asked === undefined) return `${what}, and its address is not known`;
   if (typeof asked.status === 'string')
     return `${what} and does not answer (${asked.status}): start it, or see its log`;
   const where = `although its process answers at ${asked.address}`;
   const problem = directoryProblem(voter, asked.status);
   if (problem !== null) return `${what} ${where}: ${problem}`;
   if (asked.status.diskIsFull === true)
-    return `${what} ${where}: its disk is full; free space, and it goes on by itself`;
+    return `${what} ${where}: its disk is full; free some space, and it resumes by itself`;
   const kept = asked.status.logEndOffset - (voter.logEndOffset ?? 0);
   if (voter.logEndOffset !== null && kept > 0)
     return `${what} ${where}: its disk is slow, ${records(kept)} that it has received are not flushed; see its log`;
@@ -172,7 +172,7 @@ function silentMessage(
 
 function behindMessage(voter: ReplicaDescription, quorum: QuorumDescription): string {
   const ms = msSince(voter.lastCaughtUpTimestampMs, quorum);
-  const since = ms === null ? `not once caught up in epoch ${quorum.leaderEpoch}` : `last caught up ${seconds(ms)} ago`;
+  const since = ms === null ? `has never caught up in epoch ${quorum.leaderEpoch}` : `last caught up ${seconds(ms)} ago`;
   const lag = records(lagOf(voter, quorum));
   return `voter ${voter.id} is ${lag} behind the leader, ${since}: its disk or its network is too slow`;
 }
@@ -188,9 +188,9 @@ function stateProblems({ stateAlarm, leaderId }: QuorumDescription): HealthProbl
   const { hasMajority, suspects } = stateAlarm;
   const them = suspects.length === 1 ? 'it' : 'them, one at a time,';
   const does = suspects.includes(leaderId)
-    ? `hand leadership over to one of the majority (quorate quorum transfer-leader --to), then repair ${them} from that`
+    ? `transfer leadership to a controller of the majority (quorate quorum transfer-leader --to), then repair ${them} from the new leader`
     : `repair ${them} from the leader`;
-  const todo = hasMajority ? does : 'find out which one is right before anything is repaired';
+  const todo = hasMajority ? does : 'find out which state is right before you repair any controller';
   const message = `${stateAlarmText(stateAlarm, leaderId)}; ${todo} (docs/disaster.md, "A controller whose state differs")`;
   return [{ code: 'states-differ', message }];
 }
@@ -204,7 +204,7 @@ function proposalProblems(proposal: Proposal): HealthProblem[] {
   }
   if (proposal.tookMs === null || proposal.tookMs <= SLOW_PROPOSAL_MS) return [];
   const took = `a proposal took ${seconds(proposal.tookMs)} to commit`;
-  return [{ code: 'proposal-slow', message: `${took}: the disks of a majority, or the network, are slow` }];
+  return [{ code: 'proposal-slow', message: `${took}: the network or the disks of most voters are slow` }];
 }
 
 function brokerProblems(brokers: readonly BrokerDescription[] | string): HealthProblem[] {
@@ -227,7 +227,7 @@ function partitionProblems(proposal: Proposal): HealthProblem[] {
   };
   add('offline-partitions', offlinePartitions, 'without a leader: quorate partitions explain says why');
   const fewer =
-    'with fewer replicas in sync than min.insync.replicas asks for: brokers may refuse writes with acks=all';
+    'with fewer in-sync replicas than min.insync.replicas: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);
   add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync');
   for (const { brokerId, replicas } of proposal.counts.failedDirectories) {

@@ -18,7 +18,7 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   for (const { id, address, status } of controllers) {
     if (typeof status !== 'string' || (id !== null && silent.has(id))) continue;
     remarks.push(
-      `${id === null ? `the controller at ${address}` : `controller ${id}`} cannot be asked from here: ${status}`,
+      `${id === null ? `the controller at ${address}` : `controller ${id}`} cannot be reached from here: ${status}`,
     );
   }
   if (typeof quorum !== 'string') {
@@ -56,7 +56,7 @@ function diskRemarks({ nodeId, wallMs, changes }: ElectionHistory): string[] {
   const last = changes.filter(({ cause }) => cause === 'slow-flush' || cause === 'no-space').at(-1);
   if (last === undefined || wallMs - last.wallMs > RECENT_MS) return [];
   const ago = seconds(Math.max(0, wallMs - last.wallMs));
-  return [`controller ${nodeId} gave up leadership ${ago} ago for its disk: ${last.reason}`];
+  return [`controller ${nodeId} resigned ${ago} ago because of its disk: ${last.reason}`];
 }
 
 /** Controllers whose clock differs from the others: times in logs, tokens and certificates depend on it. */
@@ -67,7 +67,7 @@ function clockRemarks(histories: readonly ElectionHistory[]): string[] {
     .filter(({ wallMs }) => Math.abs(wallMs - usualMs) > SKEW_MS)
     .map(({ nodeId, wallMs }) => {
       const apart = `${seconds(Math.abs(wallMs - usualMs))} ${wallMs < usualMs ? 'behind' : 'ahead of'}`;
-      return `the clock of controller ${nodeId} is ${apart} the others': have all follow a time server`;
+      return `the clock of controller ${nodeId} is ${apart} the others': synchronise all controllers with a time server`;
     });
 }
 
@@ -78,7 +78,7 @@ function limitRemarks(controllers: readonly SurveyedController[]): string[] {
     return status.bounds
       .filter(({ inUse, limit, refused }) => inUse >= limit || refused > 0)
       .map(({ name, inUse, limit, refused }) => {
-        const what = inUse >= limit ? `${name} at its bound` : `${name} was at its bound and is not now`;
+        const what = inUse >= limit ? `${name} is at its limit` : `${name} was at its limit earlier`;
         return `controller ${status.nodeId}: ${what}: ${inUse} of ${limit}, ${refused} refused since it started`;
       });
   });

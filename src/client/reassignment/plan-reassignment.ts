@@ -39,7 +39,7 @@ export function planReassignment(
   }
   for (const [item, { topic, partition, replicas: now }] of partitions.entries()) {
     if (now.length > ids.length) {
-      const what = `partition ${topic}-${partition} has ${now.length} replicas, and there are ${ids.length} brokers to have them`;
+      const what = `partition ${topic}-${partition} has ${now.length} replicas, but there are only ${ids.length} brokers`;
       throw new QuorateError('INVALID_REPLICATION_FACTOR', `${what}; name more brokers`);
     }
     for (const id of now) if (!numberOf.has(id)) replicas.add(item);

@@ -103,7 +103,7 @@ class Overlay implements Overlaid {
         ? closestName(bare(name), known.map(bare))
         : bare(variableName(`${synonym.section}.${synonym.name}`));
     const guess = meant === null ? '' : ` (did you mean ${PREFIX}${meant}?)`;
-    this.warnings.push(problem([name], `is no setting, and is left out${guess}`));
+    this.warnings.push(problem([name], `is not a setting, and is ignored${guess}`));
   }
 
   /** Paths of the matching entries in the list of controllers. */

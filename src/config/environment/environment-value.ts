@@ -20,7 +20,7 @@ export function readVariable(key: string, kind: SettingKind, text: string): Read
   const document = parseDocument(text, { prettyErrors: false, version: '1.2' });
   if (document.errors.length === 0) return { value: document.toJS() as unknown };
   // Do not print the text: it may contain passwords of users.
-  const what = key === 'security' ? 'is no valid YAML' : `is ${shown(text)}, which is no valid YAML`;
+  const what = key === 'security' ? 'is not valid YAML' : `is ${shown(text)}, which is not valid YAML`;
   return { problem: `${what}; allowed: as in cluster.yaml, or JSON` };
 }
 
@@ -31,7 +31,7 @@ function controllersAt(list: readonly string[]): ReadValue {
     const [, id, rest = ''] = /^(\d{1,10})@(.*)$/.exec(item) ?? [];
     const address = parseAddress(rest);
     if (id === undefined || address === null || address.host === '')
-      return { problem: `${shown(item)} is no controller; allowed: id@host:port,…, or a list as in cluster.yaml` };
+      return { problem: `${shown(item)} is not a controller; allowed: id@host:port,…, or a list as in cluster.yaml` };
     const reached = addressText(address);
     controllers.push({
       id: Number(id),

@@ -16,14 +16,14 @@ export function ownId({ environment, hostname }: HostEnvironment): OwnId | Confi
   const written = environment[NODE_ID] ?? '';
   const base = environment[NODE_ID_BASE] ?? '';
   if (written !== '' && base !== '')
-    return problem([NODE_ID_BASE], `is set beside ${NODE_ID}; allowed: one of the two`);
+    return problem([NODE_ID_BASE], `is set together with ${NODE_ID}; allowed: one of the two`);
   if (written !== '') return idOrProblem(NODE_ID, written, 0);
   if (base === '') return null;
   // The name of a StatefulSet's pod, with or without a domain.
   const ordinal = /^[^.]*-(\d{1,10})(?:\.|$)/.exec(hostname)?.[1];
   if (ordinal !== undefined) return idOrProblem(NODE_ID_BASE, base, Number(ordinal));
   const what = `the host name ${shown(hostname)} does not end with a number, as quorate-0 does`;
-  return problem([NODE_ID_BASE], `${what}; allowed: ${NODE_ID} in its place`);
+  return problem([NODE_ID_BASE], `${what}; allowed: ${NODE_ID} instead`);
 }
 
 function idOrProblem(variable: string, text: string, ordinal: number): OwnId | ConfigProblem {

@@ -14,8 +14,8 @@ const VARIABLE = /^(?:env:)?([A-Za-z_]\w*)(?::-(.*))?$/s;
 export function fromEnvironment(inner: string, environment: Environment): Filled {
   const [, name, otherwise] = VARIABLE.exec(inner) ?? [];
   if (name === undefined) {
-    const what = `\${${inner}} is no variable of the environment`;
-    return { problem: `${what}; allowed: \${NAME}, \${NAME:-otherwise}, and $\${ for the characters themselves` };
+    const what = `\${${inner}} is not an environment variable`;
+    return { problem: `${what}; allowed: \${NAME}, \${NAME:-otherwise}, and $\${ for a literal $\${` };
   }
   const value = environment[name] ?? '';
   if (value !== '') return { text: value };
@@ -44,7 +44,7 @@ const ONLY_ELSEWHERE = /^~[\w-]*(?=\/|$)|\$\w+|\$\(.*?\)|\{\{.*?\}\}|\{\w+\}|%\w
 export function foreignPathProblem(path: string): string | null {
   const [part] = ONLY_ELSEWHERE.exec(path) ?? [];
   if (part === undefined) return null;
-  return `has ${part}, which means nothing here; allowed: the path written out, or \${NAME} for a variable of the environment`;
+  return `has ${part}, which is not expanded here; allowed: the path written out, or \${NAME} for an environment variable`;
 }
 
 /** The variables in placeholders such as `${NAME}`. */

@@ -76,10 +76,10 @@ export function readImageVariables(written: readonly VariableProperty[], host: H
     if (SECRET_FILE.test(name)) continue;
     if (FOR_BITNAMI.test(name)) {
       const way = "set Kafka's own keys for SASL and TLS instead";
-      read.warnings.push(variableProblem(name, `is left out, because only Bitnami's image reads it; ${way}`));
+      read.warnings.push(variableProblem(name, `is ignored, because only Bitnami's image reads it; ${way}`));
     } else if (value !== '' || MAY_BE_EMPTY.test(key) || written.some((property) => property.key === key))
       read.properties.push(...pasted(variable));
-    else read.warnings.push(variableProblem(name, 'is empty, and is left out'));
+    else read.warnings.push(variableProblem(name, 'is empty, and is ignored'));
   }
   addListeners(read, written);
   addStores(read, written, host);
@@ -167,7 +167,7 @@ function addStores(read: ImageVariables, written: readonly VariableProperty[], h
     const key = named.replace(/filename$/, 'location').replace(/credentials$/, 'password');
     const path = join(folder, value);
     const leaveOut = (why: string): void =>
-      void read.warnings.push(variableProblem(name, `is left out, because ${why}`));
+      void read.warnings.push(variableProblem(name, `is ignored, because ${why}`));
     const isInImage = isUsed && (checksClients || !key.includes('truststore'));
     if (!hasTls) leaveOut('no listener uses TLS');
     else if (textOf(key) !== '' && !(isInImage && existsSync(path))) leaveOut(`${key} is set`);

@@ -33,7 +33,7 @@ export function readJaasSections(text: string): ReadonlyMap<string, readonly Log
   while (!tokens.isAtEnd) {
     const name = tokens.next().text;
     if (name === null || tokens.next().sign !== '{') return atLine('a section must begin with its name and {');
-    if (sections.has(name)) return atLine(`the section ${name} is there twice`);
+    if (sections.has(name)) return atLine(`the section ${name} appears twice`);
     const modules: LoginModule[] = [];
     while (!tokens.isAtEnd && !tokens.skip('}')) {
       const module = readModule(tokens);

@@ -117,7 +117,7 @@ function readListenerList(file: KafkaFile, key: string): readonly [string, Addre
       return [];
     }
     const upper = name.toUpperCase();
-    if (seen.has(upper)) file.refuse(key, `${upper} is there twice; allowed: once`);
+    if (seen.has(upper)) file.refuse(key, `${upper} appears twice; allowed: each name once`);
     seen.add(upper);
     return [[upper, address]];
   });
@@ -128,7 +128,7 @@ function readAdvertised(file: KafkaFile, listenerNames: readonly string[], hostn
   const all = readListenerList(file, 'advertised.listeners');
   for (const [name] of all) {
     if (!listenerNames.includes(name) && !file.isForBroker)
-      file.warn('advertised.listeners', `there is no listener ${name}: it is left out`);
+      file.warn('advertised.listeners', `there is no listener ${name}, so its address is ignored`);
   }
   const own = all.filter(([name]) => listenerNames.includes(name));
   // Without a host, Kafka advertises the name of the machine.
@@ -157,14 +157,14 @@ function whereReached(
     if (name === main && voter !== null) {
       reached[name] = addressText(voterOrAdvertised(file, voter, advertisedAddress));
       if (advertisedAddress === null && bound.port !== voter.port) {
-        const message = `names port ${voter.port} for this node, its listener ${name} has ${bound.port}: is it forwarded?`;
+        const message = `names port ${voter.port} for this node, but its listener ${name} binds ${bound.port}: check that the port is forwarded`;
         file.warn('controller.quorum.voters', message);
       }
     } else if (advertisedAddress !== null) {
       if (!isLoopbackHost(advertisedAddress.host) || around.bootstrapServers.every(({ host }) => isLoopbackHost(host)))
         continue;
       const what = `names ${addressText(advertisedAddress)}, which other machines cannot reach`;
-      file.warn('advertised.listeners', `${what}; use the host name of this one`);
+      file.warn('advertised.listeners', `${what}; use this machine's host name`);
     } else if (isWildcardHost(bound.host)) {
       reached[name] = addressText({ host: voter?.host ?? ownHost(bound, around), port: bound.port });
       if (voter !== null) continue;

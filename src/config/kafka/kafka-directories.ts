@@ -90,7 +90,7 @@ function namesIn(file: KafkaFile, key: string): readonly string[] {
   return key === 'metadata.log.dir' && value !== null ? [value] : file.list(key);
 }
 
-const WAY_OUT = 'to leave no doubt, write an absolute path, with \\uXXXX for characters beyond ASCII';
+const WAY_OUT = 'to avoid this ambiguity, write an absolute path, with \\uXXXX for non-ASCII characters';
 
 /** Kafka would create a directory named `~` or `$HOME`. That is a mistake, unless the node already lives there. */
 function refuseTemplates(file: KafkaFile, key: string, paths: readonly string[]): void {

@@ -20,7 +20,7 @@ import type { VariableProperty } from './kafka-variables.ts';
 import { trimLikeJava } from './properties-text.ts';
 
 const REPLACED_BY_QUORATE =
-  'has a placeholder without a provider, which Quorate replaces but Kafka would keep as text; for both, name a provider in config.providers, without blanks';
+  'has a placeholder without a provider, which Quorate replaces but Kafka keeps as text; to have both replace it, name a provider from config.providers, without spaces';
 
 export class KafkaFile {
   readonly problems: ConfigProblem[] = [];
@@ -41,7 +41,7 @@ export class KafkaFile {
     this.#properties = new Map(properties.map((property) => [property.key, property]));
     this.ignored = this.list(IGNORED_KEYS_KEY);
     for (const key of this.ignored)
-      if (this.#properties.has(key)) this.warn(key, `is left out, because ${IGNORED_KEYS_KEY} names it`);
+      if (this.#properties.has(key)) this.warn(key, `is ignored, because ${IGNORED_KEYS_KEY} names it`);
   }
 
   /** The same file as earlier releases read it, in UTF-8. It collects its own problems. */

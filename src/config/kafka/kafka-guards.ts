@@ -30,7 +30,7 @@ const POLICY =
 const GUARDS: readonly Guard[] = [
   {
     key: AUTHORIZER_KEY,
-    task: 'decides who may do what',
+    task: 'authorizes requests',
     instead: `${STANDARD_AUTHORIZER}, which uses ACLs`,
     known: [STANDARD_AUTHORIZER],
   },
@@ -38,7 +38,7 @@ const GUARDS: readonly Guard[] = [
   { key: 'alter.config.policy.class.name', task: 'decides which settings may be changed', instead: POLICY },
   {
     key: 'client.quota.callback.class',
-    task: 'limits how much clients may ask for',
+    task: 'limits the requests of clients',
     instead: 'quotas in the metadata (quorate quotas alter)',
   },
   {
@@ -64,7 +64,7 @@ const GUARDS: readonly Guard[] = [
   },
   {
     key: 'ssl.enabled.protocols',
-    task: 'leaves out TLSv1.2',
+    task: 'excludes TLSv1.2',
     instead: 'TLSv1.2,TLSv1.3',
     known: /TLSv1\.2/i,
     why: 'Quorate always accepts both TLSv1.2 and TLSv1.3',

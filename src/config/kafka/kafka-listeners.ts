@@ -35,14 +35,14 @@ export function readBrokerListeners(file: KafkaFile, hasController: boolean): re
   if (file.controllerListeners.length === 0)
     file.refuse(NAMES, "is missing or empty; allowed: the name of the controllers' listener, such as CONTROLLER");
   else if (file.has('listeners') && brokerItems(file, 'listeners').length === 0)
-    file.refuse('listeners', 'has none for the broker; allowed: PLAINTEXT://host:9092 beside that of the controller');
+    file.refuse('listeners', "has no listener for the broker; allowed: PLAINTEXT://host:9092 in addition to the controller's listener");
   else if (hasController && own.length === all.length && file.problems.length === 0)
     file.refuse(
       NAMES,
       `is ${shown(file.value(NAMES))}, but listeners has no such name; allowed: one of ${namesOf(all)}`,
     );
   else if (!hasController && own.length < all.length)
-    file.refuse('listeners', `has a listener of ${NAMES}, but this node is only a broker; allowed: the others`);
+    file.refuse('listeners', `has a listener of ${NAMES}, but this node is only a broker; allowed: only listeners of the broker`);
   checkPorts(file, all, own);
   // If a value needs a provider that only Kafka has, the broker checks it.
   const keys = [MAP, ADVERTISED, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, EARLY_START];
@@ -64,7 +64,7 @@ function parseListeners(file: KafkaFile, key: string): readonly KafkaListener[] 
     const name = listenerName(item);
     if (host === undefined || Number(port) > 65_535)
       file.refuse(key, `${shown(item)} is not a listener; allowed: NAME://host:port`);
-    else if (listeners.some((other) => other.name === name)) file.refuse(key, `${name} is there twice; allowed: once`);
+    else if (listeners.some((other) => other.name === name)) file.refuse(key, `${name} appears twice; allowed: each name once`);
     else listeners.push({ name, host, port: Number(port) });
   }
   return listeners;
@@ -106,7 +106,7 @@ function checkAdvertised(file: KafkaFile, own: readonly KafkaListener[]): void {
   const advertised = all.filter(({ name }) => !file.controllerListeners.includes(name));
   if (advertised.length === 0) {
     if (all.length === new Set(file.list(key)).size)
-      file.refuse(key, `has none for the broker; allowed: an address for ${namesOf(own)}`);
+      file.refuse(key, `has no address for the broker; allowed: an address for ${namesOf(own)}`);
     return;
   }
   for (const { name, host } of advertised) {
@@ -118,7 +118,7 @@ function checkAdvertised(file: KafkaFile, own: readonly KafkaListener[]): void {
   const named = file.has(INTER_BROKER_PROTOCOL) ? INTER_BROKER_PROTOCOL : INTER_BROKER_NAME;
   const name = file.value(named)?.toUpperCase() ?? null;
   if (file.has(INTER_BROKER_PROTOCOL) && file.has(INTER_BROKER_NAME))
-    file.refuse(INTER_BROKER_PROTOCOL, `is set beside ${INTER_BROKER_NAME}; allowed: one of the two`);
+    file.refuse(INTER_BROKER_PROTOCOL, `is set together with ${INTER_BROKER_NAME}; allowed: one of the two`);
   else if (!advertised.some((listener) => listener.name === (name ?? 'PLAINTEXT'))) {
     const what = name === null ? 'is missing, which means PLAINTEXT' : `is ${shown(name)}`;
     file.refuse(named, `${what}, but the broker advertises no such listener; allowed: ${namesOf(advertised)}`);

@@ -87,7 +87,7 @@ function fromJaasFile(properties: ReadonlyMap<string, string>, wanted: readonly 
     const expanded = new Map<string, string>();
     for (const [option, value] of options) {
       const filled = expand(value, properties);
-      if (filled === null) return `${theFile} names a property in ${option} that no -D option in KAFKA_OPTS sets`;
+      if (filled === null) return `${theFile} uses a system property in ${option} that is not set with -D in KAFKA_OPTS`;
       expanded.set(option, filled);
     }
     modules.push({ name, options: expanded });

@@ -27,7 +27,7 @@ export interface KafkaValue {
 type Lookup = (key: string) => string | null;
 
 /** It does not show the placeholder, which may be a part of a password. */
-const UNFILLED = 'has a placeholder that stays text, because it names no provider and no variable that is set';
+const UNFILLED = 'has a placeholder that is not replaced, because it names neither a provider nor a variable that is set';
 
 export function fillKafkaValue(
   { value, variable }: VariableProperty,
@@ -107,5 +107,5 @@ function fromFile(path: string, find: (text: string) => string | null): Filled {
   } catch (thrown) {
     return { problem: `its value cannot be read: ${messageOf(thrown)}` };
   }
-  return text === null ? { problem: `${path} does not have its value` } : { text };
+  return text === null ? { problem: `${path} has no value for it` } : { text };
 }

@@ -55,7 +55,7 @@ function readMechanisms(file: KafkaFile, key: string): readonly SaslMechanism[] 
     file.refuse(key, `${what}; allowed: ${allowed}`);
   } else if (known.length < written.length) {
     const others = written.filter((name) => !isSaslMechanism(name));
-    file.warn(key, `${others.join(', ')} is left out; there are ${allowed}`);
+    file.warn(key, `${others.join(', ')} is ignored; the supported mechanisms are ${allowed}`);
   }
   return [...new Set(known)];
 }

@@ -62,7 +62,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
       `uses ACLs, but this listener does not authenticate clients: brokers and admins are all ${ANONYMOUS}, who may do nothing until an ACL allows it; add ${ANONYMOUS} to super.users, or authenticate clients`,
     );
   if (!byAcls && isMutual && !hasSasl && supers.length > 0) {
-    const what = `is set without ${AUTHORIZER_KEY}: Kafka then allows every trusted certificate, but Quorate only these`;
+    const what = `is set without ${AUTHORIZER_KEY}: Kafka then allows every trusted certificate, but Quorate allows only these principals`;
     file.warn('super.users', `${what}; list all nodes and admins, or remove the key`);
   }
   return {
@@ -161,7 +161,7 @@ function mappingRules(text: string, refuse: (message: string) => void): Principa
     const [whole = '', pattern, name = '', letters] = match ?? [];
     if (match === null) {
       refuse(
-        `${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ with or without L or U behind it, DEFAULT`,
+        `${shown(rest)} cannot be used; allowed: RULE:pattern/replacement/ with an optional L or U at the end, or DEFAULT`,
       );
       return [];
     }

@@ -20,7 +20,7 @@ test('detects a process that was started by hand, and detects when it exits', as
   await until(() => process.status.state === 'ended', 'the process to end');
   const byHand = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
   await until(() => process.status.state === 'external', 'the lab to notice the other process');
-  expect(() => process.start()).toThrow('broker-1 runs already');
+  expect(() => process.start()).toThrow('broker-1 is already running');
   expect(() => process.kill()).toThrow('was started outside the lab');
   await once(byHand.close(), 'close');
   await until(() => process.status.state === 'ended', 'the lab to notice its end');

@@ -120,7 +120,7 @@ test('handing back merges a transaction that directly follows the snapshot into 
 test('rejects a controller that has a log but has lost the epoch of its last vote', () => {
   const kafka = kafkaDirectory();
   kafka.runSync([{ kind: 'remove', path: '__cluster_metadata-0/quorum-state' }]);
-  expect(() => adopt(kafka)).toThrow('nobody knows in which epoch the controller voted');
+  expect(() => adopt(kafka)).toThrow("the epoch of the controller's last vote is not known");
   expect(
     lastEpochOf(new MemoryDisk(), { ...readKafkaMetadata(kafka), end: { offset: offset(0), epoch: epoch(0) } }),
   ).toBe(2000);

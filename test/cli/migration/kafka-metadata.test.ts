@@ -118,7 +118,7 @@ describe("metadata in a Kafka controller's directory", () => {
         batch.add((writer) => writer.data(Uint8Array.of(1, 21, 0, 1, 0)));
         write(disk, segment(0), Buffer.concat([batches([LEVEL], 0), batch.finish()]));
       },
-      'its move from ZooKeeper is not finished',
+      'its migration from ZooKeeper is not finished',
     ],
     [
       'with a corrupt byte in the middle of the log',

@@ -197,7 +197,7 @@ describe('controller --format-if-empty with bootstrap servers instead of voters'
   test('does not start a second quorum while another one is running', async () => {
     expect(await start(CLUSTER, '--standalone')).toMatchObject({
       exitCode: 5,
-      err: expect.stringContaining('a second one'),
+      err: expect.stringContaining('a second quorum'),
     });
     expect(existsSync(join(dir, 'c1'))).toBe(false);
   });

@@ -84,7 +84,7 @@ test('ready follows a broker through its start, its fencing and its stop', async
   fenced = true;
   await untilReadySays('not ready: the broker is fenced', 10);
   await supervisor.stop();
-  await untilReadySays('not ready: no `quorate server` runs it on this machine', 10);
+  await untilReadySays('not ready: `quorate server` is not running it on this machine', 10);
   expect(existsSync(join(data, 'broker.status'))).toBe(false);
 });
 

@@ -111,7 +111,7 @@ describe('the metadata shell', () => {
     expect(say(shell, 'cat foo/name ../byName/foo/id')).toBe(`foo\n${TOPIC_ID}`);
     expect(say(shell, 'cd foo/0')).toBe('! cd: /image/topics/byName/foo/0 is a file, not a directory');
     expect(say(shell, 'cd nope')).toBe('! cd: /image/topics/byName/nope: no such file or directory');
-    expect(say(shell, 'cd /image/*')).toBe('! cd: /image/* fits more than one directory');
+    expect(say(shell, 'cd /image/*')).toBe('! cd: /image/* matches more than one directory');
     expect(say(shell, 'pwd')).toBe('/image/topics/byName');
     expect(say(shell, 'cd ../../../../..')).toBe('');
     expect(say(shell, 'pwd')).toBe('/');

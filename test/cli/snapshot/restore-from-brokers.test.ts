@@ -106,7 +106,7 @@ test('lists all copies, and restores the newest with its cluster id and voters',
   expect(restoredTopics()).toEqual(['new', 'old']);
   const { metaProperties, voters } = replayDirectory(new NodeDisk(CONTROLLER));
   expect([metaProperties.clusterId, voters.map(({ id }) => id)]).toEqual([CLUSTER, IDS]);
-  expect((await restore(...ALL)).err).toContain('it was restored at');
+  expect((await restore(...ALL)).err).toContain('it has already been restored at');
 });
 
 test('prefers a higher epoch to a longer log, and starts above both', async () => {

@@ -189,6 +189,6 @@ describe('the metadata shell on a running cluster', () => {
     admin.ending = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
     const { out, err } = await talk(admin, 'pwd', 'pwd', 'pwd', 'pwd', 'ls /topics/byName');
     expect(out).toContain('first\n');
-    expect(err).toContain('note: this may be old: nobody answers\n');
+    expect(err).toContain('note: this may be out of date: nobody answers\n');
   });
 });

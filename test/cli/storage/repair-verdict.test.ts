@@ -50,12 +50,12 @@ test.each<[name: string, quorum: QuorumDescription, why: string]>([
   [
     "the leader's state is in doubt",
     quorum(SOUND, { stateAlarm: { ...STATE_ALARM, suspects: [1] } }),
-    'the state of the leader, controller 1, may be wrong itself',
+    'the state of the leader, controller 1, may itself be wrong',
   ],
   [
     'it is unknown whose state is right',
     quorum(SOUND, { stateAlarm: { ...STATE_ALARM, hasMajority: false } }),
-    'may be wrong itself',
+    'may itself be wrong',
   ],
   ['nothing has been committed in this epoch', quorum(SOUND, { highWatermark: null }), 'has committed nothing in epoch 4 yet'],
   [

@@ -156,7 +156,7 @@ describe('storage format while a quorum is running', () => {
 
   test('rejects --standalone, which would start a second quorum', async () => {
     const { exitCode, err } = await lives('--standalone');
-    expect([exitCode, err]).toEqual([5, expect.stringContaining('would create a second one with the same cluster id')]);
+    expect([exitCode, err]).toEqual([5, expect.stringContaining('would create a second quorum with the same cluster id')]);
     expect(files()).toEqual(['cluster.yaml']);
   });
 

@@ -79,7 +79,7 @@ test('rejects a cancellation that loses records, unless the topic allows that', 
 test('does not overwrite a saved plan, and says so plainly', async () => {
   const line = `partitions reassign generate --topic orders --save ${join(dir, 'saved.json')}`;
   await cluster.run(line);
-  expect((await cluster.run(line)).err).toBe(`error: ${join(dir, 'saved.json')} exists already: choose another name\n`);
+  expect((await cluster.run(line)).err).toBe(`error: ${join(dir, 'saved.json')} already exists: choose another name\n`);
 });
 
 test.each(['--dry-run', '--yes'])('names the replicas of a broker that is unregistered with %s', async (flag) => {

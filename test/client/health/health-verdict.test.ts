@@ -129,18 +129,18 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     "recommends a leadership transfer if the leader's state differs",
     { quorum: { ...QUIET, leaderId: 3, stateAlarm: STATE_ALARM } },
-    'states-differ: at offset 96, and 3 leads; hand leadership over to one of the majority',
+    'states-differ: at offset 96, and 3 leads; transfer leadership to a controller of the majority',
   ],
   [
     'names all suspects if states differ and no majority agrees',
     { quorum: { ...QUIET, stateAlarm: { ...STATE_ALARM, hasMajority: false, suspects: [1, 2, 3] } } },
-    'states-differ: any of 1, 2, 3 may be wrong; find out which one is right',
+    'states-differ: any of 1, 2, 3 may be wrong; find out which state is right',
   ],
   [
     'reports a voter that is down, and that no other can be lost',
     { controllers: [answers(1), answers(2), isSilent(3)], quorum: TWO_OF_THREE },
     'voter-silent: voter 3 has not fetched for 5.2 s and does not answer (connection refused): start it',
-    'no-spare-voter: of 3 voters 2 are needed, and just as many are in step',
+    'no-spare-voter: of 3 voters 2 voters, and only that many are caught up',
     'can lose 0',
   ],
   [
@@ -149,7 +149,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       controllers: [1, 2, 3, 4].map((id) => answers(id)),
       quorum: quorum([...[2, 3, 4].map((id) => replica(id, 0, 10)), replica(5, 0, null)]),
     },
-    'voter-silent: voter 5 has not fetched in epoch 4, and where it is is not known',
+    'voter-silent: voter 5 has not fetched in epoch 4, and its address is not known',
   ],
   [
     'blames the disk of a voter that has unflushed records and does not fetch',
@@ -168,7 +168,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'reports a voter that does not fetch because its disk is full',
     { quorum: TWO_OF_THREE, controllers: [answers(1), answers(2), on(answers(3), { diskIsFull: true })] },
-    'voter-silent: its disk is full; free space, and it goes on by itself',
+    'voter-silent: its disk is full; free some space, and it resumes by itself',
     'no-spare-voter',
     'can lose 0',
   ],
@@ -178,7 +178,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       quorum: quorum([replica(2, 0, 40), replica(3, 0, null)]),
       controllers: [answers(1), answers(2), on(answers(3), { directoryId: TOPIC_ID })],
     },
-    `voter-silent: it runs on directory ${TOPIC_ID}, and ${DIRECTORY_IDS[2]} is the one that votes`,
+    `voter-silent: it runs on directory ${TOPIC_ID}, and ${DIRECTORY_IDS[2]}`,
     'no-spare-voter',
     'can lose 0',
   ],
@@ -208,14 +208,14 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'only remarks on a voter that the leader can reach but the client cannot',
     { controllers: [answers(1), answers(2), isSilent(3)] },
-    'remark: controller 3 cannot be asked from here: connection refused',
+    'remark: controller 3 cannot be reached from here: connection refused',
   ],
   [
     'reports that there is no leader because the majority is down',
     { ...NO_LEADER, controllers: [answers(1), isSilent(2), isSilent(3)] },
     'no-leader: no leader (nobody knows one): 1 of the 3 controllers known here answers, and a majority',
-    'remark: controller 2 cannot be asked from here: connection refused',
-    'remark: controller 3 cannot be asked from here: connection refused',
+    'remark: controller 2 cannot be reached from here: connection refused',
+    'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',
   ],
   [
@@ -227,22 +227,22 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'says which controller to start if a new cluster has no leader yet',
     { ...NO_LEADER, controllers: [answers(1, 0), answers(2, 0), isSilent(3)] },
-    'no-leader: start 3 (host3:9090); those that answer are empty, as on the first day',
-    'remark: controller 3 cannot be asked from here: connection refused',
+    'no-leader: start 3 (host3:9090); those that answer are empty, as in a new cluster',
+    'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',
   ],
   [
     'expects an election soon if a majority responds but has no leader',
     { ...NO_LEADER, controllers: [answers(1), answers(2), isSilent(3)] },
-    'no-leader: 2 of the 3 controllers known here answer, enough to elect one; that takes a moment',
-    'remark: controller 3 cannot be asked from here: connection refused',
+    'no-leader: 2 of the 3 controllers known here answer, enough to elect one; an election takes a moment',
+    'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',
   ],
   [
     'lists offline partitions first if all brokers are fenced',
     { brokers: [broker(101, { fenced: true })], proposal: { tookMs: 3, counts: counts(3, 3, 3) } },
     'offline-partitions: 3 partitions without a leader',
-    'under-min-isr-partitions: min.insync.replicas asks for: brokers may refuse writes with acks=all',
+    'under-min-isr-partitions: min.insync.replicas: brokers may refuse writes with acks=all',
     'under-replicated-partitions',
     'broker-fenced',
   ],
@@ -253,15 +253,15 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       quorum: quorum([], [replica(2, 0, 9)]),
     },
     'no-spare-voter: no voter can be lost: only 1 of the 3 controllers known here can vote',
-    'remark: the controller at host3:9090 cannot be asked from here: connection refused',
+    'remark: the controller at host3:9090 cannot be reached from here: connection refused',
     'can lose 0',
   ],
   [
     'remarks on a clock that is hours off',
     { histories: [clockOf(1, 0), clockOf(2, 2_000), clockOf(3, -3 * 3_600_000)] },
-    "remark: the clock of controller 3 is 10800.0 s behind the others': have all follow a time server",
+    "remark: the clock of controller 3 is 10800.0 s behind the others': synchronise all controllers with a time server",
   ],
-  ['suggests trying again if all controllers run but none leads', NO_LEADER, 'no-leader: all run: try again in a moment', 'can lose null'],
+  ['suggests trying again if all controllers run but none leads', NO_LEADER, 'no-leader: all are running: try again in a moment', 'can lose null'],
   [
     'reports a proposal that is not committed',
     { proposal: { failed: 'no answer within 10 s' }, brokers: null },
@@ -312,8 +312,8 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
         answers(2),
       ],
     },
-    'remark: controller 1: observers at its bound: 1000 of 1000, 12 refused since it started',
-    'remark: controller 1: waiting_commands was at its bound and is not now: 3 of 10000, 7 refused since it started',
+    'remark: controller 1: observers is at its limit: 1000 of 1000, 12 refused since it started',
+    'remark: controller 1: waiting_commands was at its limit earlier: 3 of 10000, 7 refused since it started',
   ],
   [
     'names the brokers that had newer metadata than a restored backup',
@@ -328,7 +328,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'remarks on a leader that recently resigned because of its disk',
     { histories: [gaveUp(90_000, 'slow-flush')] },
-    'remark: controller 2 gave up leadership 90.0 s ago for its disk: no flush for 300 ms',
+    'remark: controller 2 resigned 90.0 s ago because of its disk: no flush for 300 ms',
   ],
   [
     'ignores a resignation that is old or had another cause',

@@ -136,7 +136,7 @@ describe('a reassignment plan', () => {
   test('is rejected, naming the topic, if there are more replicas than brokers', () => {
     const before = [{ topic: 'orders', partition: 7, replicas: [101, 102, 103] }];
     expect(() => planReassignment(before, brokersOf([null, null]))).toThrow(
-      'partition orders-7 has 3 replicas, and there are 2 brokers to have them; name more brokers',
+      'partition orders-7 has 3 replicas, but there are only 2 brokers; name more brokers',
     );
   });
 });

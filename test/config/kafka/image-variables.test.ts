@@ -68,7 +68,7 @@ test('keeps a value on several lines that Kafka could not read', () => {
 test('keeps an empty value that has a meaning, and names the others', () => {
   const read = broker({ KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM: '', KAFKA_NUM_PARTITIONS: '' });
   expect(brokerValues(read)['ssl.endpoint.identification.algorithm']).toBe('');
-  expect(read?.warnings).toEqual(['KAFKA_NUM_PARTITIONS: is empty, and is left out']);
+  expect(read?.warnings).toEqual(['KAFKA_NUM_PARTITIONS: is empty, and is ignored']);
 });
 
 test('distinguishes the ports of plug-ins from those that Kubernetes adds', () => {
@@ -89,7 +89,7 @@ test('takes stores and passwords from the folder of secrets', () => {
     'ssl.keystore.password': 'hunter2',
     'ssl.truststore.location': trusted,
   });
-  expect(broker(TLS)?.warnings).toEqual([expect.stringMatching(/^KAFKA_SSL_TRUSTSTORE_FILENAME: is left out/)]);
+  expect(broker(TLS)?.warnings).toEqual([expect.stringMatching(/^KAFKA_SSL_TRUSTSTORE_FILENAME: is ignored/)]);
 });
 
 test('rejects a secret whose file is missing, without showing what may be a password', () => {

@@ -59,7 +59,7 @@ test.each([
   ['A {\n a.B required x="secret"\n};', 'line 3: an entry of A does not end with a semicolon'],
   ['A {\n a.B required;\n}\nB {};', 'line 3: the section A does not end with };'],
   ['A {', 'line 1: the section A does not end with };'],
-  ['A {};\nA {};', 'line 2: the section A is there twice'],
+  ['A {};\nA {};', 'line 2: the section A appears twice'],
   ['\n# a comment\nA {};', 'line 2: a section must begin with its name and {'],
 ])('rejects the file %j with its line', (text, problem) => {
   expect(readJaasSections(text)).toBe(problem);

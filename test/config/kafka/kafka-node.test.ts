@@ -213,7 +213,7 @@ describe('relative paths', () => {
   });
 
   test('may begin with ~ only if Kafka has already made such a directory', () => {
-    expect(() => read(['log.dirs=~/data'])).toThrow('log.dirs: has ~, which means nothing here');
+    expect(() => read(['log.dirs=~/data'])).toThrow('log.dirs: has ~, which is not expanded here');
     put('work/~/data/meta.properties', identity(1));
     expect(read(['log.dirs=~/data']).dirs).toEqual([join(root, 'work/~/data')]);
   });

@@ -193,7 +193,7 @@ describe('meta.properties', () => {
     ['node.id=3', 'node.id=-3', "node.id '-3'"],
     ['node.id=3', 'node.id=3\nnode.id=3', 'given twice'],
     [DIRECTORY, 'AAAAAAAAAAAAAAAAAAAAAg', 'is reserved'],
-    [DIRECTORY, `${DIRECTORY.slice(0, 21)}B`, 'does not end a canonical uuid'],
+    [DIRECTORY, `${DIRECTORY.slice(0, 21)}B`, 'last character is not canonical'],
     ['cluster.id=', 'cluster=', 'cluster.id is missing'],
   ])('rejects a file without a checksum in which %s is replaced by %s', (from, to, why) => {
     const text = formatMetaProperties(properties).replace(/^#.*\n/m, '');

@@ -100,7 +100,7 @@ test('rejects a log with a missing entry', () => {
   const bytes = Buffer.concat([...ENTRIES.slice(0, 2), ...ENTRIES.slice(3)]);
   const { message } = refusalOf(bytes);
   expect(message).toContain(`damaged at byte ${STARTS[2]}, where offset 2 should be`);
-  expect(message).toContain(`of offset 3, stands at byte ${STARTS[2]}`);
+  expect(message).toContain(`(offset 3) follows at byte ${STARTS[2]}`);
 });
 
 test('rejects a log whose epoch decreases', () => {
@@ -110,5 +110,5 @@ test('rejects a log whose epoch decreases', () => {
 test('rejects a large corrupt entry even if the next valid entry is far away', () => {
   const large = entry(0, 1, 'x'.repeat(9 * 1024 * 1024));
   large[100] = 0;
-  expect(refusalOf(Buffer.concat([large, entry(1, 1, 'kept')])).message).toContain('of offset 1, stands at byte');
+  expect(refusalOf(Buffer.concat([large, entry(1, 1, 'kept')])).message).toContain('(offset 1) follows at byte');
 });

@@ -69,7 +69,7 @@ describe('a replica without a role', () => {
     replica.becomeFollower(3, 5);
     expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: broker 3 does' });
     replica.becomeFollower(-1, 6);
-    expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: nobody does now' });
+    expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: it has no leader now' });
   });
 });
 

@@ -54,7 +54,7 @@ export class SeenStream {
   }
 
   snapshotChunk(bytes: Uint8Array): void {
-    if (this.#snapshot === null) this.#wrong('a piece of a snapshot came outside of one');
+    if (this.#snapshot === null) this.#wrong('a snapshot chunk arrived before the start of the snapshot');
     this.#snapshot?.hash.update(bytes);
   }
 

@@ -130,7 +130,7 @@ describe.skipIf(kafkaProblem() !== null)('nodes as operators have them', () => {
     await until(isCreated, 'the topic', TIMEOUT_MS);
     await writeMessages(nodes.brokers, 'orders', ['before the dry run']);
 
-    expect(await nodes.adopt(1, '--dry-run')).toContain('Kafka runs on this node');
+    expect(await nodes.adopt(1, '--dry-run')).toContain('Kafka is running on this node');
     await expect(nodes.adopt(1)).rejects.toThrow('stop Kafka on this node first');
     const wrong = writeLines('wrong.properties', [readFileSync(nodes.file(1), 'utf8'), 'ssl.key.password=other']);
     await expect(quorate('adopt', '--dry-run', wrong)).rejects.toThrow('its password is wrong');

@@ -154,7 +154,7 @@ export class Leader {
       return logFailure('NOT_LEADER_OR_FOLLOWER', text);
     }
     if (from.brokerEpoch < follower.brokerEpoch) {
-      const text = `broker ${from.brokerId} has started again since (its epoch is ${follower.brokerEpoch}, not ${from.brokerEpoch})`;
+      const text = `broker ${from.brokerId} has restarted (its epoch is ${follower.brokerEpoch}, not ${from.brokerEpoch})`;
       return logFailure('STALE_BROKER_EPOCH', text);
     }
     if (this.#divergence(from) !== null) return null;
@@ -242,7 +242,7 @@ export class Leader {
     }
     if (messages.length === 0) return logFailure('INVALID_REQUEST', `no messages for ${name}`);
     if (this.#waiting.count >= this.#options.maxWaitingProduces) {
-      const text = `${this.#waiting.count} requests wait for the ISR of ${name} already`;
+      const text = `${this.#waiting.count} requests are already waiting for the ISR of ${name}`;
       return logFailure('OVERLOADED', text);
     }
     return null;

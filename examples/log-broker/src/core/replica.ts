@@ -127,7 +127,7 @@ export class Replica {
       return logFailure('UNKNOWN_LEADER_EPOCH', text);
     }
     if (leaderEpoch < this.leaderEpoch) {
-      const text = `leader epoch ${leaderEpoch} of ${this.name} has passed: it is ${this.leaderEpoch} now`;
+      const text = `leader epoch ${leaderEpoch} of ${this.name} is stale: the current one is ${this.leaderEpoch}`;
       return logFailure('FENCED_LEADER_EPOCH', text);
     }
     return this.#role.kind === 'leader' ? this.#role.leader : this.#notLeader();
@@ -135,7 +135,7 @@ export class Replica {
 
   #notLeader(): LogFailure {
     const leader = this.#role.kind === 'follower' ? this.#role.follower.leader : -1;
-    const who = leader < 0 ? 'nobody does now' : `broker ${leader} does`;
+    const who = leader < 0 ? 'it has no leader now' : `its leader is broker ${leader}`;
     const text = `broker ${this.#ports.brokerId} does not lead ${this.name}: ${who}`;
     return logFailure('NOT_LEADER_OR_FOLLOWER', text);
   }

@@ -66,7 +66,7 @@ export class WaitingProduces {
   /** Answers those that have waited too long. */
   expire(isr: readonly number[], nowMs: number): void {
     for (const { reply, endOffset } of this.#take(({ deadlineMs }) => deadlineMs <= nowMs)) {
-      const text = `not all of the ISR (${isr}) had offset ${endOffset - 1} of ${this.#name} in time`;
+      const text = `offset ${endOffset - 1} of ${this.#name} did not reach all of the ISR (${isr}) in time`;
       reply(logFailure('REQUEST_TIMED_OUT', text, true));
     }
   }

@@ -95,7 +95,7 @@ export class DiskLog implements ReplicaLog {
     for (let at = 0, offset = this.#endOffset, epoch = this.#epochs.last ?? 0; at < bytes.length; offset++) {
       const head = headAt(bytes, at);
       if (head === null || head.offset !== offset || head.leaderEpoch < epoch) {
-        const what = head === null ? 'bytes that are no entry' : `offset ${head.offset} in epoch ${head.leaderEpoch}`;
+        const what = head === null ? 'bytes that are not a valid entry' : `offset ${head.offset} in epoch ${head.leaderEpoch}`;
         throw new LogError('CORRUPT', `${this.path}: offset ${offset} should come next, but the leader sent ${what}`);
       }
       epoch = head.leaderEpoch;

@@ -64,9 +64,10 @@ function refuseIfEntriesFollow(file: FileWindow, path: string, badAt: number, en
   const found = findEntry(file, badAt, endOffset);
   if (found === null) return;
   const text =
-    `${path} is damaged at byte ${badAt}, where offset ${endOffset} should be: a whole entry, of offset ` +
-    `${found.offset}, stands at byte ${found.position}, so this is no torn write. Nothing was changed. If other in-sync ` +
-    `replicas have this partition, remove the file and start again: this broker copies it anew`;
+    `${path} is damaged at byte ${badAt}, where offset ${endOffset} should be. A valid entry (offset ` +
+    `${found.offset}) follows at byte ${found.position}, so this is not a torn write. Nothing was changed. ` +
+    'If other in-sync replicas have this partition, remove the file and restart: this broker then copies it ' +
+    'again';
   throw new LogError('CORRUPT', text);
 }
 
