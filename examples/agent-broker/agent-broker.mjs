@@ -31,7 +31,7 @@ const colon = flags.listener.lastIndexOf(':');
 const led = new Map();
 /** @type {NodeJS.Timeout | undefined} */
 let rejoinTimer;
-/** The same trouble is told once, however often it is tried again. */
+/** The last problem that was logged, so that retries do not repeat it. */
 let lastError = '';
 
 /** @param {{ topicId: string, partition: number }} p */
@@ -90,7 +90,10 @@ const broker = new BrokerClient({
   onFatal: die,
 });
 
-/** Looks once, a moment from now, however much happens until then. @param {number} waitMs */
+/**
+ * Schedules one check of the ISRs, however many changes arrive before it runs.
+ * @param {number} waitMs
+ */
 function rejoinLater(waitMs) {
   if (led.size > 0) rejoinTimer ??= setTimeout(rejoin, waitMs);
 }

@@ -27,25 +27,25 @@ import (
 
 const callTimeout, retryPause = 3 * time.Second, 100 * time.Millisecond
 
-// broker is one start of a broker. Its follower alone touches image and roles.
+// broker is one run of a broker process. Only the goroutine in follow uses image and roles.
 type broker struct {
 	bootstrap []string
-	conn      atomic.Pointer[grpc.ClientConn] // to where the active controller is thought to be
+	conn      atomic.Pointer[grpc.ClientConn] // to the presumed active controller
 	id        int32
 	epoch     uint64
 	image     *image
-	roles     map[key]string // what was printed of the replicas kept here
-	endOffset atomic.Uint64  // of the metadata acted upon; 0 until that holds this registration
+	roles     map[key]string // the last line printed for each local replica
+	endOffset atomic.Uint64  // of the applied metadata; 0 until it contains this registration
 }
 
 func main() {
 	self := &pb.RegisterBrokerRequest{IncarnationId: make([]byte, 16)}
 	rand.Read(self.IncarnationId)
 	id := flag.Int("id", 1, "this broker's id")
-	bootstrap := flag.String("bootstrap", "localhost:9091", "controllers to begin with, `host:port,…`")
+	bootstrap := flag.String("bootstrap", "localhost:9091", "addresses of some controllers, `host:port,…`")
 	listener := flag.String("listener", "localhost:9101", "where it serves its clients, `host:port`")
 	flag.Func("rack", "its rack, if any", func(rack string) error { self.Rack = &rack; return nil })
-	flag.StringVar(&self.ClusterId, "cluster-id", "", "its cluster; if not given, that of the controllers")
+	flag.StringVar(&self.ClusterId, "cluster-id", "", "the cluster to join (default: that of the controllers)")
 	flag.Parse()
 	log.SetFlags(0)
 	log.SetPrefix(fmt.Sprintf("broker %d: ", *id))
@@ -97,7 +97,7 @@ func (b *broker) live(stopping context.Context, self *pb.RegisterBrokerRequest) 
 	}
 }
 
-// follow keeps the image current over as many streams as it takes, from where the heartbeats go.
+// follow keeps the image current. It reopens the stream when needed, on the connection of the heartbeats.
 func (b *broker) follow(ctx context.Context) {
 	for ; ; time.Sleep(retryPause) {
 		conn := b.conn.Load()
@@ -117,13 +117,13 @@ func (b *broker) follow(ctx context.Context) {
 	}
 }
 
-// take prints what a frame changes for the replicas kept here, and asks for ISRs with all that are alive: there is no
-// data that they could lack. What is refused is decided again on the next frame, from newer metadata.
+// take prints how a frame changes the local replicas, and requests ISRs with all live replicas, which have no data
+// to catch up on. A rejected change is decided again on the next frame, from newer metadata.
 func (b *broker) take(ctx context.Context, frame *pb.FollowResponse) {
 	m := b.image
 	m.take(frame)
 	if !m.caughtUp || m.brokers[b.id].GetBrokerEpoch() != b.epoch {
-		return // what the image says is of earlier times
+		return // the image still describes an earlier run
 	}
 	b.endOffset.Store(m.position.GetOffset())
 	for k, role := range b.roles {
@@ -156,7 +156,7 @@ func (b *broker) take(ctx context.Context, frame *pb.FollowResponse) {
 		}
 	}
 	var answer pb.AlterPartitionResponse
-	if len(request.Topics) > 0 { // what fails as a whole is told by the heartbeats
+	if len(request.Topics) > 0 { // the heartbeats report errors that fail the whole request
 		b.call(ctx, pb.BrokerService_AlterPartition_FullMethodName, request, &answer)
 	}
 	for _, topic := range answer.Topics {
@@ -166,7 +166,7 @@ func (b *broker) take(ctx context.Context, frame *pb.FollowResponse) {
 	}
 }
 
-// call asks the active controller, looking for it until there is an answer, a final refusal, or an end to ctx.
+// call sends a request to the active controller, and retries until a response, a final error or the end of ctx.
 func (b *broker) call(ctx context.Context, method string, request, answer proto.Message) error {
 	for told := codes.OK; ; time.Sleep(retryPause) {
 		trailer, problem := metadata.MD{}, new(pb.Error)
@@ -190,7 +190,7 @@ func (b *broker) call(ctx context.Context, method string, request, answer proto.
 	}
 }
 
-// leave gives a connection up: for the active controller, if an answer told where it is, or else for the next address.
+// leave replaces a connection: with one to the active controller if a response named it, or else to the next address.
 func (b *broker) leave(conn *grpc.ClientConn, leader *pb.LeaderAddress) {
 	next := b.bootstrap[(slices.Index(b.bootstrap, conn.Target())+1)%len(b.bootstrap)]
 	for _, endpoint := range leader.GetEndpoints() {

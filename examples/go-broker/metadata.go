@@ -8,15 +8,15 @@ import (
 	pb "example.com/quorate/go-broker/gen/quorate/v1"
 )
 
-// image is the metadata that the records make. The records' own messages serve as its state.
+// image is the metadata built from the records. The records' own messages serve as its state.
 type image struct {
 	brokers    map[int32]*pb.RegisterBrokerRecord
 	topics     map[string]string // names by topic id
 	partitions map[key]*pb.PartitionRecord
-	position   *pb.LogPosition // where to follow on; nil: from nothing
+	position   *pb.LogPosition // where to resume; nil: from the beginning
 	caughtUp   bool            // the controller had nothing newer
 	held       []*pb.Record    // a transaction that has not ended
-	snapshot   *pb.LogPosition // the end of the snapshot that is coming in
+	snapshot   *pb.LogPosition // the end of the snapshot that is being received
 }
 
 type key struct {
@@ -28,7 +28,7 @@ func newImage() *image {
 	return &image{brokers: map[int32]*pb.RegisterBrokerRecord{}, topics: map[string]string{}, partitions: map[key]*pb.PartitionRecord{}}
 }
 
-// take adds what a frame of an unfolded stream brings.
+// take applies a frame of a stream with expanded records.
 func (m *image) take(frame *pb.FollowResponse) {
 	switch event := frame.Event.(type) {
 	case *pb.FollowResponse_SnapshotBegin_:
@@ -43,7 +43,7 @@ func (m *image) take(frame *pb.FollowResponse) {
 			m.position = &pb.LogPosition{Offset: placed.Offset + 1, Epoch: placed.Epoch}
 			m.held = append(m.held, placed.Record)
 			if placed.Record.GetAbortTransaction() != nil {
-				m.held = nil // void
+				m.held = nil // aborted
 			} else if m.held[0].GetBeginTransaction() != nil && placed.Record.GetEndTransaction() == nil {
 				continue
 			}

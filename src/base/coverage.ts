@@ -12,7 +12,7 @@ export function sometimes(mark: string): void {
   if (listener !== null) listener(mark);
 }
 
-/** Sends all marks from now on to `next` instead of the previous listener. null: to nobody. */
+/** Sends all further marks to `next` instead of the previous listener. null removes the listener. */
 export function listenToMarks(next: Listener | null): void {
   listener = next;
 }

@@ -16,8 +16,8 @@ export const ERROR_NUMBERS = {
    */
   NOT_LEADER_OR_FOLLOWER: 6,
   /**
-   * No answer came in time, and the command had no effect. To do: try again; if it keeps failing, see `quorate cluster
-   * health`.
+   * No response arrived in time, and the command had no effect. To do: try again; if it keeps failing, see `quorate
+   * cluster health`.
    */
   REQUEST_TIMED_OUT: 7,
   /** No broker is available. Controllers never send this code. To do: start a broker. */
@@ -59,7 +59,7 @@ export const ERROR_NUMBERS = {
   INVALID_CONFIG: 40,
   /**
    * This controller is not the active one, and the command had no effect. To do: connect to the active controller,
-   * which the answer names. Quorate's clients do so by themselves.
+   * which the response names. Quorate's clients do so by themselves.
    */
   NOT_CONTROLLER: 41,
   /** The request contradicts itself, or the state of the cluster. To do: correct it as the message says. */
@@ -212,7 +212,7 @@ export const ERROR_NUMBERS = {
    * each kind.
    */
   WRONG_BROKER_KIND: 1011,
-  /** A request or an answer is larger than allowed. To do: ask for less at a time. */
+  /** A request or a response is larger than allowed. To do: ask for less at a time. */
   MESSAGE_TOO_LARGE: 1012,
   /**
    * After this change, too few voters would be running to commit anything. To do: start voters first; the message has

@@ -1,13 +1,13 @@
-/** A limit on concurrent work. It counts what it rejected; its owner tracks how much is in use. */
+/** A limit on concurrent work. It counts its rejections; its owner tracks how much is in use. */
 
-/** How much of a bound is in use. Cheap enough to be read every second. */
+/** How much of a limit is in use. Cheap enough to be read every second. */
 export interface BoundUse {
   /** A stable name, also used in metrics, such as `waiting_commands`. docs/settings.md lists the names. */
   readonly name: string;
-  /** Items or bytes in use now. If the bound is for each stream or peer: those of the fullest one. */
+  /** Items or bytes in use now. For a limit per stream or peer, the value of the fullest one. */
   readonly inUse: number;
   readonly limit: number;
-  /** How often this bound rejected something since the process started. */
+  /** How often this limit rejected something since the process started. */
   readonly refused: number;
 }
 
@@ -21,14 +21,14 @@ export class Limiter {
     this.limit = limit;
   }
 
-  /** Whether one more fits beside those in use. If not, this counts as a rejection. */
+  /** Whether there is capacity for one more. If not, this counts as a rejection. */
   admits(inUse: number): boolean {
     if (inUse < this.limit) return true;
     this.#refused++;
     return false;
   }
 
-  /** Counts a rejection for a bound that is checked elsewhere. */
+  /** Counts a rejection for a limit that is checked elsewhere. */
   noteRefused(): void {
     this.#refused++;
   }

@@ -3,14 +3,14 @@ export function naturalOrder(a: string, b: string): number {
   const shorter = Math.min(a.length, b.length);
   let at = 0;
   while (at < shorter && a.charCodeAt(at) === b.charCodeAt(at)) at++;
-  // Where the numbers begin that the first difference is in, if it is in any.
+  // Finds the start of the numbers that contain the first difference, if any do.
   let start = at;
   while (start > 0 && isDigit(a, start - 1)) start--;
   const [endOfA, endOfB] = [endOfNumber(a, at), endOfNumber(b, at)];
   if (endOfA === start || endOfB === start) {
     return at === shorter ? a.length - b.length : a.charCodeAt(at) - b.charCodeAt(at);
   }
-  // As text: a number may have too many digits.
+  // Compare as text, because a number may have too many digits.
   const [left, right] = [withoutZeros(a.slice(start, endOfA)), withoutZeros(b.slice(start, endOfB))];
   if (left.length !== right.length) return left.length - right.length;
   if (left !== right) return left < right ? -1 : 1;

@@ -1,7 +1,7 @@
 /**
- * Uuids. In the domain a uuid is 22 characters of URL-safe base64 without padding, as Kafka prints it; in codecs and tables
- * it is 16 bytes. Only the canonical text is accepted. Base64 has several texts for the same 16 bytes (the last character has
- * 4 unused bits), and operators have lost clusters to ids whose text changed on its way to disk.
+ * Uuids. In the domain a uuid is 22 characters of URL-safe base64 without padding, as Kafka prints it; in codecs and
+ * tables it is 16 bytes. Only the canonical text is accepted. Base64 has several texts for the same 16 bytes (the last
+ * character has 4 unused bits), and operators have lost clusters to ids whose text changed on its way to disk.
  */
 import { assert } from './assert.ts';
 import type { Random } from './random.ts';

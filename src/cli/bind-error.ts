@@ -15,7 +15,7 @@ export async function tryPort(host: string, port: number): Promise<number | Node
   }
 }
 
-/** Why nobody can listen there now; null: one can. */
+/** Why the address cannot be bound now; null: it can. */
 export async function bindError(host: string, port: number): Promise<string | null> {
   const found = await tryPort(host, port);
   if (typeof found === 'number') return null;

@@ -65,7 +65,7 @@ const commonOptionsLast: Help['groupItems'] = (all, visible, groupOf) => {
 };
 
 function reportUsage(io: CliIo, args: readonly string[], error: CommanderError): ExitCode {
-  // Requested help and version are no errors. A group without a command has already printed its help.
+  // Requested help and version are not errors. A group without a command has already printed its help.
   if (error.exitCode === 0) return EXIT_CODES.ok;
   if (error.code !== 'commander.help') {
     const message = error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ');

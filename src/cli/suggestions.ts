@@ -20,7 +20,7 @@ const GROUPS =
 
 const UNKNOWN_COMMAND = /^unknown command '([^']+)'/;
 const MISSING_OPTION = /^required option '(--[\w-]+)/;
-/** What others call the addresses to connect to. */
+/** What other programs call the option for the addresses to connect to. */
 const ADDRESSES = /^unknown option '--(bootstrap|brokers?|endpoints?)'/;
 /** Maximum number of wrong letters in an option. */
 const MISTYPED = 2;

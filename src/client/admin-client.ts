@@ -1,9 +1,9 @@
 /**
  * Reads and changes a cluster. All commands are sent to the active controller over one connection, many at a time.
  *
- * Every method throws {@link QuorateError}: with the controller's own code if it refuses a command; `UNREACHABLE` if no
- * controller can be connected to; `REQUEST_TIMED_OUT` if there was no answer in time and certainly no effect;
- * `OUTCOME_UNKNOWN` if a command was sent and its answer lost: it may have been applied or not.
+ * Every method throws {@link QuorateError}: with the controller's own code if it refuses a command; `UNREACHABLE` if
+ * no controller can be connected to; `REQUEST_TIMED_OUT` if there was no response in time and certainly no effect;
+ * `OUTCOME_UNKNOWN` if a command was sent and its response was lost, so that it may or may not have been applied.
  */
 
 import {
@@ -398,7 +398,10 @@ export class AdminClient {
     yield* followRecords(this.#followSource(), options, AbortSignal.any(signals));
   }
 
-  /** The limit of this client: more than `maxOutstanding` `outstanding_commands` are refused with OVERLOADED. */
+  /**
+   * The usage of this client's limit `outstanding_commands`. Commands beyond `maxOutstanding` are refused with
+   * OVERLOADED.
+   */
   bounds(): readonly BoundUse[] {
     return [this.#core.limitUse()];
   }

@@ -100,7 +100,9 @@ export class AdminConnection {
   }
 }
 
-/** The failure in the reason for the end of a connection, if the controller gave one. Other reasons are those of a broken connection. */
+/**
+ * Extracts the controller's failure from the reason why a connection ended. Any other reason means a broken connection.
+ */
 function failureIn(reason: string): Failure {
   const [, code = '', message = ''] = /^([A-Z_]+): (.*)$/s.exec(reason) ?? [];
   return code in ERROR_NUMBERS ? failure(code as ErrorCode, message) : failure('UNREACHABLE', reason);

@@ -191,7 +191,9 @@ export class BrokerClient {
     const topicId = typeof topic === 'string' ? image?.topics.byName(topic)?.id : topic.topicId;
     if (image === null || topicId === undefined) {
       const name = typeof topic === 'string' ? topic : topic.topicId;
-      return Promise.reject(new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `the topic '${name}' is not in this broker's metadata`));
+      return Promise.reject(
+        new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `the topic '${name}' is not in this broker's metadata`),
+      );
     }
     const members = isr.map((member) =>
       typeof member === 'number'
@@ -352,7 +354,7 @@ export class BrokerClient {
       followerName: `broker ${this.#options.brokerId}`,
       unfolded: false,
     });
-    // The connection has ended, and the core will soon be told.
+    // The connection has ended, and the core will soon be notified.
     if (call === undefined || call === null) return;
     this.#streams.set(stream, call);
     const reader = new FollowReader();

@@ -15,7 +15,7 @@ export interface ChangeOptions extends ExecuteOptions {
 /** Options of methods that only read. */
 export interface ReadOptions extends ExecuteOptions {
   /**
-   * `linearizable` (default): the answer shows every change that was acknowledged before the call. `local`: the first
+   * `linearizable` (default): the result shows every change that was acknowledged before the call. `local`: the first
    * controller that can be connected to answers from its own state, which may be old. That works without a leader, and
    * `readFrom` in the reply says which controller it was and how far it had applied the log.
    */

@@ -1,6 +1,6 @@
 /**
- * One gRPC connection to one controller: the two command pipelines, the follow stream, single calls. It decides nothing:
- * it reports what arrives, and once that the connection is lost. The cores decide.
+ * One gRPC connection to one controller, with the two command pipelines, the follow stream and single calls. It reports
+ * what arrives, and reports a lost connection once. The cores make all decisions.
  */
 import {
   type ClientDuplexStream,
@@ -69,7 +69,10 @@ export class ControllerConnection {
     this.#pipelines.send(number, command);
   }
 
-  /** A single call with encoded messages. `done` is not called after the connection has ended: its owner is told instead. */
+  /**
+   * A single call with encoded messages. `done` is not called after the connection has ended: its owner is notified
+   * instead.
+   */
   call(
     method: BytesMethod,
     request: Uint8Array,
@@ -143,7 +146,7 @@ export class ControllerConnection {
     else this.#lost(why);
   }
 
-  /** Only used if no connection was ever established: the owner of one that broke must be told at once. */
+  /** Only used if no connection was ever established. If a connection broke, its owner must be notified at once. */
   async #askWhy(why: Failure): Promise<void> {
     this.#end();
     const foreign = await silentPort(this.#address, this.#tls.isOn);

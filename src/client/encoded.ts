@@ -21,7 +21,7 @@ export function orFailure<T>(read: () => T): T | Failure {
   }
 }
 
-/** Reads an answer to `what`. */
+/** Reads a response to `what`. */
 export function readOrFailure<T>(what: string, read: () => T): T | Failure {
   return orFailure(() => readResponse(`response to ${what}`, () => readBytes(`response to ${what}`, read)));
 }

@@ -14,7 +14,7 @@ export interface ServingProbe {
   readonly tls: ClientTls | null;
 }
 
-/** Throws UNREACHABLE if there is no answer. */
+/** Throws UNREACHABLE if there is no response. */
 export async function isServing({ address, timeoutMs, tls }: ServingProbe): Promise<boolean> {
   const security = new ClientSecurity(tls === null ? {} : { tls }, () => {});
   const channel = new ClientChannel(address, security.channels, {});

@@ -86,6 +86,7 @@ export function* savedSnapshotBytes(
 }
 
 function known(snapshotId: OffsetAndEpoch | null): OffsetAndEpoch {
-  if (snapshotId === null) throw new QuorateError('MALFORMED_MESSAGE', 'a snapshot chunk arrived before the start of the snapshot');
+  if (snapshotId === null)
+    throw new QuorateError('MALFORMED_MESSAGE', 'a snapshot chunk arrived before the start of the snapshot');
   return snapshotId;
 }

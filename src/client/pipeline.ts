@@ -1,4 +1,4 @@
-/** Numbered commands to a controller, and its answers. Commands of the same turn share a frame. */
+/** Numbered commands to a controller, and its responses. Commands of the same turn share a frame. */
 import { type Failure, failure, QuorateError } from '../base/error.ts';
 import { asBuffer } from '../net/channel/stream-writer.ts';
 import { type CommandStreamName, decodeResultFrame, encodeCommandFrame } from '../schema/command-frames.ts';
@@ -11,7 +11,7 @@ const FRAME_BYTES = 512 * 1024;
 /** Numbers on the wire are 32 bits. */
 const WIRE_NUMBERS = 0x1_0000_0000;
 
-/** When a silent connection counts as broken. Missing answers to pings reveal a node that is frozen or cut off. */
+/** When a silent connection counts as broken. Unanswered pings reveal a node that is frozen or cut off. */
 export const KEEPALIVE = { keepaliveIntervalMs: 3_000, keepaliveTimeoutMs: 2_000 };
 
 /** The events of a connection to a controller. */
@@ -65,12 +65,12 @@ export class Pipelines {
       this.#streams[isBrokerCommand(command) ? 'session' : 'commands'].send(number, bytes);
       return;
     }
-    // The answer looks like a refusal of the controller.
+    // The response looks like a rejection by the controller.
     const result: CommandResult = { kind: 'failed', failure: bytes, leader: null };
     queueMicrotask(() => this.#onResult(number, result));
   }
 
-  /** Reads a frame of answers. */
+  /** Reads a frame of responses. */
   receive(name: CommandStreamName, frame: Uint8Array): void {
     const results = orFailure(() => decodeResultFrame(name, frame));
     if ('code' in results) this.#events.lost(failure('MALFORMED_MESSAGE', results.message));
@@ -114,7 +114,7 @@ class Pipeline {
     this.#frameBytes = 0;
   }
 
-  /** The full number for one on the wire: the newest possible. */
+  /** Expands a 32-bit number from the wire to the newest full number that matches it. */
   widen(wire: number): number {
     const last = this.#lastNumber;
     return last - (((last % WIRE_NUMBERS) - wire + WIRE_NUMBERS) % WIRE_NUMBERS);

@@ -48,7 +48,13 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
     const http = entry.http === null ? null : parseAddress(entry.http);
     if (http !== null) problems.push(...httpProblems(http, listeners, path));
     if (http !== null && !isWildcardHost(http.host))
-      take(sameFor(http), `the address ${entry.http}`, [...path, 'http'], index, `the http address of controller ${entry.id}`);
+      take(
+        sameFor(http),
+        `the address ${entry.http}`,
+        [...path, 'http'],
+        index,
+        `the http address of controller ${entry.id}`,
+      );
     if (entry.dir === null) continue;
     // The directories of a Kafka file were checked when they were read.
     const foreign = kind === 'yaml' ? foreignPathProblem(entry.dir) : null;
@@ -131,6 +137,6 @@ function advertisedProblems(
 export function controllerWarnings({ controllers }: ClusterFile): ConfigProblem[] {
   const count = controllers.length;
   if (count % 2 === 1) return [];
-  const same = `${count} voters tolerate no more failures (${count / 2 - 1}) than ${count - 1} voters do; use an odd number`;
+  const same = `${count} voters tolerate no more failures than ${count - 1}; use an odd number`;
   return [{ path: ['controllers'], atKey: true, message: same }];
 }

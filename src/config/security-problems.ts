@@ -129,7 +129,12 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
     ),
     ...(needsPassword ? controllerProblems(security, sasl, hasOthers) : []),
     ...(client.sasl !== null && sasl === null
-      ? [problem(['security', 'client', 'sasl'], `only applies if the listener ${QUORATE} uses sasl; allowed: no value`)]
+      ? [
+          problem(
+            ['security', 'client', 'sasl'],
+            `only applies if the listener ${QUORATE} uses sasl; allowed: no value`,
+          ),
+        ]
       : []),
   ];
 }
@@ -137,7 +142,9 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
 function loginProblems({ mechanisms, controller, users }: SaslConfig, path: ConfigPath): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   if (mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
-    problems.push(problem([...path, 'users'], 'is empty, so no client could log in with PLAIN; allowed: at least one user'));
+    problems.push(
+      problem([...path, 'users'], 'is empty, so no client could log in with PLAIN; allowed: at least one user'),
+    );
   const names = users.map(({ name }) => name);
   for (const [index, name] of names.entries())
     if (names.indexOf(name) < index)
@@ -150,7 +157,10 @@ function loginProblems({ mechanisms, controller, users }: SaslConfig, path: Conf
   }
   if (users.some((user) => user.name === name && user.password !== password))
     problems.push(
-      problem([...path, 'controller', 'password'], `differs from the password of the user ${name}; allowed: the same password`),
+      problem(
+        [...path, 'controller', 'password'],
+        `differs from the password of the user ${name}; allowed: the same password`,
+      ),
     );
   return problems;
 }

@@ -10,7 +10,7 @@ const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 /** Maximum number of partitions that one request may create in a topic. */
 const MAX_PARTITIONS = 10_000_000;
-/** A message is this much larger than the fetch that it must hold, and a segment than a batch. */
+/** How much larger a message must be than a fetch, and a segment than a batch. */
 export const HEADROOM_BYTES = 64 * KIB;
 
 export type Setting = NumberSetting | SwitchSetting;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c } from '../../src/base/crc32c.ts';
 
-/** Bit by bit, as the polynomial says. */
+/** The checksum, computed bit by bit from its definition. */
 function naive(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {

@@ -1,4 +1,4 @@
-/** Commands against a made-up cluster: what they ask, what they print, how they end. */
+/** Runs commands against a fake cluster, and checks their requests, output and exit codes. */
 import { describe, expect, test } from 'vitest';
 import { runOn } from './fake-admin.ts';
 import { goldenTranscripts } from './golden-transcripts.ts';
@@ -16,7 +16,7 @@ describe('commands', () => {
   );
 });
 
-/** What is typed, and what it is told. */
+/** Command lines, and the usage errors that they cause. */
 const MISTAKES = `
 partitions elect --type preferred => give --topic, with or without --partition
 partitions elect --all => give --type preferred or --type unclean

@@ -1,4 +1,4 @@
-/** What is suggested at the end of a command line, and what the shells make of it. */
+/** Tests the suggestions for a command line, and the completion scripts of the shells. */
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
@@ -61,7 +61,7 @@ describe('shell completion', () => {
 
 describe('completion scripts', () => {
   const dir = scratchForAllTests();
-  // Notes what it was asked, and has two suggestions.
+  // A fake program that records its arguments and prints two suggestions.
   writeFileSync(
     join(dir, 'quorate'),
     `#!/bin/sh\nprintf '%s|' "$@" >'${dir}/asked'\nprintf 'list\\tall\\nlog dump\\tb:c\\n'\n`,
@@ -69,7 +69,7 @@ describe('completion scripts', () => {
   chmodSync(join(dir, 'quorate'), 0o755);
   const isThere = (shell: Shell): boolean => spawnSync(shell, ['-c', 'true']).status === 0;
 
-  /** What the shell makes of `source SCRIPT; commands`. */
+  /** The output of `source SCRIPT; commands` in the shell. */
   function inShell(shell: Shell, commands: string, before: string = 'true'): string {
     writeFileSync(join(dir, shell), COMPLETION_SCRIPTS[shell]);
     const env = { PATH: `${dir}:${process.env.PATH}`, HOME: dir };
@@ -93,7 +93,7 @@ describe('completion scripts', () => {
   });
 
   test.skipIf(!isThere('zsh'))('the script for zsh completes a command line', () => {
-    // Its own functions stand aside: only what they are given counts.
+    // Stub zsh's own functions, because only their arguments matter.
     const told = `_describe() { print -r -- "\${(@P)\${@[-1]}}" }; words=(quorate topics ''); CURRENT=3; _quorate`;
     expect(inShell('zsh', told, 'compdef() { true }')).toBe('list:all log dump:b:c\n');
     expect(asked()).toBe('complete|--|topics||');

@@ -1,4 +1,4 @@
-/** Doctor's judgements, and the command on real directories and ports of this machine. */
+/** Tests the thresholds of doctor, and runs the command on real directories and ports. */
 
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -19,7 +19,7 @@ const dir = scratchForEachTest();
 
 const CLUSTER_ID = 'vPeOCWypqUOSepEvx0cbog';
 const MIB = 2 ** 20;
-/** What depends on the machine that the test runs on. */
+/** Checks whose result depends on the test machine. */
 const OF_THE_MACHINE = ['space', 'open-files', 'node'];
 
 describe('the thresholds of doctor', () => {
@@ -43,7 +43,12 @@ describe('the thresholds of doctor', () => {
       'warning',
       'p99 80',
     ],
-    ['some flushes over the limit', [...Array.from({ length: 190 }, () => 2), ...[300, 300, 300, 400]], 'problem', 'p99 300'],
+    [
+      'some flushes over the limit',
+      [...Array.from({ length: 190 }, () => 2), ...[300, 300, 300, 400]],
+      'problem',
+      'p99 300',
+    ],
   ] as const)('rates a disk with %s as %s', (_name, took, status, text) => {
     expect(checkLatency(took, 300)).toMatchObject({ status, message: expect.stringContaining(text) });
   });
@@ -103,7 +108,7 @@ describe('doctor', () => {
     return port;
   }
 
-  /** Three controllers, of which the first is here; gives its configuration. */
+  /** Writes a configuration of three controllers, of which the first is local, and returns its path. */
   function config(port: number): string {
     const controllers = [1, 2, 3].map(
       (id) => `  - { id: ${id}, dir: c${id}, listeners: { QUORATE: '127.0.0.1:${id === 1 ? port : 1 + id}' } }`,
@@ -115,7 +120,7 @@ describe('doctor', () => {
 
   interface Diagnosis {
     readonly exitCode: number;
-    /** check and status of everything that is not ok, and the texts. */
+    /** The name, status and message of every finding that is not ok. */
     readonly trouble: readonly string[];
     readonly checks: readonly string[];
   }

@@ -1,4 +1,4 @@
-/** A cluster that answers from prepared replies and remembers what it was asked. */
+/** A fake cluster that returns prepared replies and records its requests. */
 
 import { expect } from 'vitest';
 import { QuorateError } from '../../src/base/error.ts';
@@ -31,10 +31,10 @@ import { type Outcome, run } from './run-in-process.ts';
 export const TOPIC_ID = 'tbxQsAZZS_mF1CNrPQw4cA' as Uuid;
 export const DIRECTORY_IDS = ['kNKVMSSPSBCWNs_EbeSDVA', 'B7gbKZSXTFmVmFBUUbJl0g', 'd9mGUWcqRGGzoJYk6ScEgA'] as Uuid[];
 
-/** One controller, for what is asked of each. */
+/** A fake controller, for requests that go to a single controller. */
 export interface FakeNode {
   readonly id: number;
-  /** Who leads, as far as it knows. */
+  /** The leader that it knows. */
   readonly leader: number | null;
   readonly changes: readonly RoleChange[];
 }
@@ -84,7 +84,7 @@ export class FakeAdmin implements Admin {
     return this.saved;
   }
 
-  /** By address; one that is not here does not answer. Left out: every address is that of node 1. */
+  /** The controllers by address; other addresses do not respond. By default every address is node 1. */
   nodes: ReadonlyMap<string, FakeNode> | null = null;
 
   async describeElectionHistory({ address }: { readonly address: string }): Promise<ElectionHistory> {
@@ -126,7 +126,7 @@ export async function runOn(admin: FakeAdmin, line: string, ...more: readonly st
   return outcome;
 }
 
-/** For a command that asks whether a quorum lives: nobody answers. */
+/** A cluster that never responds, for commands that check whether a quorum is running. */
 export async function openSilentAdmin(): Promise<FakeAdmin> {
   const admin = new FakeAdmin();
   admin.describeQuorum = () => Promise.reject(new QuorateError('UNREACHABLE', 'nobody answers'));
@@ -144,7 +144,7 @@ function replica(id: number, logEndOffset: number, ago: number): ReplicaDescript
   };
 }
 
-/** Controller 3 against the others. */
+/** An alarm in which the state of controller 3 differs from the others. */
 export const STATE_ALARM: StateAlarm = {
   offset: offset(96),
   groups: [

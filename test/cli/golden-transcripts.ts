@@ -1,18 +1,18 @@
 /**
- * Golden transcripts: a case is a list of commands, `$ quorate …` or `$ sh …`, each followed by what it printed, and by
- * what it asked of a made-up cluster (`?`, without what is null, false or empty).
+ * Golden transcripts. A case is a list of commands, `$ quorate …` or `$ sh …`. Each is followed by its output, and by
+ * the requests that it sent to a fake cluster (lines with `?`, without null, false and empty fields).
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { run, type Surroundings, transcript } from './run-in-process.ts';
 
-/** `{tmp}` in commands and output stands for the directory of the test. Run with REWRITE=1 to write outputs anew. */
+/** `{tmp}` in commands and output stands for the directory of the test. Run with REWRITE=1 to rewrite the outputs. */
 export function goldenTranscripts(
   file: string,
   directory: () => string,
   surroundings: () => Surroundings & { readonly asked?: readonly { readonly kind: string }[] } = () => ({}),
-  /** Arguments that every command has and no line shows. */
+  /** Arguments that are added to every command, and not shown in the transcript. */
   more: readonly string[] = [],
 ): void {
   const update = process.env.REWRITE === '1';
@@ -48,7 +48,9 @@ async function perform(
   return transcript(command.slice('quorate '.length), await run([...args, ...more], surroundings));
 }
 
-/** On one line, or with a line for each item of its lists when that is long; nothing when it asked for all there is. */
+/**
+ * Formats a request on one line, or with a line for each list item if it is long. A request for everything is omitted.
+ */
 function questionLines({ kind, ...fields }: { readonly kind: string }): string {
   const line = `? ${kind} ${words(fields)}`;
   if (line.endsWith(' ')) return '';

@@ -1,4 +1,4 @@
-/** Commands on the real decisions, with three Kafka brokers that are mocks. Each has two log directories. */
+/** Runs commands against the real controller logic, with three mock Kafka brokers. Each has two log directories. */
 import type { QuorateError } from '../../src/base/error.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';

@@ -1,4 +1,4 @@
-/** A cluster that has a little of everything, for the transcripts of commands. */
+/** A fake cluster with a little of everything, for the transcripts of commands. */
 import { QuorateError } from '../../src/base/error.ts';
 import type { Acl } from '../../src/metadata/security/security-records.ts';
 import type { ConfigDescription, ConfigSource, Replies } from '../../src/schema/commands/commands.ts';
@@ -52,7 +52,7 @@ const CONFIGS: Record<string, ConfigDescription[]> = {
 const topicGone = (name: string) =>
   ({ code: 'UNKNOWN_TOPIC_OR_PARTITION', message: `Topic '${name}' does not exist.` }) as const;
 
-/** Topics 'old' and 't' exist; 'gone' and 'nil' are listed no more than that; 'a2' takes no more partitions. */
+/** The topics 'old' and 't' exist, 'gone' and 'nil' do not, and 'a2' rejects more partitions. */
 const TOPICS: FakeAdmin['replies'] = {
   CreateTopics: ({ topics }) => ({
     kind: 'CreateTopics',

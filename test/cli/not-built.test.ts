@@ -13,7 +13,7 @@ beforeEach(() => {
   mkdirSync(join(dir, 'bin'));
 });
 
-/** Runs a copy of a program that has nothing beside it. */
+/** Runs a copy of the program in an otherwise empty directory. */
 function run(program: string): { readonly status: number | null; readonly stderr: string } {
   const copy = join(dir, 'bin', basename(program));
   copyFileSync(program, copy);

@@ -1,4 +1,4 @@
-/** `partitions elect --path-to-json-file`: what a file may say, and how long it may be. */
+/** Tests the contents and the size of files for `partitions elect --path-to-json-file`. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

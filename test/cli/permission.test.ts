@@ -1,4 +1,4 @@
-/** A directory that must not be written. As root everything may be, so the built CLI runs as somebody else. */
+/** Tests with directories that are not writable. Root may write anywhere, so the built CLI runs as another user. */
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The built CLI as a process of its own, beside others that do not behave. */
+/** Runs the built CLI as a process, with closed pipes and damaged files. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

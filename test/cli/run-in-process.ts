@@ -1,4 +1,4 @@
-/** Runs a CLI command in this process, and a cluster that is made up. */
+/** Runs a CLI command in this process against a fake cluster. */
 import type { DestinationStream } from 'pino';
 import { SeededRandom } from '../../src/base/random.ts';
 import type { CliIo, RunningController } from '../../src/cli/cli-io.ts';
@@ -21,17 +21,17 @@ export interface Surroundings {
   readonly startController?: (config: NodeConfig) => Promise<RunningController>;
   readonly interrupted?: AbortSignal;
   readonly seed?: number;
-  /** What the person at the terminal answers; left out: there is none. */
+  /** What the user answers at the terminal. By default there is no terminal. */
   readonly answers?: string;
-  /** What comes on standard input. */
+  /** The lines on standard input. */
   readonly lines?: readonly string[];
-  /** Its answers take so long that the user is told why. */
+  /** The cluster responds so slowly that the command explains why it waits. */
   readonly isSlow?: true;
   /** QUORATE_CONFIRM=always. */
   readonly mustConfirm?: true;
-  /** Of the terminal; left out: there is none. */
+  /** The width of the terminal. By default there is no terminal. */
   readonly columns?: number;
-  /** What happens while a command waits. */
+  /** Called while a command waits. */
   readonly onPause?: () => void;
 }
 
@@ -62,7 +62,7 @@ export async function run(args: readonly string[], surroundings: Surroundings = 
     version: '1.2.3',
     wallMs: () => 1_700_000_000_000,
     monotonicMs: () => 0,
-    // A pause that something else ends lasts until then, but for a cluster that is slow.
+    // A pause with an abort signal lasts until it is aborted, unless the cluster is slow.
     pause: async (_ms, over) =>
       over === undefined || surroundings.isSlow ? surroundings.onPause?.() : new Promise(() => {}),
     openAdmin: surroundings.openAdmin ?? (() => Promise.reject(new Error('no cluster in this test'))),
@@ -78,7 +78,7 @@ export async function run(args: readonly string[], surroundings: Surroundings = 
   return { exitCode, ...output };
 }
 
-/** A transcript of a run, for golden files: the command, what it printed, how it ended. */
+/** A transcript of a run, for golden files: the command, its output and its exit code. */
 export function transcript(args: string, { exitCode, out, err }: Outcome): string {
   const errLines = err === '' ? '' : err.replace(/^/gm, '! ').replace(/! $/, '');
   return `$ quorate ${args}\n${out}${errLines}${exitCode === 0 ? '' : `(exit ${exitCode})\n`}`;

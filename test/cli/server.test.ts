@@ -1,4 +1,4 @@
-/** `quorate server` and `quorate adopt`, as far as no Kafka is needed for it. */
+/** Tests the parts of `quorate server` and `quorate adopt` that need no Kafka. */
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

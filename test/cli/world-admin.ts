@@ -1,4 +1,4 @@
-/** A cluster for commands that change it: the real decisions on a state in memory, without a log. */
+/** A cluster for commands that change it. It runs the real controller logic on a state in memory, without a log. */
 
 import { QuorateError } from '../../src/base/error.ts';
 import { rowOf } from '../../src/metadata/topics.ts';
@@ -36,7 +36,7 @@ export function createTopic(world: World, name: string, replicas: readonly (read
   if (batches.length === 0) throw new Error(`topic ${name} cannot be created`);
 }
 
-/** The leader says that every replica has caught up. */
+/** Makes the leader report that every replica has caught up. */
 export function catchUp(world: World, name: string, partition: number): void {
   const found = world.state.topics.byName(name);
   if (found === undefined) throw new Error(`there is no topic ${name}`);

@@ -1,4 +1,6 @@
-/** How calls of an AdminClient end that do not end well: closed, aborted, with values that cannot be sent, without an answer. */
+/**
+ * Tests calls of an AdminClient that fail: closed, aborted, with values that cannot be encoded, or without a response.
+ */
 import { createServer } from 'node:net';
 import { status as Status, type sendUnaryData } from '@grpc/grpc-js';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -33,7 +35,7 @@ function client(bootstrap: readonly string[], options: Partial<AdminClientOption
   return admin;
 }
 
-/** Takes connections and never says a word. */
+/** An address that accepts connections and never responds. */
 function silentAddress(): Promise<string> {
   const server = createServer(() => {});
   closing.push(() => server.close());

@@ -108,7 +108,7 @@ describe('AdminCore', () => {
     h.answer(2, listedBy(readFrom));
     h.answer(3, listedBy(readFrom));
     expect(h.sent).toEqual([1, 2, 3, 4]);
-    // It is no controller: the link goes to where it points, and with it what this one knew.
+    // It is not the active controller, so the link follows its hint and forgets what it learned here.
     h.answer(4, refused('NOT_CONTROLLER', leaderAt('c', 3)));
     h.open();
     expect([h.address, h.sent]).toEqual(['c:1', [1, 2, 3, 4, 4]]);
@@ -152,7 +152,7 @@ describe('AdminCore', () => {
     h.open();
     h.answer(1, DELETED);
     expect(h.sent).toEqual([1, 2, 3]);
-    // Both were out when the controller lost its leadership: that is one answer, not two.
+    // Both were in flight when the controller lost its leadership, so they count as one rejection.
     h.answer(2, refused('NOT_CONTROLLER'));
     h.answer(3, refused('NOT_CONTROLLER'));
     for (let stay = 1; stay <= 4; stay++) {

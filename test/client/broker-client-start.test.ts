@@ -1,4 +1,4 @@
-/** A broker that has no cluster id of its own and does not get as far as to register. */
+/** Tests a broker that has no cluster id of its own, and fails before it registers. */
 import { createServer } from 'node:net';
 import { Server, ServerCredentials, type ServerDuplexStream, type sendUnaryData } from '@grpc/grpc-js';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -25,7 +25,7 @@ function broker(address: string, options: Partial<BrokerClientOptions> = {}): Br
   return client;
 }
 
-/** A controller that lets nobody in. */
+/** A controller that rejects every client. */
 async function closedAddress(): Promise<string> {
   const server = new Server();
   closing.push(() => server.forceShutdown());

@@ -12,7 +12,7 @@ afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
 
-/** A controller that knows one broker: 1, epoch as given. */
+/** A controller that knows only broker 1, with the given epoch. */
 async function controller(brokerEpoch = 0): Promise<FakeController> {
   const fake = await FakeController.start();
   closing.push(() => fake.stop());
@@ -62,7 +62,7 @@ function broker(bootstrap: readonly string[], options: Partial<BrokerClientOptio
   return client;
 }
 
-/** Resolves when a handler has been called with something that fits. */
+/** Resolves when a handler has been called with a matching value. */
 function event<T>(): { readonly seen: Promise<T>; readonly handler: (value: T) => void } {
   let handler: (value: T) => void = () => {};
   const seen = new Promise<T>((resolve) => {

@@ -5,7 +5,7 @@ import { BrokerLifecycle } from '../../src/client/core/broker-lifecycle.ts';
 import { type BrokerCoreOptions, resolveBrokerCoreOptions } from '../../src/client/core/broker-options.ts';
 import { brokerCore, OPTIONS } from './fixtures.ts';
 
-/** When the second heartbeat is due, the first having been answered at 0 ms. */
+/** When the second heartbeat is due, if the first was answered at 0 ms. */
 function heartbeatDueMs(options: Partial<BrokerCoreOptions>, toldMs: number): number {
   const lifecycle = new BrokerLifecycle(resolveBrokerCoreOptions({ ...OPTIONS, ...options }), new SeededRandom(1));
   lifecycle.start(0);

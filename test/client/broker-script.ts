@@ -1,4 +1,4 @@
-/** Stories of BrokerCore: events, each followed by what it did. */
+/** Golden scripts of BrokerCore: each event is followed by its effects. */
 import { ERROR_NUMBERS, type ErrorCode, failure } from '../../src/base/error.ts';
 import { epoch, offset } from '../../src/base/ids.ts';
 import type { BrokerCore } from '../../src/client/core/broker-core.ts';

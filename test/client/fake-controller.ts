@@ -1,4 +1,4 @@
-/** A gRPC server that answers as a test tells it to. */
+/** A gRPC server whose responses a test controls. */
 
 import {
   Server,
@@ -39,12 +39,12 @@ export class FakeController {
   /** How many commands came in each frame. */
   readonly frames: number[] = [];
   readonly followPositions: (number | null)[] = [];
-  /** What to answer; null: nothing, ever. */
+  /** Returns the response; null: it never responds. */
   answer: (command: Command) => CommandResult | null = () => null;
   /** null: not the leader. */
   quorum: QuorumDescription | null = null;
   active = true;
-  /** What happens before a question about itself is answered. */
+  /** Called before it responds to a request to describe itself. */
   onDescribe: () => void = () => {};
   /** How it answers ChangeVoters. */
   changeVoters: (done: sendUnaryData<Buffer>) => void = (done) => done(failedCall(failure('INVALID_REQUEST', 'test')));
@@ -79,7 +79,7 @@ export class FakeController {
     return this.#endOffset;
   }
 
-  /** Appends a batch and sends it to whoever follows. */
+  /** Appends a batch and sends it to all followers. */
   append(records: readonly MetadataRecord[]): void {
     const payload = encodeRecords(records);
     const bytes = sealed({

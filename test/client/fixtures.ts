@@ -69,7 +69,7 @@ export function batchOf(records: readonly MetadataRecord[], baseOffset: number, 
   return { baseOffset: offset(baseOffset), endOffset, epoch, appendTimeMs: 0, metadataVersion: 21, records };
 }
 
-/** How a call ends: the code of its error, or 'no error'. */
+/** The error code of a call, or 'no error'. */
 export async function codeOf(promise: Promise<unknown>): Promise<string> {
   try {
     await promise;

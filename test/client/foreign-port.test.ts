@@ -1,4 +1,4 @@
-/** Clients that are given the address of something else. */
+/** Tests clients that are given the address of another program. */
 import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server as NetServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
@@ -9,7 +9,7 @@ import type { ClientTls } from '../../src/client/client-tls.ts';
 import { silentPort } from '../../src/client/foreign-port.ts';
 import { KEYS_TIMEOUT_MS, newAuthority, TestCertificates } from '../net/tls/test-certificates.ts';
 
-/** Far beyond what the test takes: who waits for it fails. */
+/** Far longer than the test may take, so that a client that waits for this timeout fails the test. */
 const PATIENCE_MS = 3_600_000;
 
 describe('a client that connects to the wrong kind of port', () => {

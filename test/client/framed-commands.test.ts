@@ -13,7 +13,7 @@ const streams = new FramedStreams();
 const server = createServer({ pauseOnConnect: true });
 afterEach(() => server.close());
 
-/** A server that speaks no gRPC. What a client hears after three commands, until its connection is lost. */
+/** Sends three commands to a server without gRPC, and returns the client's events until the connection is lost. */
 async function heard(serve: (call: FramedCall, numbers: readonly number[]) => void): Promise<readonly string[]> {
   server.removeAllListeners('connection').listen(0, '127.0.0.1');
   server.on('connection', (socket: Socket) => {

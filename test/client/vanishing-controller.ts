@@ -1,4 +1,4 @@
-/** Stands between a client and a controller, resets the connection, and is silent for a while afterwards. */
+/** A proxy between a client and a controller that resets the connection, and is then silent for a while. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 
 export class VanishingController {
@@ -24,7 +24,7 @@ export class VanishingController {
     return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Resets all connections. Resolves when the client has met the silence. */
+  /** Resets all connections. Resolves when the client has connected to the silent address. */
   vanish(): Promise<void> {
     return new Promise((resolve) => {
       this.#tried = resolve;
@@ -33,7 +33,7 @@ export class VanishingController {
     });
   }
 
-  /** Ends the silence, and the connections that met it. */
+  /** Ends the silence, and closes the connections that were made during it. */
   comeBack(): void {
     this.#tried = null;
     for (const socket of this.#sockets) socket.destroy();

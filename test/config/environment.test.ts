@@ -1,4 +1,4 @@
-/** Settings by variables of the environment: over a file's, and without any file. */
+/** Tests settings from environment variables, with and without a file. */
 import { expect, test } from 'vitest';
 import { messageOf } from '../../src/base/error.ts';
 import { KNOWN_VARIABLES, meaningOf, NODE_ID, variableName } from '../../src/config/environment/environment-names.ts';
@@ -23,7 +23,7 @@ function load(input: string, hostname: string): LoadedConfig {
   return file.trim() === '' ? configOfEnvironment(around) : parseConfig('its-file', file, around);
 }
 
-/** What is not as it would be by itself, and who says so; not the controllers that a file has to have. */
+/** The settings that differ from their defaults, with their sources, except for the required controllers. */
 function outcome(input: string): string {
   try {
     const { config, warnings, settings } = load(input, 'quorate-2.quorate.default.svc.cluster.local');

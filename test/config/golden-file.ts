@@ -1,6 +1,6 @@
 /**
- * Golden files: cases in one text file, each `=== title`, its input, `---`, the expected output. With REWRITE=1
- * the outputs are written anew; read the difference before you commit it.
+ * Golden files: cases in one text file, each `=== title`, its input, `---`, the expected output. With REWRITE=1 the
+ * outputs are rewritten; read the difference before you commit it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';

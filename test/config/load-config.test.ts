@@ -151,7 +151,7 @@ describe('loadConfig and nodeConfig', () => {
 
   test("loadConfig accepts Latin-1 in Kafka's files but not in YAML", () => {
     expect(dirIn('controller.properties', Buffer.from(`${KAFKA}\nlog.dirs=/größe`, 'latin1'))).toBe('/größe');
-    expect(() => dirIn('cluster.yaml', Buffer.from(YAML, 'latin1'))).toThrow('it is no text in UTF-8');
+    expect(() => dirIn('cluster.yaml', Buffer.from(YAML, 'latin1'))).toThrow('it is not valid UTF-8');
   });
 
   test.each(['controller.conf', 'controller.properties.bak', 'kafka'])(

@@ -38,8 +38,9 @@ describe('addresses', () => {
     (text) => expect(isWildcardHost(text)).toBe(true),
   );
 
-  test.each(['localhost', '127.0.0.1', '::1', '0::1', '10.0.0.0', 'a0'])("the host '%s' does not mean every interface", (text) =>
-    expect(isWildcardHost(text)).toBe(false),
+  test.each(['localhost', '127.0.0.1', '::1', '0::1', '10.0.0.0', 'a0'])(
+    "the host '%s' does not mean every interface",
+    (text) => expect(isWildcardHost(text)).toBe(false),
   );
 
   test('names the invalid entry of an address list', () => {

@@ -1,4 +1,7 @@
-/** The files under deploy/ before the programs that know their formats. Whoever does not have one of those is told so. */
+/**
+ * Checks the files under deploy/ with the tools for their formats. A check is skipped with a note if its tool is
+ * missing.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +12,7 @@ import { parse } from 'yaml';
 const dir = mkdtempSync(join(tmpdir(), 'quorate-deploy-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
-/** Exit code and all that was said. */
+/** The exit code and the whole output. */
 function said(program: string, ...args: readonly string[]): readonly [number | null, string] {
   const environment = { ...process.env, QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog', KAFKA_HOST: 'kafka.example' };
   const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8', env: environment });
@@ -42,19 +45,16 @@ test.skipIf(without('docker-compose'))('docker-compose accepts each file, with a
     ]);
 });
 
-test.skipIf(without('kubernetes-validate'))(
-  'kubernetes-validate accepts the manifests of built-in kinds',
-  () => {
-    const [status, text] = said(
-      'kubernetes-validate',
-      '--strict',
-      'deploy/kubernetes/nodes.yaml',
-      'deploy/kubernetes/quorate.yaml',
-      'deploy/kubernetes/network-policy.yaml',
-    );
-    expect([status, text.match(/ passed /g)?.length]).toEqual([0, 7]);
-  },
-);
+test.skipIf(without('kubernetes-validate'))('kubernetes-validate accepts the manifests of built-in kinds', () => {
+  const [status, text] = said(
+    'kubernetes-validate',
+    '--strict',
+    'deploy/kubernetes/nodes.yaml',
+    'deploy/kubernetes/quorate.yaml',
+    'deploy/kubernetes/network-policy.yaml',
+  );
+  expect([status, text.match(/ passed /g)?.length]).toEqual([0, 7]);
+});
 
 test.skipIf(without('systemd-analyze'))('systemd-analyze accepts the unit', () => {
   const unit = join(dir, 'quorate.service');

@@ -1,4 +1,4 @@
-/** What the files under deploy/ name exists: our commands and settings, ports, paths, each other. */
+/** Checks that everything the files under deploy/ refer to exists: commands, settings, ports, paths and other files. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -121,7 +121,7 @@ describe('deploy/compose', () => {
       });
       expect(environment?.KAFKA_LISTENER_SECURITY_PROTOCOL_MAP).toContain(`${name}:PLAINTEXT`);
       const [, port] = /HOST:\/\/.*:(\d+)$/.exec(String(environment?.KAFKA_ADVERTISED_LISTENERS)) ?? [];
-      // From this machine alone, unless somebody says otherwise.
+      // Reachable only from this machine by default.
       expect(ports).toEqual([`\${KAFKA_BIND:-127.0.0.1}:${port}:29092`]);
     }
   });

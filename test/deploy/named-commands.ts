@@ -1,10 +1,10 @@
-/** Commands of ours that a text names, and whether they exist with those flags. */
+/** Finds the commands of `quorate` in a text, and checks that they and their flags exist. */
 import { run } from '../cli/run-in-process.ts';
 
 /** `quorate topics create --topic t`, in backquotes, in a shell, or in a comment. */
 const COMMAND = /(?<![\w/.-])quorate((?: [a-z][a-z-]*)+)((?: +-[^\s`|)"#]+(?: [^\s`|)"#-][^\s`|)"#]*)?)*)/g;
 
-/** What is wrong with them; a word that is no command ends the search for deeper ones. */
+/** The problems of the commands in the text. The first word that is not a command ends the search for subcommands. */
 export async function wrongCommands(text: string): Promise<readonly string[]> {
   const wrong: string[] = [];
   for (const [whole, words = '', flags = ''] of text.matchAll(COMMAND)) {
@@ -17,7 +17,7 @@ export async function wrongCommands(text: string): Promise<readonly string[]> {
   return wrong;
 }
 
-/** Of the command that the first words name; the others are its arguments. null: not even the first one is a command. */
+/** The help of the command that the first words name; null: the first word is not a command. */
 async function helpOf(words: readonly string[]): Promise<string | null> {
   let help: string | null = null;
   for (let count = 1; count <= words.length; count++) {

@@ -38,7 +38,9 @@ function createCgroup(id: number): string | null {
   return dir;
 }
 
-/** The command that runs a controller under the limits. Without a cgroup, it is only told that it has so little memory. */
+/**
+ * The command that runs a controller under the limits. Without a cgroup, it is only configured with the memory limit.
+ */
 async function limitedShell(id: number): Promise<readonly string[]> {
   const cgroup = createCgroup(id);
   const limitMemory =

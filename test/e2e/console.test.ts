@@ -1,4 +1,7 @@
-/** The console in a real browser, with the answers of a simulated cluster. Pictures of all pages are written to screenshots/. */
+/**
+ * The console in a real browser, with the responses of a simulated cluster. Pictures of all pages are written to
+ * screenshots/.
+ */
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findChromium, TestBrowser, takePicture, violations } from '../server/console/browser.ts';
@@ -257,7 +260,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByRole('button', { name: 'Create a topic…' }).click();
     await page.getByRole('textbox', { name: 'Name' }).fill('new');
     await page.getByLabel('Partitions').fill('6');
-    // The page is drawn again with each answer, but must keep the input.
+    // The page is drawn again with each response, but must keep the input.
     const answers = server.asked.length;
     await until(() => server.asked.length > answers + 2, 'more answers');
     await page.keyboard.press('Enter');

@@ -47,7 +47,7 @@ const codeOf = async (...args: readonly string[]): Promise<number | null> =>
   (await run([...args, '-c', cluster.config])).code;
 const at = (path: string): string => `${cluster.url(watched)}/api/${path}`;
 
-/** Waits for the wanted answer: the leader needs a moment to notice that a voter is silent, or has caught up. */
+/** Waits for the wanted result: the leader needs a moment to notice that a voter is silent, or has caught up. */
 async function health(isWanted: (found: Health) => boolean): Promise<Health> {
   let last: Health | undefined;
   await until(async () => {
@@ -58,7 +58,7 @@ async function health(isWanted: (found: Health) => boolean): Promise<Health> {
   return last;
 }
 
-/** Repeats the line until the answer contains this text. */
+/** Repeats the line until the output contains this text. */
 async function shows(line: string, wanted: string): Promise<void> {
   await until(async () => {
     shown = '';

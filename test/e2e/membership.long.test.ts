@@ -83,7 +83,7 @@ test('loses no acknowledged write while the quorum grows, shrinks and replaces a
   };
 
   running.start(1);
-  // Reads are linearizable: no answer may be older than its request.
+  // Reads are linearizable: no result may be older than its request.
   const history = new ClientHistory(() => performance.now());
   const execute = async <C extends Command>(command: C): Promise<Replies[C['kind']]> => {
     const reply = await history.execute(admin, -1, command);

@@ -1,34 +1,34 @@
-/** The laws that a run must not break, each in one line, and how to report broken ones. */
+/** The invariants of a run, each in one line, and how to report violations. */
 import { seconds } from './scenario.ts';
 import type { ProcessEnd } from './supervised-process.ts';
 
 export const LAWS = {
   'acked message kept':
     'a message acknowledged by the ISR is in the final read at its offset, with its content and leader epoch',
-  'refused message absent': 'a message that was refused for certain is seen by nobody, ever',
+  'refused message absent': 'a message that was definitely rejected is never read',
   'at most once': 'no message is in the log twice',
   'nothing invented': 'every message read is one that was sent to that partition, with the content that was sent',
-  'batch whole': 'what the log has of one call is a beginning of it, in order and side by side',
-  'real-time order': 'a message sent after another one was acknowledged stands behind it',
+  'batch whole': 'the log has a contiguous prefix of the messages of each call, in order',
+  'real-time order': 'a message sent after another one was acknowledged has a higher offset',
   'no gaps': 'a consumer sees offsets from 0, one after the other',
-  'nothing changes': 'what anyone once read at an offset is what everyone reads there, at any time',
+  'nothing changes': 'all readers get the same message at an offset, at any time',
   'epochs rise': 'leader epochs never fall along the offsets',
   'everything consumed': 'every consumer, live or final, reads each partition to the same end',
   'acked topic kept': 'a topic whose creation was acknowledged is there, with its partitions and replicas',
-  'refused topic absent': 'a topic whose creation was refused for certain, or never asked for, is not there',
+  'refused topic absent': 'a topic whose creation was definitely rejected, or never requested, does not exist',
   'isr full': 'after the faults every partition has a leader, and all its replicas are in sync',
   'progress after faults': 'after the faults everything works again in bounded time',
-  'processes stay up': 'no process ends but by a fault, for an excused reason, or well after it is told to',
-  'client histories': 'all that clients were told fits one order of each topic, broker and partition',
+  'processes stay up': 'a process exits only because of a fault, for an allowed reason, or cleanly on request',
+  'client histories': 'the responses to clients are linearizable for each topic, broker and partition',
   'observer streams': 'what an observer was sent has no gap, and is in the log at the end',
   'equal metadata': 'in the end all controllers have one log, byte for byte',
-  'rest after a pause': 'a process that stood still neither spins nor grows afterwards',
+  'rest after a pause': 'a process that was paused neither spins nor grows afterwards',
   'run not void': 'enough was acknowledged, consumed and broken that a loss would have shown',
 } as const;
 
 export type Law = keyof typeof LAWS;
 
-/** A planted bug must break one of these: data was lost, and not only a process crashed. */
+/** A planted bug must violate one of these: data was lost, and not only a process crashed. */
 export const DATA_LAWS: ReadonlySet<Law> = new Set([
   ...(['acked message kept', 'nothing changes', 'real-time order'] as const),
   ...(['client histories', 'observer streams', 'equal metadata'] as const),
@@ -39,7 +39,7 @@ export interface Violation {
   readonly evidence: string;
 }
 
-/** Collects violations. Only the first few of each law are reported in full. */
+/** Collects violations. Only the first few of each invariant are reported in full. */
 export class Findings {
   static readonly SHOWN_PER_LAW = 8;
   readonly #byLaw = new Map<Law, string[]>();

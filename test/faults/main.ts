@@ -72,7 +72,7 @@ async function main(args: Arguments): Promise<number> {
     return outcome;
   };
   const outcomes: RunOutcome[] = [];
-  // A planted bug must cause a loss of data. A run that crashed or did too little proves nothing about the laws.
+  // A planted bug must cause a loss of data. A run that crashed or did too little proves nothing about the invariants.
   const isFound = (): boolean => outcomes.some(({ violations }) => violations.some(({ law }) => DATA_LAWS.has(law)));
   if (scenario.sideBySide) outcomes.push(...(await Promise.all(Array.from({ length: runs }, (_, i) => runOne(i)))));
   else for (let i = 0; i < runs && !(planted !== null && isFound()); i++) outcomes.push(await runOne(i));

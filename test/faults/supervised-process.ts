@@ -9,7 +9,7 @@ import type { Readable } from 'node:stream';
 import { seconds } from './scenario.ts';
 
 const RESTART_DELAY_MS = 300;
-/** A process that was told to stop is killed after this time. */
+/** A process that was asked to stop is killed after this time. */
 const GRACE_MS = 8_000;
 /** The reason for its end may be some lines before the last one. */
 const LAST_LINES = 30;

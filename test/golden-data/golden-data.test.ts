@@ -1,4 +1,6 @@
-/** Directories of former releases, and of later ones: the first are opened whole, the second are not touched. */
+/**
+ * Directories of earlier releases must open completely. Those of later releases must be rejected and left unchanged.
+ */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +45,7 @@ describe.each(VERSIONS)('a directory of %s', (version) => {
 
   test('opens with the recorded contents', () => {
     const expected = JSON.parse(readFileSync(join(HERE, version, 'expected.json'), 'utf8')) as object;
-    // Later releases know more of a broker, and find nothing of it here.
+    // Later releases store more fields of a broker, which are empty here.
     expect(JSON.parse(JSON.stringify(openDirectory(readDirectory(original))))).toMatchObject(expected);
   });
 
@@ -65,7 +67,7 @@ describe('a directory of a later release', () => {
     return Object.fromEntries(files.map((path) => [path, Buffer.from(disk.raw(path)).toString('base64')]));
   }
 
-  /** The start says what is the matter, and leaves everything as it was. */
+  /** Expects the start to fail with this message, and to change nothing. */
   function expectRefused(disk: MemoryDisk, ...texts: readonly string[]): void {
     const before = contentOf(disk);
     let message = '';
@@ -83,7 +85,7 @@ describe('a directory of a later release', () => {
     expect(found.tail).toBeNull();
   }
 
-  /** One record more, in a batch that was written at this level. */
+  /** Appends one record, in a batch that was written at this level. */
   function appendTo(disk: MemoryDisk, record: MetadataRecord, metadataVersion: number): void {
     const { log } = new LogHarness(disk, {});
     const draft = { payload: encodeRecords([record]), offsetSpan: 1, recordCount: 1, transactional: false };
@@ -113,7 +115,7 @@ describe('a directory of a later release', () => {
     return last;
   }
 
-  /** Changes a number in a header, and both checksums with it. */
+  /** Changes a number in a header, and updates both checksums. */
   function changeHeader(bytes: Uint8Array, at: number, position: number, value: number): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset + at, BATCH_HEADER_BYTES);
     view.setUint16(position, value, true);
@@ -173,7 +175,7 @@ describe('a directory of a later release', () => {
     const disk = fresh();
     const text = new TextDecoder().decode(disk.raw(path));
     expect(text).toContain(now);
-    // Without the checksum, which would not hold any more.
+    // Without the checksum, which would no longer match.
     const changed = text
       .replace(now, later)
       .replace(/# crc32c.*\n/, '')

@@ -1,6 +1,6 @@
 /**
- * `npm run golden-data`: makes the directory of this release that later releases have to open, with real processes, and
- * writes down what it holds. Run once at each release; what is there is never written over.
+ * `npm run golden-data`: uses real processes to make the directory of this release that later releases must open, and
+ * records its contents. Run it once for each release. It never overwrites existing data.
  */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,7 +37,7 @@ try {
       /^0*[1-9]\d*-\d+\.checkpoint$/.test(name),
     );
   await until(() => snapshots().length > 0, 'a snapshot');
-  // What follows is in the log alone, unless another snapshot comes first.
+  // The following records are only in the log, unless another snapshot is taken.
   await createTopic(admin, 'after-the-snapshot', 4, 2);
   await admin.execute({
     kind: 'CreatePartitions',

@@ -1,4 +1,4 @@
-/** Opens a controller's directory as a start does, on a disk in memory, and says what it holds. */
+/** Opens a controller's directory as a start does, on a disk in memory, and returns its contents. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SeededRandom } from '../../src/base/random.ts';
@@ -12,7 +12,7 @@ import type { Voter } from '../../src/raft/membership/voters.ts';
 import { OPTIONS } from '../engine/driver/single-node.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
 
-/** What a directory holds; written down when it is made, and to be found by every later release. */
+/** The contents of a directory. They are recorded when it is made, and every later release must find the same. */
 export interface Opened {
   readonly properties: MetaProperties;
   readonly voters: readonly Voter[];
@@ -40,7 +40,7 @@ export function readDirectory(dir: string): MemoryDisk {
   return disk;
 }
 
-/** A node that is its whole quorum starts on it and leads; then its state is complete. Throws what the start throws. */
+/** Starts a single-voter node on the directory, and returns its state once it leads. Throws if the start fails. */
 export function openDirectory(disk: MemoryDisk): Opened {
   const properties = loadMetaProperties(disk);
   if (properties === null) throw new Error('the directory is not formatted');

@@ -1,6 +1,6 @@
 /**
- * API answers for the views. A path is requested again when a tick says that something changed, at most once a second. Views that show the
- * same data share one request. An old answer stays until there is a newer one.
+ * API responses for the views. A path is requested again when a tick says that something changed, at most once a
+ * second. Views that show the same data share one request. An old response stays until there is a newer one.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -8,13 +8,13 @@ import type { ApiFailure, Tick } from '../../../src/server/console/api.ts';
 import { noteMissing, noteStatus, tick } from './ticks.ts';
 
 export interface ApiResponse<T> {
-  /** null: no answer yet. */
+  /** null: no response yet. */
   readonly data: T | null;
   /** Why the last request failed; null: it succeeded. */
   readonly failure: ApiFailure | null;
 }
 
-/** The code of failures without an answer from a controller. */
+/** The code of failures without a response from a controller. */
 export const NO_RESPONSE = 'NO_ANSWER';
 
 /** These failures are permanent until the metadata change. */
@@ -29,20 +29,20 @@ const FINAL: ReadonlySet<string> = new Set([
   'GROUP_AUTHORIZATION_FAILED',
 ]);
 const SPACING_MS = 1_000;
-/** How often answers are requested again that come from other controllers or brokers, or that the server keeps for a moment. */
+/** How often to refresh responses that come from other controllers or brokers, or that the server caches briefly. */
 const OLDER_MS = 5_000;
 const MAY_BE_OLDER = /^\/api\/(elections|kafka|partitions)\b/;
 const TIMEOUT_MS = 15_000;
 /** These follow the metadata, but brokers add settings or log ends a little later. */
 const PARTLY_FROM_BROKERS = /^\/api\/(settings|explain\/partitions)\b/;
-/** Heartbeats and fetches change these answers all the time, without a change of the metadata. */
+/** Heartbeats and fetches change these responses all the time, without a change of the metadata. */
 const ALWAYS_MOVING = /^\/api\/(overview|quorum|brokers|explain\/brokers|lab)\b/;
 /** No-op records are written all the time. */
 const SHOWS_NO_OPS = /\bnoOps=true\b/;
 
 const sources = new Map<string, Source>();
 
-/** The answer to GET `path`, kept up to date while the component exists. null: no request. */
+/** The response to GET `path`, kept up to date while the component exists. null: no request. */
 export function useResponse<T>(path: string | null): ApiResponse<T> {
   const source = useMemo(() => (path === null ? null : sourceOf(path)), [path]);
   useEffect(() => {
@@ -50,7 +50,7 @@ export function useResponse<T>(path: string | null): ApiResponse<T> {
     return () => source?.leave();
   }, [source]);
   const response = (source?.response.value ?? { data: null, failure: null }) as ApiResponse<T>;
-  // After a change of filters, show the old data until the new answer arrives.
+  // After a change of filters, show the old data until the new response arrives.
   const place = path?.split('?')[0] ?? null;
   const before = useRef<{ place: string | null; data: T | null }>({ place, data: null });
   if (response.data !== null || before.current.place !== place) before.current = { place, data: response.data };
@@ -134,7 +134,7 @@ class Source {
   }
 }
 
-/** A new answer is needed when this value changes. */
+/** A new response is needed when this value changes. */
 function moving(path: string, tick: Tick): string {
   const { wallMs, stableOffset, metadataChanges, changes, epoch, leaderId, nodeId } = tick;
   const quorum = [nodeId, leaderId, epoch, changes];

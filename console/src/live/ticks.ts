@@ -16,10 +16,10 @@ const localNow = signal(performance.now());
 
 export const tick: ReadonlySignal<Tick | null> = lastTick;
 
-/** When a request last got no answer. */
+/** When a request last got no response. */
 const missedAt = signal(Number.NEGATIVE_INFINITY);
 
-/** Milliseconds since the last tick, if that is too long or a request got no answer; null: the controller answers. */
+/** Milliseconds since the last tick, if that is too long or a request got no response; null: the controller answers. */
 export const goneMs: ReadonlySignal<number | null> = computed(() => {
   const silentMs = Math.max(0, localNow.value - heardAt.value);
   return silentMs > GONE_MS || missedAt.value > heardAt.value ? silentMs : null;
@@ -30,17 +30,17 @@ const loginEnded = signal(false);
 /** The controller answers, but no longer accepts the login of this page. */
 export const isLoggedOut: ReadonlySignal<boolean> = loginEnded;
 
-/** Call this with the status of each answer. */
+/** Call this with the status of each response. */
 export function noteStatus(status: number): void {
   loginEnded.value = status === UNAUTHORIZED;
 }
 
-/** Call this when a request gets no answer. */
+/** Call this when a request gets no response. */
 export function noteMissing(): void {
   missedAt.value = performance.now();
 }
 
-/** The present time by the clock of the controller that answers. Times in its answers are compared only with this. */
+/** The present time by the clock of the controller that answers. Times in its responses are compared only with this. */
 export const clusterNow: ReadonlySignal<number> = computed(() => {
   const tick = lastTick.value;
   if (tick === null) return Date.now();

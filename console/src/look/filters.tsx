@@ -20,7 +20,10 @@ export function SearchField({ label }: { readonly label: string }): JSX.Element 
   );
 }
 
-/** Links of which one is selected. The first usually has the value `null`: no filter. An order replaces that by a column. */
+/**
+ * A set of links of which one is selected. The first usually has the value `null`, which means no filter. Choosing a
+ * sort order here replaces the sorting by column.
+ */
 export function Choices(props: {
   readonly label: string;
   readonly name: string;

@@ -1,4 +1,4 @@
-/** What all views of an answer have in common: the title, the command, and the failure. */
+/** What all views of an API response have in common: the title, the command, and the failure. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Page } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
@@ -11,7 +11,7 @@ export interface ViewProps<T> extends Pick<TitleProps, 'up'> {
   readonly title: ComponentChildren;
   /** The API's path. */
   readonly path: string;
-  /** Filters and the like, also before there is an answer. */
+  /** Filters and the like, also before there is a response. */
   readonly above?: ComponentChildren;
   readonly children: (data: T) => ComponentChildren;
 }
@@ -41,7 +41,7 @@ export interface ListProps<T, P> extends Pick<TableProps<T>, 'keyOf' | 'lookOf'>
   readonly search?: string;
   /** Beside the search field. */
   readonly filters?: ComponentChildren;
-  /** What is missing in the answer. */
+  /** What is missing from the response. */
   readonly problemOf?: (page: P) => string | null;
   /** Instead of an empty table without filters. */
   readonly none: string;

@@ -22,7 +22,7 @@ export function VerdictLine(props: { readonly overview: Overview | null; readonl
   const { severity, text, reasons, alerts } = isOut ? LOGGED_OUT : headlineOf(overview, tick.value, goneMs.value);
   const isGone = goneMs.value !== null;
   useEffect(() => {
-    // The stream of events does not say why it ended, but the status of this answer does.
+    // The stream of events does not say why it ended, but the status of this response does.
     if (isGone) void get('/api/overview');
   }, [isGone]);
   const remarks = severity === 'unsure' ? [] : (overview?.verdict?.remarks ?? []).map(sentence);
@@ -94,7 +94,7 @@ function Sentences(props: { readonly texts: readonly string[]; readonly kind: st
   );
 }
 
-/** Uses only the last tick, so it waits for no answer. */
+/** Uses only the last tick, so it waits for no response. */
 function Leadership(): JSX.Element | null {
   const now = tick.value;
   if (now === null) return null;

@@ -4,7 +4,7 @@ import { counted } from './amounts.ts';
 
 type Problem = NonNullable<PartitionRow['trouble']>;
 
-/** What can be wrong with a partition, the worst first: its name in answers, its text, and its colour. */
+/** What can be wrong with a partition, the worst first: its name in responses, its text, and its colour. */
 export const PROBLEMS: readonly (readonly [name: Problem, text: string, tone: string])[] = [
   ['offline', 'offline', 'bad'],
   ['underMinIsr', 'under min ISR', 'bad'],

@@ -1,4 +1,7 @@
-/** Addresses as people write them, `host:port` or `[ipv6]:port`, and as brokers register them: the host without brackets. */
+/**
+ * Converts between addresses as users write them, `host:port` or `[ipv6]:port`, and as brokers register them, with the
+ * host not in brackets.
+ */
 import { InvalidArgumentError } from 'commander';
 
 export interface Address {
@@ -6,7 +9,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** The address that a flag gives. */
+/** Parses the address in a flag. */
 export function hostAndPort(text: string): Address {
   const match = /^(?:\[([0-9A-Fa-f:.]*:[0-9A-Fa-f:.%]*)\]|([^\s:[\]]+)):(\d{1,5})$/.exec(text);
   const host = match?.[1] ?? match?.[2];
@@ -15,7 +18,7 @@ export function hostAndPort(text: string): Address {
   return { host, port };
 }
 
-/** As gRPC takes it. */
+/** Formats an address for gRPC. */
 export function addressText({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }

@@ -3,7 +3,7 @@ import { Client, credentials, type MethodDefinition, type ServiceError, status }
 import { CLIENT_CHANNEL_OPTIONS } from './channel-options.ts';
 import { LogError } from './core/log-error.ts';
 
-/** Under this name a broker registers where its data plane listens. */
+/** The name under which a broker registers the listener of its data plane. */
 export const LISTENER_NAME = 'PLAINTEXT';
 
 export class BrokerLink {
@@ -12,13 +12,13 @@ export class BrokerLink {
 
   constructor(address: string) {
     this.address = address;
-    // Without the scheme a host called `unix` would be taken for one.
+    // Without the scheme, gRPC would mistake a host called `unix` for a scheme.
     this.#client = new Client(`dns:${address}`, credentials.createInsecure(), CLIENT_CHANNEL_OPTIONS);
   }
 
   /**
-   * Throws LogError when the call does not get through: UNREACHABLE when the request never left, MESSAGE_TOO_LARGE when this
-   * end or the broker would not take its bytes, else REQUEST_TIMED_OUT; then it is open whether the broker has acted on it.
+   * Throws LogError if the call fails: UNREACHABLE if the request was never sent, MESSAGE_TOO_LARGE if either side
+   * rejected its size, and otherwise REQUEST_TIMED_OUT. In the last case the broker may or may not have acted on it.
    */
   call<Request, Response>(
     method: MethodDefinition<Request, Response>,
@@ -42,8 +42,8 @@ export class BrokerLink {
           else resolve(response);
         },
       );
-      // In a turn of its own: who gives a call up may just have been told of another one's end, which Node still reads. A
-      // reset makes it write in the middle of that, without end.
+      // Cancel in a later turn. The caller may be handling the end of another call while Node is still reading it, and
+      // a reset at that point makes Node loop forever.
       const cancel = (): void => void setImmediate(() => call.cancel());
       options.signal?.addEventListener('abort', cancel);
       if (options.signal?.aborted === true) cancel();
@@ -57,11 +57,11 @@ export class BrokerLink {
 
 function failureOf(error: ServiceError, address: string): LogError {
   const text = `${address}: ${error.details}`;
-  // Nobody has read it: here it was not sent, there it was not taken apart. (Answers are far from their limit.) The same
-  // code comes with a connection that the other side calms down, perhaps after the request was carried out.
+  // An oversized request was not sent or not parsed, and responses are far below their limit. The same status also ends
+  // a connection that the other side throttles, possibly after the request was carried out.
   const tooLarge = error.code === status.RESOURCE_EXHAUSTED && /message (with a size )?larger than/.test(error.details);
   if (tooLarge) return new LogError('MESSAGE_TOO_LARGE', text);
-  // Only a connection that could not be made is sure to have carried nothing.
+  // A request is known to be unsent only if the connection could not be made.
   const neverSent = error.code === status.UNAVAILABLE && /ECONNREFUSED|No connection established/.test(error.details);
   return neverSent ? new LogError('UNREACHABLE', text) : new LogError('REQUEST_TIMED_OUT', text, true);
 }

@@ -2,7 +2,7 @@
 import { LogError } from './core/log-error.ts';
 import type { LogClient } from './log-client.ts';
 
-/** All partitions of a topic, or the one that was named. Throws UNKNOWN_TOPIC_OR_PARTITION when there is no such. */
+/** All partitions of a topic, or the one that was named. Throws UNKNOWN_TOPIC_OR_PARTITION if it does not exist. */
 export async function chosenPartitions(
   client: LogClient,
   topic: string,

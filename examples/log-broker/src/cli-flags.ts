@@ -1,4 +1,4 @@
-/** Flags and manners that the commands share. */
+/** Flags and signal handling that the commands share. */
 import { constants } from 'node:os';
 import { InvalidArgumentError } from 'commander';
 import type { ClientTls } from 'quorate';
@@ -37,7 +37,7 @@ export function addresses(text: string): readonly string[] {
   return list;
 }
 
-/** Where the controllers are, and how to speak to them. */
+/** The addresses of the controllers, and the TLS files for them. */
 export interface ControllerFlags {
   readonly bootstrap: readonly string[];
   readonly tlsCa?: string;
@@ -45,7 +45,7 @@ export interface ControllerFlags {
   readonly tlsKey?: string;
 }
 
-/** As BrokerClient and AdminClient take it; `tls` left out: plain text. */
+/** The options for BrokerClient and AdminClient. Without `tls`, they use plain text. */
 export function controllers(flags: ControllerFlags): {
   readonly bootstrap: readonly string[];
   readonly tls?: ClientTls;
@@ -56,10 +56,13 @@ export function controllers(flags: ControllerFlags): {
   return { bootstrap, tls };
 }
 
-/** Programs such as timeout(1) pass a signal on to a process whose group has it already: two so close are one. */
+/**
+ * Programs such as timeout(1) forward a signal that the process group has already received. Two signals within this
+ * time count as one.
+ */
 const SAME_SIGNAL_MS = 250;
 
-/** Ctrl-C, SIGTERM and the end of the terminal end a command in order; a second Ctrl-C or SIGTERM ends it at once. */
+/** Ctrl-C, SIGTERM and SIGHUP stop a command cleanly. A second Ctrl-C or SIGTERM ends it at once. */
 export function interruption(
   own: { on(signal: NodeJS.Signals, heard: () => void): unknown; exit(code: number): void } = process,
 ): AbortSignal {

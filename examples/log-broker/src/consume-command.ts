@@ -1,4 +1,4 @@
-/** `log-broker consume`: committed messages, as long as there are new ones, whoever leads. */
+/** `log-broker consume`: prints committed messages as they arrive, across changes of leader. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chosenPartitions } from './chosen-partitions.ts';
 import { type ControllerFlags, controllers, interruption } from './cli-flags.ts';

@@ -1,6 +1,6 @@
 /**
- * The broker: attaches to the controllers with BrokerClient, and does with its replicas what they say. Everything that is
- * decided about a replica is in `core/`; this file connects.
+ * The broker. It connects to the controllers with BrokerClient, and applies their decisions to its replicas. The
+ * replication logic is in `core/`; this file wires the parts together.
  */
 import { Server, ServerCredentials, type ServerUnaryCall, type sendUnaryData, status } from '@grpc/grpc-js';
 import { BrokerClient, type ClientTls, type QuorateError } from 'quorate';
@@ -21,7 +21,7 @@ export interface LogBrokerOptions {
   readonly brokerId: number;
   /** Controllers, host:port. */
   readonly bootstrap: readonly string[];
-  /** How to speak to the controllers; left out: in plain text. */
+  /** TLS for the controllers. Default: plain text. */
   readonly tls?: ClientTls;
   /** Where clients and other brokers reach this one; it binds the port on this host. */
   readonly host: string;
@@ -32,17 +32,17 @@ export interface LogBrokerOptions {
   /** For topics that set no min.insync.replicas. */
   readonly minInsyncReplicas: number;
   readonly replica: Partial<ReplicaOptions>;
-  /** Start although the disk is new and this broker is the last in-sync replica of something. */
+  /** Start even if the disk is new and this broker is the last in-sync replica of a partition. */
   readonly acceptDataLoss: boolean;
-  /** One line for each event. */
+  /** Logs one line for each event. */
   readonly report: (text: string) => void;
-  /** The broker cannot go on; it has stopped serving. */
+  /** Called when the broker has failed and stopped serving. */
   readonly onFatal: (error: Error) => void;
 }
 
-/** How often late followers and late requests are looked for. */
+/** How often to check for lagging followers and expired requests. */
 const TICK_MS = 50;
-/** A follower's pull comes back at least so often, whatever the lag time. */
+/** The longest time that a pull waits at the leader, whatever the lag time. */
 const MAX_PULL_WAIT_MS = 500;
 
 export class LogBroker {
@@ -145,7 +145,7 @@ export class LogBroker {
     return { clean };
   }
 
-  /** What goes wrong with the data ends the broker: others have copies, a wrong one helps nobody. */
+  /** A storage error stops the broker: other replicas have the data, and a wrong copy must not be served. */
   #act(work: () => void): void {
     if (this.#stopped) return;
     try {
@@ -178,7 +178,10 @@ export class LogBroker {
     if (clusterId !== null) this.#dataDir.claim(clusterId);
   }
 
-  /** A new disk has nothing; as the last in-sync replica this broker would become leader and everybody would cut to nothing. */
+  /**
+   * A new disk is empty. As the last in-sync replica, this broker would become leader, and all others would truncate
+   * their logs.
+   */
   #refuseIfLastOne(): void {
     const { brokerId } = this.#options;
     const { metadata } = this.#client;
@@ -279,7 +282,7 @@ const FLUSH_TEXT = {
   os: 'os (left to the operating system; survives the end of the process, not the loss of power)',
 } as const;
 
-/** A handler of grpc-js around one that answers with a promise. What it throws is the caller's fault or a bug; both are told. */
+/** Wraps an async function as a grpc-js handler. Both client errors and bugs are returned to the caller. */
 function unary<Request, Response>(serve: (request: Request) => Promise<Response>) {
   return (call: ServerUnaryCall<Request, Response>, done: sendUnaryData<Response>): void => {
     const failed = (thrown: unknown): void => {

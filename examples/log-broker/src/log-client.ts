@@ -12,9 +12,9 @@ export { LogError } from './core/log-error.ts';
 export interface LogClientOptions {
   /** Controllers, host:port. */
   readonly bootstrap: readonly string[];
-  /** How to speak to the controllers; left out: in plain text. Brokers are spoken to in plain text. */
+  /** TLS for the controllers. Default: plain text. Connections to brokers always use plain text. */
   readonly tls?: ClientTls;
-  /** How long one request to a broker may take beyond what it was told to wait. Milliseconds. Default 2000. */
+  /** How long one request to a broker may take beyond its requested wait time. Milliseconds. Default 2000. */
   readonly requestTimeoutMs?: number;
 }
 
@@ -25,7 +25,7 @@ export interface ProduceOptions {
 }
 
 export interface ProduceResult {
-  /** Of the first message; null with acks=0. */
+  /** The offset of the first message; null with acks=0. */
   readonly baseOffset: number | null;
   readonly leaderEpoch: number;
 }
@@ -41,12 +41,12 @@ export interface ConsumeResult {
   readonly highWatermark: number;
 }
 
-/** One replica of a partition, as its own broker tells. */
+/** One replica of a partition, as its own broker reports it. */
 export interface ReplicaReport {
   readonly partition: number;
   readonly brokerId: number;
   readonly isLeader: boolean;
-  /** As the controllers have it. */
+  /** According to the controllers. */
   readonly inIsr: boolean;
   /** null: its broker does not answer. */
   readonly logEndOffset: number | null;
@@ -55,7 +55,7 @@ export interface ReplicaReport {
   readonly lag: number | null;
 }
 
-/** Errors that go away when the routing is new. The request has changed nothing. */
+/** Errors that fresh routing may resolve. The request has changed nothing. */
 const RETRIED: ReadonlySet<LogErrorCode> = new Set<LogErrorCode>([
   'NOT_LEADER_OR_FOLLOWER',
   'UNKNOWN_TOPIC_OR_PARTITION',
@@ -83,13 +83,13 @@ export class LogClient {
     this.#routing = new Routing(this.#admin);
   }
 
-  /** The partitions of a topic with their leaders, as known; `fresh`: as the controllers know now. */
+  /** The partitions of a topic with their leaders, from the cache or, with `fresh`, from the controllers. */
   async partitions(topic: string, options: { readonly fresh?: boolean } = {}): Promise<readonly RoutedPartition[]> {
     if (options.fresh === true) this.#routing.forget(topic);
     return (await this.#routing.topic(topic)).partitions;
   }
 
-  /** One attempt, at the leader as it is known. Throws LogError, whose `maybeAppended` says whether a second one is safe. */
+  /** Makes one attempt at the cached leader. Throws LogError, whose `maybeAppended` says whether a retry is safe. */
   produceOnce(
     topic: string,
     partition: number,
@@ -109,7 +109,7 @@ export class LogClient {
     });
   }
 
-  /** Tries again while it is sure that the messages are not in the log, for as long as the timeout says. */
+  /** Retries until the timeout, as long as the messages are known not to be in the log. */
   async produce(
     topic: string,
     partition: number,
@@ -128,7 +128,9 @@ export class LogClient {
     }
   }
 
-  /** Committed messages from an offset on; none: nothing new in `maxWaitMs`. One attempt. Throws LogError. */
+  /**
+   * Committed messages from an offset on; empty if none arrives within `maxWaitMs`. Makes one attempt. Throws LogError.
+   */
   consume(
     topic: string,
     partition: number,
@@ -151,7 +153,7 @@ export class LogClient {
     });
   }
 
-  /** Every replica of a topic, each told by its own broker. In order of partition, then of the replica list. */
+  /** Every replica of a topic, as its own broker reports it. Sorted by partition, then by the replica list. */
   async describeReplicas(topic: string): Promise<readonly ReplicaReport[]> {
     this.#routing.forget(topic);
     const routed = await this.#routing.topic(topic);
@@ -178,7 +180,7 @@ export class LogClient {
       const link = this.#routing.link(brokerId);
       return (await link.call(LOG_BROKER_SERVICE.DescribeReplicas, { topicId }, options)).replicas ?? [];
     } catch (thrown) {
-      // A broker that is down is what one wants to see here.
+      // A broker that is down is a result here, not an error.
       if (thrown instanceof LogError) return [];
       throw thrown;
     }

@@ -8,20 +8,20 @@ import { type ProduceFlags, produce } from './produce-command.ts';
 import { describeReplicas, type ReplicasFlags } from './replicas-command.ts';
 import { type RunFlags, run } from './run-command.ts';
 
-// grpc-js writes lines of its own to stderr; what matters of them is in our errors.
+// grpc-js logs to stderr. Our errors already contain what matters.
 if (process.env.GRPC_VERBOSITY === undefined) setLogVerbosity(logVerbosity.NONE);
 
 const MAX_INT = 2 ** 31 - 1;
 let exitCode = 0;
 
-/** The reader of a pipe that goes (`| head`) is in its right: a command ends without a word, a broker goes on. */
+/** The reader of a pipe may close it early (`| head`). A command then exits quietly, and a broker keeps running. */
 let endsWithReader = true;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   if (endsWithReader) process.exit(0);
 });
 
-// What is set here holds for the subcommands too, so it has to be set before there are any.
+// Subcommands inherit these settings, so they must be made before any is added.
 const program = new Command('log-broker').exitOverride();
 program.description(
   'A small replicated log on Quorate, as an example of a broker. It does not speak the Kafka protocol.',
@@ -104,7 +104,7 @@ try {
 }
 process.exit(exitCode);
 
-/** 2: wrong flags; 3: nobody answers; 4: no such topic; 1: all else. One line says why. */
+/** Prints the error in one line. Exit code 2: wrong flags; 3: unreachable; 4: no such topic; 1: anything else. */
 function exitCodeOf(thrown: unknown): number {
   if (!(thrown instanceof Error)) throw thrown;
   const code = 'code' in thrown ? String(thrown.code) : '';

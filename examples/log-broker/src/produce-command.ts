@@ -1,4 +1,4 @@
-/** `log-broker produce`: lines of standard input, or made ones, as messages. */
+/** `log-broker produce`: sends lines of standard input, or generated lines, as messages. */
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chosenPartitions } from './chosen-partitions.ts';
@@ -30,7 +30,8 @@ export async function produce(flags: ProduceFlags): Promise<number> {
   let number = 0;
   try {
     const partitions = await chosenPartitions(client, flags.topic, flags.partition);
-    // One message at a time for each partition keeps its order; one that has no leader does not hold up the others.
+    // Sending one message at a time per partition keeps the order. A partition without a leader does not block the
+    // others.
     const last = new Map<number, Promise<void>>();
     for await (const message of messages(flags, interrupted)) {
       const partition = partitions[turnOf(message, number, partitions.length)] ?? 0;
@@ -51,7 +52,7 @@ export async function produce(flags: ProduceFlags): Promise<number> {
   return failed > 0 ? 1 : 0;
 }
 
-/** false: it was not acknowledged; its fate is told. */
+/** Prints the outcome, and returns whether the message was acknowledged. */
 async function send(
   client: LogClient,
   flags: ProduceFlags,

@@ -1,6 +1,6 @@
 /**
- * Follows one leader: pulls what all partitions that it leads lack, writes it, flushes it, and pulls again, which is the
- * acknowledgement. One pull is out at a time.
+ * Follows all partitions of one leader. It pulls new entries, writes and flushes them, and pulls again, which
+ * acknowledges them. One pull is in flight at a time.
  */
 import type { BrokerLink } from './broker-link.ts';
 import type { Follower } from './core/follower.ts';
@@ -20,30 +20,30 @@ export interface Followed {
 export interface PullerOptions {
   readonly leader: number;
   readonly brokerId: number;
-  /** Of this start of this broker. */
+  /** The epoch of this broker's current registration. */
   readonly brokerEpoch: () => number;
-  /** The connection to the leader, where the metadata has it now; null: it is not known there. */
+  /** The connection to the leader's address in the metadata; null: the metadata has none. */
   readonly link: () => BrokerLink | null;
-  /** What this broker follows of the leader now. */
+  /** The partitions that this broker now follows from the leader. */
   readonly followed: () => readonly Followed[];
-  /** How long the leader may wait for something to say, in milliseconds. */
+  /** How long the leader may hold a pull while it has nothing new, in milliseconds. */
   readonly maxWaitMs: number;
   readonly report: (text: string) => void;
 }
 
-/** After a refusal or a failed call: what it takes is on its way, in the metadata or in the leader's process. */
+/** The backoff after a rejected or failed pull, while newer metadata arrives or the leader starts. */
 const PAUSE_MS = 50;
-/** How much longer than the leader may wait a pull may take. */
+/** How much longer than `maxWaitMs` a pull may take. */
 const TIMEOUT_MS = 2_000;
-/** As long as it takes. */
+/** Effectively no timeout. */
 const NO_LIMIT_MS = 2 ** 31 - 1;
 
 export class Puller {
   readonly #options: PullerOptions;
   readonly #woken = new Watchers();
-  /** Partitions that were refused, and until when they are left out. */
+  /** Partitions whose pull was rejected, and until when they are skipped. */
   readonly #pausedUntilMs = new Map<HostedReplica, number>();
-  /** What was followed when it was last looked at. */
+  /** The followed partitions at the time of the last pull. */
   #asked: readonly Followed[] = [];
   #wakes = 0;
   #call: AbortController | null = null;
@@ -54,14 +54,14 @@ export class Puller {
     this.#options = options;
   }
 
-  /** What is followed, or where the leader is, has changed: the pull that waits asks for the wrong things. */
+  /** Cancels the waiting pull, because the followed partitions or the leader's address have changed. */
   wake(): void {
     this.#wakes++;
     this.#call?.abort();
     this.#woken.notify();
   }
 
-  /** The metadata has changed: wakes if what is followed is not what was asked for. */
+  /** Call this when the metadata has changed. Cancels the waiting pull if it is for other partitions. */
   recheck(): void {
     const followed = this.#options.followed();
     const isSame =
@@ -103,7 +103,7 @@ export class Puller {
       const { partitions } = await link.call(LOG_BROKER_SERVICE.Pull, request, options);
       this.#reportError('');
       const taken = (partitions ?? []).flatMap((pulled) => this.#take(pulled, due));
-      // All of it is on disk before the next pull vouches for it.
+      // Everything must be on disk before the next pull acknowledges it.
       const watchers = taken.map(({ hosted }) => hosted.watchers);
       await waitForChange(watchers, NO_LIMIT_MS, () => this.#stopped || taken.every(isFlushedOrOver));
     } catch (thrown) {
@@ -116,7 +116,7 @@ export class Puller {
     }
   }
 
-  /** Those that can be pulled now. */
+  /** The partitions that can be pulled now. */
   #due(): readonly Followed[] {
     const nowMs = performance.now();
     for (const [hosted, untilMs] of this.#pausedUntilMs) if (untilMs <= nowMs) this.#pausedUntilMs.delete(hosted);
@@ -132,7 +132,7 @@ export class Puller {
     return waitForChange([this.#woken], ms, () => this.#wakes !== wakes);
   }
 
-  /** Acts on what the leader says of one partition; gives it back when there is something to flush. */
+  /** Handles the leader's response for one partition. Returns the partition if it has something to flush. */
   #take(pulled: PulledPartition, due: readonly Followed[]): readonly Followed[] {
     const one = due.find(
       ({ hosted }) => hosted.topicId === pulled.topicId && hosted.partition === (pulled.partition ?? 0),
@@ -171,7 +171,7 @@ export class Puller {
     this.#reportError(why);
   }
 
-  /** Says what is wrong once, however often it is tried again. */
+  /** Logs a problem once, however often it recurs. */
   #reportError(text: string): void {
     if (text !== '' && text !== this.#lastError) this.#options.report(text);
     this.#lastError = text;

@@ -1,6 +1,6 @@
 /**
- * The replicas of this broker: opens a log when the metadata gives it a replica, closes and removes it when the metadata
- * takes it away, and connects each replica with the controller and with those who wait for its news.
+ * The replicas of this broker. It opens a log when the metadata assigns a replica, and removes the log when the replica
+ * is taken away. It connects each replica to the controller and to waiting requests.
  */
 import type { BrokerClient, LocalPartition, StoppedReplica, Uuid } from 'quorate';
 import { QuorateError } from 'quorate';
@@ -22,13 +22,13 @@ export interface ReplicaSetOptions {
   readonly onFatal: (error: Error) => void;
 }
 
-/** A replica with what is known of it here. */
+/** A replica together with its local state. */
 export interface HostedReplica {
   readonly topic: string;
   readonly topicId: Uuid;
   readonly partition: number;
   readonly replica: Replica;
-  /** Told of each change: more entries, more committed entries, another role. */
+  /** Notified of each change: new entries, newly committed entries, another role. */
   readonly watchers: Watchers;
 }
 
@@ -36,12 +36,12 @@ interface Hosted extends HostedReplica {
   readonly log: DiskLog;
 }
 
-/** Refusals of an ISR change that leave open whether it is in force: then both ISRs count until the metadata tells. */
+/** Errors after which an ISR change may be in effect. Then both ISRs count until the metadata shows the outcome. */
 const UNCLEAR: ReadonlySet<string> = new Set([
   'SHUTTING_DOWN',
   'OUTCOME_UNKNOWN',
   'REQUEST_TIMED_OUT',
-  // In force, and the leadership with it: the metadata says to whom.
+  // The change is in effect, and has moved the leadership. The metadata will name the new leader.
   'NEW_LEADER_ELECTED',
 ]);
 
@@ -94,7 +94,10 @@ export class ReplicaSet {
       if (!this.#hosted.has(keyOf(stored.topicId, stored.partition))) this.#setAside(stored);
   }
 
-  /** Most likely the topic was deleted. But a cluster that was formed anew has no topics either, and these may be the last copies. */
+  /**
+   * Most likely the topic was deleted. But a cluster that was formatted again has no topics either, and these may be
+   * the last copies.
+   */
   #setAside(stored: StoredReplica): void {
     const file = this.#options.dataDir.setAside(stored);
     if (file === null) return;
@@ -163,7 +166,7 @@ export class ReplicaSet {
     };
   }
 
-  /** Carries an ISR change to the controller and its outcome back to the leader that asked. */
+  /** Sends an ISR change to the controller, and passes the outcome to the leader that requested it. */
   async #alterIsr(topicId: Uuid, partition: number, members: readonly IsrMember[], replica: Replica): Promise<void> {
     const asked = replica.role;
     if (asked.kind !== 'leader') return;

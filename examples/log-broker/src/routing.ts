@@ -1,4 +1,4 @@
-/** Who leads which partition and where it is, asked of the controllers and kept until something turns out to be wrong. */
+/** Caches the leader of each partition and its address, until a request shows that they are stale. */
 import { type AdminClient, QuorateError, type TopicDescription } from 'quorate';
 import { addressText } from './address.ts';
 import { BrokerLink, LISTENER_NAME } from './broker-link.ts';
@@ -29,11 +29,11 @@ export class Routing {
     this.#admin = admin;
   }
 
-  /** Throws LogError UNKNOWN_TOPIC_OR_PARTITION, or UNREACHABLE when no controller tells. */
+  /** Throws LogError UNKNOWN_TOPIC_OR_PARTITION, or UNREACHABLE when no controller responds. */
   async topic(name: string): Promise<RoutedTopic> {
     const known = this.#topics.get(name);
     if (known !== undefined) return known;
-    // Many requests may find out at once that the routing is old: one question serves all.
+    // Many requests may find the routing stale at once. They share one lookup.
     const asking = this.#asking.get(name) ?? this.#ask(name).finally(() => this.#asking.delete(name));
     this.#asking.set(name, asking);
     return asking;
@@ -48,7 +48,7 @@ export class Routing {
     return link;
   }
 
-  /** Asks again at the next use. */
+  /** Drops the cache, so that the next use queries the controllers. */
   forget(topic: string): void {
     this.#topics.delete(topic);
   }

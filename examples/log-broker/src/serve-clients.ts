@@ -15,7 +15,7 @@ import type {
 import { waitForChange } from './wait-for-change.ts';
 import { fromLong, toLong, toWireError } from './wire-fields.ts';
 
-/** Longer waits are cut down to these. */
+/** Longer waits are shortened to these limits. */
 const MAX_CONSUME_WAIT_MS = 30_000;
 const MAX_PRODUCE_WAIT_MS = 120_000;
 
@@ -82,7 +82,7 @@ export async function serveConsume(request: ConsumeRequest, replicas: ReplicaSet
   return { messages, highWatermark: toLong(hosted.replica.highWatermark) };
 }
 
-/** `brokerId`: of this broker, for the partitions that it leads. */
+/** `brokerId` is this broker's id, used for the partitions that it leads. */
 export function describeReplicas(
   request: DescribeReplicasRequest,
   replicas: ReplicaSet,

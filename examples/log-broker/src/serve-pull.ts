@@ -1,4 +1,7 @@
-/** Answers a follower: at once when one of its partitions has something to say, else when one has, else when it has waited. */
+/**
+ * Serves a follower's pull. It responds as soon as one of the partitions has something new, or when the wait time is
+ * over.
+ */
 
 import type { PullResult } from './core/leader.ts';
 import { type LogFailure, logFailure } from './core/log-error.ts';
@@ -8,7 +11,7 @@ import type { PulledPartition, PullPosition, PullRequest, PullResponse } from '.
 import { waitForChange } from './wait-for-change.ts';
 import { fromLong, toLong, toWireError } from './wire-fields.ts';
 
-/** Longer waits are cut down to this. */
+/** Longer waits are shortened to this limit. */
 const MAX_WAIT_MS = 10_000;
 
 interface Asked {
@@ -54,7 +57,7 @@ function hasUpdate(result: PullResult): boolean {
   return result.kind !== 'entries' || result.entries.length > 0;
 }
 
-/** Nothing, when the follower knows all that there is to know. */
+/** Returns nothing if the follower is up to date. */
 function toWire({ position, pull }: Asked, result: PullResult): PulledPartition[] {
   const where = { topicId: position.topicId ?? '', partition: position.partition ?? 0, leaderEpoch: pull.leaderEpoch };
   if (result.kind === 'refused') return [{ ...where, error: toWireError(result.failure) }];

@@ -1,4 +1,4 @@
-/** Waits until something holds or time is over, looking again whenever one of the watched things has news. */
+/** Waits until a condition holds or the time is over. It checks again whenever one of the watched objects changes. */
 import type { Watchers } from './watchers.ts';
 
 export function waitForChange(watched: readonly Watchers[], waitMs: number, holds: () => boolean): Promise<void> {
@@ -10,7 +10,8 @@ export function waitForChange(watched: readonly Watchers[], waitMs: number, hold
       if (holds()) end();
       else for (const watchers of watched) watchers.add(onChange);
     };
-    // News come in the middle of what makes them, and several at a time: look once, when that is done.
+    // Notifications arrive in the middle of a change, often several at a time. Check once, after the change is
+    // complete.
     const onChange = (): void => {
       if (isCheckDue) return;
       isCheckDue = true;

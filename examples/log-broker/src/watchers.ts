@@ -1,4 +1,4 @@
-/** Those who wait for news of something. Each is told once; who wants to hear more says so again. */
+/** Callbacks that wait for a change. Each is called once, and must register again for the next change. */
 export class Watchers {
   readonly #waiting = new Set<() => void>();
 

@@ -1,4 +1,4 @@
-/** Fields of the wire as values: a field that is not there is its default, an offset is a number, a failure has its code. */
+/** Converts protobuf fields to plain values: missing fields to defaults, offsets to numbers, failures to errors. */
 import Long from 'long';
 import { LogError, type LogErrorCode, type LogFailure } from './core/log-error.ts';
 import type { WireError } from './service-definition.ts';
@@ -8,7 +8,7 @@ export function toLong(value: number): Long {
   return Long.fromNumber(value, true);
 }
 
-/** The number behind a 64-bit field. Throws INVALID_REQUEST beyond 2^53. */
+/** Converts a 64-bit field to a number. Throws INVALID_REQUEST beyond 2^53. */
 export function fromLong(value: Long | null | undefined): number {
   const number = value?.toUnsigned().toNumber() ?? 0;
   if (!Number.isSafeInteger(number)) throw new LogError('INVALID_REQUEST', `${value} is beyond 2^53 − 1`);
@@ -19,7 +19,7 @@ export function toWireError({ code, message, maybeAppended }: LogFailure): WireE
   return { code, message, maybeAppended };
 }
 
-/** Throws what the answer says went wrong, if anything did. */
+/** Throws the error in a response, if it has one. */
 export function throwIfFailed(error: WireError | null | undefined): void {
   if (error === null || error === undefined) return;
   throw new LogError(error.code as LogErrorCode, error.message ?? '', error.maybeAppended === true);

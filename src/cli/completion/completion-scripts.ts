@@ -2,7 +2,7 @@
 export const SHELLS = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof SHELLS)[number];
 
-/** The answer that makes the shell suggest file names. */
+/** The output that makes the shell suggest file names. */
 export const FILES = ':files';
 
 export const COMPLETION_SCRIPTS: Readonly<Record<Shell, string>> = {

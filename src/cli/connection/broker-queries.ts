@@ -54,7 +54,10 @@ export async function requestConfigs(
   }
 }
 
-/** The first that the brokers have a listener for: the user's client file, the brokers' login in the node's file, or none. */
+/**
+ * Chooses the first login that the brokers have a listener for: the user's client file, the brokers' login in the
+ * node's file, or none.
+ */
 async function chooseLogin(
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[],

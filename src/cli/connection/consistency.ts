@@ -20,12 +20,12 @@ export function queryOptionsOf({ consistency }: ReadOptions): Query {
   return consistency === undefined ? {} : { consistency };
 }
 
-/** Connects for one question. */
+/** Connects for one read. */
 export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, query: C): Promise<Replies[C['kind']]> {
   return withAdmin(io, options, (admin) => askOn(io, admin, options, query));
 }
 
-/** Asks the cluster, and says who has answered if that was not the leader. */
+/** Sends a read, and says which controller responded if it was not the leader. */
 export async function askOn<C extends ReadCommand>(
   io: CliIo,
   admin: Admin,

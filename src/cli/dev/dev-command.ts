@@ -163,7 +163,8 @@ async function isDefaultCluster(bootstrap: readonly string[]): Promise<boolean> 
     loadConfig(DEFAULT_CONFIG_FILE);
     return (await whereToAsk({})).bootstrap.join() === bootstrap.join();
   } catch (thrown) {
-    // This cluster does not use ./cluster.yaml, so an invalid one is no error. The printed command then has the option -c.
+    // This cluster does not use ./cluster.yaml, so an invalid one is not an error. The printed command then has the
+    // option -c.
     if (thrown instanceof QuorateError) return false;
     throw thrown;
   }

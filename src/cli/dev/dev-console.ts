@@ -83,7 +83,10 @@ class Gateway {
       if (response === null) {
         // The controller may have made the change, so do not send it to another one.
         if (method === 'GET') continue;
-        throw new QuorateError('OUTCOME_UNKNOWN', `controller ${id} did not respond: check whether the change was applied`);
+        throw new QuorateError(
+          'OUTCOME_UNKNOWN',
+          `controller ${id} did not respond: check whether the change was applied`,
+        );
       }
       this.#preferred = id;
       const type = response.headers.get('content-type') ?? 'application/json';

@@ -30,7 +30,7 @@ export class DevProcess {
   #isPaused = false;
   #isCutOff = false;
   #isWanted = true;
-  /** The child has ended, and another process listens on its port: somebody has started it by hand. */
+  /** The child has ended, and another process listens on its port: it was started by hand. */
   #isExternal = false;
   #probeTimer: NodeJS.Timeout | undefined;
 

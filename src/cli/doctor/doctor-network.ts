@@ -49,7 +49,9 @@ async function examinePeer(
   try {
     await lookup(endpoint.host);
   } catch (thrown) {
-    return [problem('peer', `${who}: its name does not resolve (${messageOf(thrown)}): correct the name or its DNS entry`)];
+    return [
+      problem('peer', `${who}: its name does not resolve (${messageOf(thrown)}): correct the name or its DNS entry`),
+    ];
   }
   const { admin } = view;
   if (typeof admin === 'string')

@@ -1,4 +1,4 @@
-/** The little in which the commands that check a node differ. */
+/** The few differences between the commands that check a node. */
 
 export interface CheckRules {
   /** The directories must be formatted already. */

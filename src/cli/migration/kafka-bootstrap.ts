@@ -1,6 +1,6 @@
 /**
- * Reads `bootstrap.checkpoint`, in which the storage tool of Kafka 3.9 keeps what it was told: feature levels and users.
- * The first leader of a cluster writes them to its log.
+ * Reads `bootstrap.checkpoint`, in which the storage tool of Kafka 3.9 keeps its options: feature levels and users. The
+ * first leader of a cluster writes them to its log.
  */
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../../engine/storage/layout.ts';

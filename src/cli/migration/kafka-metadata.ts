@@ -69,7 +69,7 @@ export function readCommittedKafkaMetadata(disk: DiskReader): ReplayedLog {
 }
 
 /**
- * A snapshot at offset 0 holds what `kafka-storage format` was told on this node. The log does not continue its
+ * A snapshot at offset 0 holds the options of `kafka-storage format` on this node. The log does not continue its
  * metadata: the first leader writes its own. So only its voters count, unless `withFormatted` is set.
  */
 function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer {

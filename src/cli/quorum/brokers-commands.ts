@@ -90,7 +90,7 @@ async function unregister(
   const data = { id, ...(typeof hosted === 'string' ? { replicas: null, lastInSync: null } : hosted) };
   const warnings = hostedLines(id, hosted);
   const warn = (): void => {
-    // With JSON they are in the result, and scripts parse standard error.
+    // With JSON output, the warnings are part of the result, because scripts parse standard error.
     if (outputFormat(options) !== 'json') for (const line of warnings) io.err(`warning: ${line}\n`);
   };
   if (options.dryRun === true || options.yes !== true) {

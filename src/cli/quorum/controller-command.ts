@@ -1,4 +1,4 @@
-/** `quorate controller`: runs one controller until it is told to stop. */
+/** `quorate controller`: runs one controller until it is stopped. */
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
@@ -86,7 +86,7 @@ async function run(context: CliContext, given: OptionsOf<typeof CONTROLLER>, nam
   return runController(context, controller, { exitWithParent: options.exitWithParent === true });
 }
 
-/** null: the controller was told to stop while it waited for disk space. */
+/** null: the controller was stopped while it waited for disk space. */
 async function startUnlessInterrupted(io: CliIo, options: StartOptions): Promise<RunningController | null> {
   try {
     return await io.startController(options);

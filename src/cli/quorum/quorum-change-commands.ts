@@ -108,7 +108,10 @@ function refuseIfGone(voter: ReplicaDescription, observer: ReplicaDescription): 
   );
 }
 
-/** The leader adds only an observer that has caught up. Without this wait, it would say so after the old voter is gone. */
+/**
+ * The leader adds only an observer that has caught up. Without this wait, it would refuse only after the old voter was
+ * removed.
+ */
 async function untilCaughtUp({ io }: CliContext, admin: Admin, { id, directoryId }: ReplicaDescription): Promise<void> {
   for (let waitedMs = 0; ; waitedMs += CATCH_UP.everyMs) {
     const quorum = await admin.describeQuorum();

@@ -60,7 +60,7 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
   const data = { principal, role: ROLE_OF[kind], hosts, files, validTo: validTo.toISOString() };
   const what = `${files.join(' and ')}, valid until ${data.validTo}${hosts.length > 0 ? `, for ${hosts.join(', ')}` : ''}`;
   if (dryRun) {
-    print({ ...data, dryRun }, () => [`${principal} can be issued ${what}.`]);
+    print({ ...data, dryRun }, () => [`For ${principal}, this would write ${what}.`]);
     return;
   }
   print(data, () => [

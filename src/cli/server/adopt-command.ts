@@ -105,11 +105,11 @@ const FETCHED_FROM_QUORATE =
 
 interface Inspection {
   readonly found: KafkaMetadata;
-  /** Sentences about what is special about this node. */
+  /** Notes about this particular node, as sentences. */
   readonly notes: readonly string[];
 }
 
-/** Reads all that the adoption will read, and throws if Quorate cannot go on with it. */
+/** Reads all that the adoption will read, and throws if Quorate cannot continue with it. */
 function inspect(layout: NodeLayout, source: string, node: AdoptedNode): Inspection {
   return inDirectory(source, (disk) => {
     const found = readAdoptable(disk, node, layout.home === layout.dir);

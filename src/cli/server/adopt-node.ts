@@ -70,7 +70,10 @@ export function readAdoptable(disk: Disk, node: AdoptedNode, mayBeNew = false): 
   return found;
 }
 
-/** What Kafka's storage tool was told on this node; null: it is not known, or there is newer metadata. Throws CORRUPT. */
+/**
+ * The options of Kafka's storage tool on this node; null: they are not known, or there is newer metadata. Throws
+ * CORRUPT.
+ */
 export function bootstrapFor(layout: NodeLayout, { state }: KafkaMetadata): KafkaBootstrap | null {
   return state.features.metadataVersion > 0 ? null : readKafkaBootstrap(layout.files, kafkaBootstrapOf(layout));
 }
@@ -163,7 +166,7 @@ export function isUnusedHandBack({ files, dir }: NodeLayout, kafka: Disk, found:
   return found.end.epoch < Number(new TextDecoder().decode(firstKafkaEpoch));
 }
 
-/** Files are replaced in one step. Without `meta.properties`, a service script would format the directory anew. */
+/** Files are replaced in one step. Without `meta.properties`, a service script would format the directory again. */
 function install({ files, dir }: NodeLayout, staging: string): void {
   remove(files, join(dir, LOG_DIRECTORY));
   const last = [META_PROPERTIES, BOOTSTRAP_CHECKPOINT];

@@ -29,7 +29,7 @@ export type Registration =
       readonly inControlledShutdown: boolean;
     }
   | { readonly kind: 'unregistered' }
-  /** They cannot say at the moment. */
+  /** The controllers cannot be queried at the moment. */
   | { readonly kind: 'unavailable'; readonly why: string }
   /** They have never responded to this program. They may be Kafka's own, or need a login that only Java has. */
   | { readonly kind: 'unknown' };

@@ -164,7 +164,7 @@ export class BrokerSupervisor {
       .catch((thrown: unknown) => logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }));
   }
 
-  /** The child may have ended because a broker that somebody else started has the directories. */
+  /** The child may have ended because a broker that was started by hand has the directories. */
   #reportIfGone(): void {
     if (brokerHolder(this.#options.broker) === null) this.#options.onGone();
   }

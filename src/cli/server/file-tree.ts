@@ -9,7 +9,7 @@ import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 /** A disk whose `rename` moves folders too, and whose `list` and `size` see them. */
 export interface FileTree extends Disk {
   isDirectory(path: string): boolean;
-  /** Removes a file, or a folder with its content, in any order. It is no error if there is none. */
+  /** Removes a file, or a folder with its content, in any order. It is not an error if there is none. */
   removeAll(path: string): void;
 }
 

@@ -4,7 +4,8 @@ import type { NodeConfig } from '../../config/config.ts';
 import { HTTP_KEY } from '../../config/kafka/kafka-keys.ts';
 
 export function movedMetricsLines({ http }: Pick<NodeConfig, 'http'>, hasBroker: boolean): readonly string[] {
-  const moved = 'The kafka.controller metrics, such as ActiveControllerCount and OfflinePartitionsCount, are no longer in JMX';
+  const moved =
+    'The kafka.controller metrics, such as ActiveControllerCount and OfflinePartitionsCount, are no longer in JMX';
   const stays = hasBroker ? "; the broker's stay there" : '';
   const where = http === null ? `Set ${HTTP_KEY}=HOST:PORT, and scrape` : `At ${addressText(http)}, scrape`;
   return [`${moved}${stays}.`, `${where} /metrics?compat=strimzi for them (docs/metrics.md).`];

@@ -136,7 +136,7 @@ export class MetadataShell {
     yield* sideBySide(some, columns);
   }
 
-  /** Says what `say` has for each node that the paths match. */
+  /** Yields the output of `say` for each node that the paths match. */
   *each(
     command: string,
     paths: readonly string[],

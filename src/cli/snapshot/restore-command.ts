@@ -49,7 +49,9 @@ export const RESTORE = [
 ] as const;
 type RestoreOptions = OptionsOf<typeof RESTORE>;
 
-/** The lock file, what a new file system has, and what a restore leaves if it is interrupted in its first step. */
+/**
+ * The lock file, the entries of a new file system, and what a restore leaves if it is interrupted in its first step.
+ */
 const OF_AN_EMPTY_DIRECTORY: readonly string[] = [LOCK_FILE, 'lost+found', `${META_PROPERTIES}${TEMPORARY_SUFFIX}`];
 
 function position(text: string): OffsetAndEpoch {
@@ -123,7 +125,7 @@ function readSource(options: RestoreOptions, file: string | undefined, node: Nod
   return fileSource(file);
 }
 
-/** Removes settings and users whose secrets are only marks. Returns the lines that name them. */
+/** Removes settings and users whose secrets are redacted. Returns the lines that name them. */
 function removeMissingSecrets({ state, secrets }: RestoreSource, options: RestoreOptions): readonly string[] {
   const missing = missingSecrets(state);
   if (missing.length === 0) return [];
@@ -173,7 +175,9 @@ function checkEmpty(dir: string, base: OffsetAndEpoch, broker: KafkaBroker | nul
   if (unfinishedCommand(disk) === 'restore') return true;
   if (disk.list('').every((name) => OF_AN_EMPTY_DIRECTORY.includes(name))) return false;
   if (listSnapshots(disk).some((id) => id.offset === base.offset && id.epoch === base.epoch))
-    throw stateError(`${dir} is not empty: it has already been restored at ${positionText(base)}. Start the controller`);
+    throw stateError(
+      `${dir} is not empty: it has already been restored at ${positionText(base)}. Start the controller`,
+    );
   const away = broker === null ? 'away, or choose another dir' : "out of the broker's directories";
   throw stateError(`${dir} is not empty: a restore never overwrites; move it ${away}`);
 }

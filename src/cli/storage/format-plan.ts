@@ -85,7 +85,7 @@ export function planFormat(
   };
 }
 
-/** Messages between controllers have room for this many characters. */
+/** The limit for the cluster id in messages between controllers, in characters. */
 const MAX_CLUSTER_ID = 1000;
 
 /** Any text is allowed, as in Kafka. Blanks and line ends around it are removed, because files and shells add them. */

@@ -15,7 +15,7 @@ import type { MetadataSource } from './metadata-source.ts';
 
 /** How long to wait before the next attempt if the cluster did not answer. */
 const RETRY_MS = 1_000;
-/** How long an answer about the voters is used. */
+/** How long the list of voters is cached. */
 const VOTERS_MS = 1_000;
 
 interface Replayed {
@@ -79,7 +79,10 @@ export class LiveMetadata implements MetadataSource {
     }
   }
 
-  /** Requests the voters, which are not in the metadata. Called before each command, but a script's commands share an answer. */
+  /**
+   * Requests the voters, which are not in the metadata. Called before each command, but a script's commands share one
+   * result.
+   */
   async refresh(): Promise<void> {
     const nowMs = this.#io.monotonicMs();
     // While no controller answers, each request would take seconds.

@@ -1,4 +1,4 @@
-/** Decides with which feature levels and users a new node starts, if its options do not say it all. */
+/** Decides with which feature levels and users a new node starts, where its options leave them open. */
 import type { Random } from '../../base/random.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
@@ -22,8 +22,8 @@ export interface NewNode {
 
 /**
  * Plans the directory of a controller that is not formatted yet. If Kafka's storage tool has formatted the broker's
- * directory, the node starts with what that tool was told. Otherwise a node with a broker gets the feature levels of
- * that broker's release, as in Kafka. `broker` null: the node runs none.
+ * directory, the node starts with the options that tool was given. Otherwise a node with a broker gets the feature
+ * levels of that broker's release, as in Kafka. `broker` null: the node runs none.
  */
 export function planNewNode(
   options: FormatOptions,
@@ -42,7 +42,7 @@ export function planNewNode(
 }
 
 function formattedByKafka(home: string, dir: string): KafkaBootstrap | null {
-  // Behind the guard Quorate has run this node, and what Kafka began with is out of date.
+  // If the guard is set, Quorate has run this node, and Kafka's initial settings are out of date.
   if (guardState({ files: new LocalFiles(), home, dir }) !== null) return null;
   return inDirectory(home, (disk) => readKafkaBootstrap(disk));
 }

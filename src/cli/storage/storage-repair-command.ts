@@ -75,7 +75,9 @@ function plannedFor(dir: string, newDirectoryId: Uuid): RepairPlan {
   if (!(plan instanceof QuorateError)) return plan;
   if (plan.code !== 'CORRUPT') throw plan;
   const todo = 'Nothing was changed: treat it as a lost disk (docs/change-the-quorum.md)';
-  throw stateError(`${plan.message}. So it is not known which controller this is, or how it voted. ${todo}`, { cause: plan });
+  throw stateError(`${plan.message}. So it is not known which controller this is, or how it voted. ${todo}`, {
+    cause: plan,
+  });
 }
 
 /**
@@ -108,7 +110,7 @@ async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): P
 function ownVoters(disk: NodeDisk): VoterSet {
   for (const read of [() => replayDirectory(disk).voters, () => readFormatted(disk).bootstrapVoters ?? []]) {
     const voters = caught(read);
-    // An error is no surprise: the directory is repaired because it is damaged.
+    // An error is expected here, because the directory is damaged.
     if (!(voters instanceof QuorateError)) return voters;
   }
   return [];

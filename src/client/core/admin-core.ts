@@ -6,7 +6,7 @@
  *  A1 Every command is settled exactly once, at the latest at its deadline.
  *  A2 A command that may have been applied and is not idempotent is never sent again: it ends with OUTCOME_UNKNOWN.
  *  A3 Until the active controller has answered on a link, at most one command is in flight on it, so that a standby refuses
- *     one command, not a thousand. Once one question was answered, questions are not limited: followers answer them too.
+ *     one command, not a thousand. Once one read was answered, reads are not limited: followers answer them too.
  *  A4 Commands are sent on a link in the order in which they were submitted.
  *  A5 A command that may have been applied never ends with an error that denies it, neither after a timeout nor after a
  *     later attempt was refused.
@@ -46,11 +46,11 @@ export class AdminCore {
   #connected = false;
   #linkSinceMs = 0;
   #heardMs = 0;
-  /** Time of the last established connection or answer. */
+  /** Time of the last established connection or response. */
   #contactMs = Number.NEGATIVE_INFINITY;
   /** Since when there has been no connection; null: there is one, or none is needed. */
   #unreachableSinceMs: number | null = null;
-  /** A node that may not be the active controller has answered a question on the link. */
+  /** A node that may not be the active controller has answered a read on the link. */
   #servesQueries = false;
   /** The link leads to a node that is not, or no longer, the active controller. Commands in flight may still end. */
   #leaving: { readonly leader: LeaderAddress | null; readonly untilMs: number } | null = null;
@@ -235,7 +235,7 @@ export class AdminCore {
   /** Whether to ask the node again on the same link, although it knows no active controller. */
   #stays(link: LinkNumber, nowMs: number): boolean {
     if (this.#leaving !== null) return false;
-    // Refusals of commands from before the pause are not new answers.
+    // Rejections of commands that were sent before the pause do not count again.
     if (nowMs < this.#notBeforeMs) return true;
     const pauseMs = this.#link.stay(link);
     if (pauseMs === null) return false;
@@ -343,7 +343,10 @@ export class AdminCore {
     this.#nextDeadlineMs = next;
   }
 
-  /** Lists the reason for each address. A refused login determines the code, since it says more than an address without an answer. */
+  /**
+   * Lists the reason for each address. A refused login determines the code, since it says more than an address that
+   * does not respond.
+   */
   #whyForeign(): Failure {
     const failures = [...this.#foreign.values()];
     const code = failures.find((why) => why.code === 'CLUSTER_AUTHORIZATION_FAILED')?.code ?? 'UNREACHABLE';

@@ -15,7 +15,7 @@ export type QuorumRequest =
   /** null: to the voter with the longest log. */
   | { readonly kind: 'TransferLeadership'; readonly to: NodeId | null; readonly dryRun: boolean };
 
-/** The answer to each kind of request. */
+/** The response to each kind of request. */
 export type AdminReplies = Replies & {
   DescribeQuorum: QuorumDescription;
   ChangeVoters: Done;

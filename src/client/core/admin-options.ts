@@ -11,7 +11,7 @@ export interface AdminCoreOptions {
   readonly unreachableAfterMs?: number;
   /** Timeout for opening a connection. Milliseconds. Default 2000. */
   readonly connectTimeoutMs?: number;
-  /** A connection with commands in flight and no answer for this time is closed. Milliseconds. Default 15000. */
+  /** A connection with commands in flight and no response for this time is closed. Milliseconds. Default 15000. */
   readonly silenceTimeoutMs?: number;
   /** First pause after a failure; it doubles with each. Milliseconds. Default 50. */
   readonly retryBackoffMs?: number;

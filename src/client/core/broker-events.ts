@@ -34,7 +34,7 @@ export type BrokerEvent =
   | { readonly kind: 'ready' }
   /** Controlled shutdown: moves all leadership away, then stops. */
   | { readonly kind: 'shutdown' }
-  /** Stops at once, without telling the controller. */
+  /** Stops at once, without notifying the controller. */
   | { readonly kind: 'close' }
   /** The leader of a partition requests another ISR. Answered by `isrAltered` with the same number. */
   | {

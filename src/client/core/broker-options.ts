@@ -35,7 +35,10 @@ export interface BrokerCoreOptions extends BrokerIdentity {
   readonly heartbeatIntervalMs?: number | null;
   /** Milliseconds between heartbeats until the broker has seen its own registration. Default 50. */
   readonly catchUpHeartbeatIntervalMs?: number;
-  /** If a request has no answer for this time, the connection to the controller counts as lost. Milliseconds. Default 4500. */
+  /**
+   * If a request has no response for this time, the connection to the controller counts as lost. Milliseconds. Default
+   * 4500.
+   */
   readonly requestTimeoutMs?: number;
   /** Timeout for the registration. Milliseconds. Default 60000 (initial.broker.registration.timeout.ms). */
   readonly registrationTimeoutMs?: number;

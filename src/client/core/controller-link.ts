@@ -55,7 +55,7 @@ export interface LinkTimes {
   readonly retryBackoffMaxMs: number;
 }
 
-/** The longest pause after the backoff has doubled so often. */
+/** The longest pause after the backoff has doubled the given number of times. */
 export function longestBackoffMs({ retryBackoffMs, retryBackoffMaxMs }: LinkTimes, doublings: number): number {
   return Math.min(retryBackoffMs * 2 ** Math.min(doublings, 20), retryBackoffMaxMs);
 }

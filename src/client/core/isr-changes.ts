@@ -41,9 +41,9 @@ interface Entry {
   readonly topicId: Uuid;
   readonly partition: number;
   request: IsrRequest;
-  /** `asleep`: refused as outdated after a lost answer. The metadata will show whether this change was applied. */
+  /** `asleep`: refused as outdated after a lost response. The metadata will show whether this change was applied. */
   place: 'queue' | 'request' | 'asleep';
-  /** The change was sent and its answer lost. */
+  /** The change was sent and its response was lost. */
   maybeApplied: boolean;
   /** A newer change, requested while this one could not be replaced. */
   next: AlterIsrEvent | null;
@@ -56,7 +56,10 @@ interface Ahead {
   readonly partitionEpoch: number;
 }
 
-/** Errors that end a change, because the metadata will bring news or the change itself is wrong. After all others it is retried. */
+/**
+ * Errors that end a change, because newer metadata will explain them or the change itself is wrong. After all others it
+ * is retried.
+ */
 const FINAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'UNKNOWN_TOPIC_ID',
   'UNKNOWN_TOPIC_OR_PARTITION',
@@ -172,7 +175,7 @@ export class IsrChanges {
     return { kind: 'AlterPartition', brokerId: this.#limits.brokerId, brokerEpoch, topics };
   }
 
-  /** The request was answered. Partitions that are missing in the answer are sent again. */
+  /** The request was answered. Partitions that are missing from the response are sent again. */
   replied(reply: AlterPartitionReply, nowMs: number, out: BrokerEffect[]): void {
     const keys = this.#takeBack();
     for (const { topicId, partitions } of reply.topics) {

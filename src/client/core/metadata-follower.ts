@@ -113,7 +113,8 @@ export class MetadataFollower {
 
   #snapshotRecords(records: readonly MetadataRecord[]): Followed {
     const id = this.#snapshotId;
-    if (id === null || this.#loading === null) return this.#broken('a snapshot chunk arrived before the start of the snapshot');
+    if (id === null || this.#loading === null)
+      return this.#broken('a snapshot chunk arrived before the start of the snapshot');
     for (const record of records) this.#loading.applySnapshotRecord(record, id.offset);
     return NOTHING;
   }

@@ -8,7 +8,7 @@ function isTrial(request: AdminRequest): boolean {
   return ('validateOnly' in request && request.validateOnly) || ('dryRun' in request && request.dryRun);
 }
 
-/** Whether the request is a question, which any controller that follows the leader can answer. */
+/** Whether the request is a read, which any controller that follows the leader can answer. */
 export function isQuery(request: AdminRequest): boolean {
   return request.kind in COMMANDS && COMMANDS[request.kind as keyof typeof COMMANDS].isQuery;
 }
@@ -24,7 +24,7 @@ export function isIdempotent(request: AdminRequest): boolean {
   return isRepeatable || !hasEffects(request);
 }
 
-/** The failure of a request whose answer was lost. */
+/** The failure of a request whose response was lost. */
 export function unknownOutcome(request: AdminRequest, why: string): Failure {
   return failure(
     'OUTCOME_UNKNOWN',

@@ -1,9 +1,10 @@
 /**
- * Judges the health of a cluster from the collected facts. Pure. A problem makes the cluster unhealthy; a remark is
+ * Assesses the health of a cluster from the collected facts. Pure. A problem makes the cluster unhealthy; a remark is
  * useful information and does not.
  *
  * Invariants:
- * 1. Times of the quorum are compared only with the leader's clock, ages in a history only with the clock of its node.
+ * 1. Times of the quorum are compared only with the leader's clock, ages in a history only with the clock of its
+ *    node.
  * 2. Counts are complete: nothing is left out.
  */
 import { majorityOf } from '../../raft/majority.ts';
@@ -138,7 +139,7 @@ function voterProblems(
   return problems;
 }
 
-/** Number of controllers that are not voters. One that is silent and without an id may be a voter that does not answer at another address either. */
+/** Number of controllers that are not voters. An unreachable one without an id may be a voter under another address. */
 function withoutVote(controllers: readonly SurveyedController[], voters: readonly VoterCondition[]): number {
   const isVoter = (id: number | null): boolean => voters.some((voter) => voter.id === id);
   const unnamed = controllers.filter(({ id }) => id === null).length;
@@ -172,7 +173,8 @@ function silentMessage(
 
 function behindMessage(voter: ReplicaDescription, quorum: QuorumDescription): string {
   const ms = msSince(voter.lastCaughtUpTimestampMs, quorum);
-  const since = ms === null ? `has never caught up in epoch ${quorum.leaderEpoch}` : `last caught up ${seconds(ms)} ago`;
+  const since =
+    ms === null ? `has never caught up in epoch ${quorum.leaderEpoch}` : `last caught up ${seconds(ms)} ago`;
   const lag = records(lagOf(voter, quorum));
   return `voter ${voter.id} is ${lag} behind the leader, ${since}: its disk or its network is too slow`;
 }
@@ -226,8 +228,7 @@ function partitionProblems(proposal: Proposal): HealthProblem[] {
     if (count > 0) problems.push({ code, message: `${count} ${count === 1 ? 'partition' : 'partitions'} ${what}` });
   };
   add('offline-partitions', offlinePartitions, 'without a leader: quorate partitions explain says why');
-  const fewer =
-    'with fewer in-sync replicas than min.insync.replicas: brokers may refuse writes with acks=all';
+  const fewer = 'with fewer in-sync replicas than min.insync.replicas: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);
   add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync');
   for (const { brokerId, replicas } of proposal.counts.failedDirectories) {

@@ -8,7 +8,7 @@ import { lagOf, voterStates } from './voter-states.ts';
 /** How long a disk problem is mentioned. */
 export const RECENT_MS: number = 10 * 60_000;
 
-/** Clocks are mentioned if they differ by more than this. The answers that are compared may be some seconds apart. */
+/** Clocks are mentioned if they differ by more than this. The responses that are compared may be some seconds apart. */
 const SKEW_MS = 30_000;
 
 export function remarksOn({ controllers, quorum, brokers, histories }: HealthFindings): string[] {

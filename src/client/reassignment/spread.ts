@@ -1,8 +1,9 @@
 /**
- * Places items on brokers: first as evenly as the rules allow, then with as few items as possible moved from their old places.
+ * Places items on brokers: first as evenly as the rules allow, then with as few items as possible moved from their old
+ * places.
  *
  * Rules: an item is on a broker at most once. Its places are in as many racks as possible, and no rack has two more
- * than another with room. An item is at home on the brokers where it was before.
+ * than another that could take more. An item is at home on the brokers where it was before.
  *
  * Algorithm: missing places go to the broker with the fewest items; then items move from the brokers with the most to
  * those with the fewest. Further improvements are cycles of moves with a negative cost (in the residual graph of a

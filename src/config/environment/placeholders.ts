@@ -15,7 +15,7 @@ export function fromEnvironment(inner: string, environment: Environment): Filled
   const [, name, otherwise] = VARIABLE.exec(inner) ?? [];
   if (name === undefined) {
     const what = `\${${inner}} is not an environment variable`;
-    return { problem: `${what}; allowed: \${NAME}, \${NAME:-otherwise}, and $\${ for a literal $\${` };
+    return { problem: `${what}; allowed: \${NAME}, \${NAME:-otherwise}, and $\${ for a literal \${` };
   }
   const value = environment[name] ?? '';
   if (value !== '') return { text: value };

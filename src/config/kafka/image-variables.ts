@@ -91,8 +91,8 @@ export function readImageVariables(written: readonly VariableProperty[], host: H
 }
 
 /**
- * Names the variables that have no effect, because `reader` has the configuration; null: there are none. Those that
- * its `text` mentions, and those that agree with its `properties`, are no surprise.
+ * A warning that names the variables that have no effect, because `reader` has the configuration; null if there are
+ * none. It omits variables that `text` mentions, and those that agree with `properties`.
  */
 export function unusedVariablesWarning(
   reader: string,

@@ -73,7 +73,8 @@ export function readKafkaBroker(
   ];
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   const warnings = hasController ? [] : problemLines(file.source(), file.warnings);
-  // Both halves must get the same value for a placeholder that the controller replaces. Its problems are its own.
+  // Broker and controller must get the same value for a placeholder that the controller replaces. The controller
+  // reports its problems.
   if (hasController) readKafkaConfig(file, host);
   const { home, logDirs } = directories;
   return {

@@ -213,7 +213,7 @@ export function readVoters(file: KafkaFile): readonly Voter[] {
   return items.flatMap((item): Voter[] => {
     const [, id, rest] = /^\+?(\d{1,10})@(?:[\w.-]*:\/\/)?(.+)$/.exec(item) ?? [];
     const address = parseAddress(rest ?? '');
-    // Files of a single node often name every interface. A connection to that address reaches the own machine.
+    // Single-node files often name the wildcard address. A connection to that address reaches the local machine.
     if (id !== undefined && address !== null && isWildcardHost(address.host) && items.length === 1)
       return [{ id: Number(id), address: { host: 'localhost', port: address.port } }];
     if (id !== undefined && address !== null && address.host !== '') return [{ id: Number(id), address }];

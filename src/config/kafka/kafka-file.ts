@@ -123,7 +123,7 @@ export class KafkaFile {
   }
 
   refuse(key: string, message: string): void {
-    // If a placeholder could not be replaced, that was reported already.
+    // A placeholder that could not be replaced has already been reported.
     const filled = this.#filled.get(key);
     if (filled === null) return;
     this.problems.push(problem([key], filled?.unfilled === undefined ? message : `${message} (${filled.unfilled})`));

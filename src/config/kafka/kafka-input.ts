@@ -65,7 +65,10 @@ function checkCharacters(file: KafkaFile): void {
     const plain = utf8Value.replace(/(?![\t-\r])\s/g, ' ');
     if (plain !== utf8Value && !FREE_TEXT.test(key) && /^[\t-~]*$/.test(plain)) {
       file.replace(property, plain);
-      file.warn(key, 'contains a special space, as in text copied from web pages, which Kafka does not treat as whitespace; remove it');
+      file.warn(
+        key,
+        'contains a special space, as in text copied from web pages, which Kafka does not treat as whitespace; remove it',
+      );
     } else if (utf8Value !== value) {
       const what = 'is saved in UTF-8, but read as Latin-1, as in Kafka';
       file.warn(key, `${what}; write each non-ASCII character as \\uXXXX`);

@@ -35,14 +35,20 @@ export function readBrokerListeners(file: KafkaFile, hasController: boolean): re
   if (file.controllerListeners.length === 0)
     file.refuse(NAMES, "is missing or empty; allowed: the name of the controllers' listener, such as CONTROLLER");
   else if (file.has('listeners') && brokerItems(file, 'listeners').length === 0)
-    file.refuse('listeners', "has no listener for the broker; allowed: PLAINTEXT://host:9092 in addition to the controller's listener");
+    file.refuse(
+      'listeners',
+      "has no listener for the broker; allowed: PLAINTEXT://host:9092 in addition to the controller's listener",
+    );
   else if (hasController && own.length === all.length && file.problems.length === 0)
     file.refuse(
       NAMES,
       `is ${shown(file.value(NAMES))}, but listeners has no such name; allowed: one of ${namesOf(all)}`,
     );
   else if (!hasController && own.length < all.length)
-    file.refuse('listeners', `has a listener of ${NAMES}, but this node is only a broker; allowed: only listeners of the broker`);
+    file.refuse(
+      'listeners',
+      `has a listener of ${NAMES}, but this node is only a broker; allowed: only listeners of the broker`,
+    );
   checkPorts(file, all, own);
   // If a value needs a provider that only Kafka has, the broker checks it.
   const keys = [MAP, ADVERTISED, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, EARLY_START];
@@ -64,7 +70,8 @@ function parseListeners(file: KafkaFile, key: string): readonly KafkaListener[] 
     const name = listenerName(item);
     if (host === undefined || Number(port) > 65_535)
       file.refuse(key, `${shown(item)} is not a listener; allowed: NAME://host:port`);
-    else if (listeners.some((other) => other.name === name)) file.refuse(key, `${name} appears twice; allowed: each name once`);
+    else if (listeners.some((other) => other.name === name))
+      file.refuse(key, `${name} appears twice; allowed: each name once`);
     else listeners.push({ name, host, port: Number(port) });
   }
   return listeners;

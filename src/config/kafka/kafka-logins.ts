@@ -87,7 +87,8 @@ function fromJaasFile(properties: ReadonlyMap<string, string>, wanted: readonly 
     const expanded = new Map<string, string>();
     for (const [option, value] of options) {
       const filled = expand(value, properties);
-      if (filled === null) return `${theFile} uses a system property in ${option} that is not set with -D in KAFKA_OPTS`;
+      if (filled === null)
+        return `${theFile} uses a system property in ${option} that is not set with -D in KAFKA_OPTS`;
       expanded.set(option, filled);
     }
     modules.push({ name, options: expanded });

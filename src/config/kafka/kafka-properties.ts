@@ -109,7 +109,10 @@ export function readNodeId(file: KafkaFile): number | null {
   return id;
 }
 
-/** Warns about unused keys. They are no errors, as in Kafka, because many files have keys of plug-ins and distributions. */
+/**
+ * Warns about unused keys. They are not errors, as in Kafka, because many files have keys of plug-ins and
+ * distributions.
+ */
 function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
   const ignored: string[] = [];
   for (const key of file.keys()) {

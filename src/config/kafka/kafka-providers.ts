@@ -27,7 +27,8 @@ export interface KafkaValue {
 type Lookup = (key: string) => string | null;
 
 /** It does not show the placeholder, which may be a part of a password. */
-const UNFILLED = 'has a placeholder that is not replaced, because it names neither a provider nor a variable that is set';
+const UNFILLED =
+  'has a placeholder that is not replaced, because it names neither a provider nor a variable that is set';
 
 export function fillKafkaValue(
   { value, variable }: VariableProperty,

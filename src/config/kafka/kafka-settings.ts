@@ -17,7 +17,7 @@ const HEARTBEAT_INTERVAL = 'broker.heartbeat.interval.ms';
 /** Kafka's default. Ours is shorter. */
 const KAFKA_FETCH_TIMEOUT_MS = 2000;
 
-/** The least values. They must hold a fetch or a batch, whose sizes a Kafka file does not set. */
+/** The minimum values. They must fit a fetch or a batch, whose sizes a Kafka file does not set. */
 const MINIMUMS: Readonly<Record<string, number>> = {
   'socket.request.max.bytes': SETTINGS.limits.maxFetchBytes.default + HEADROOM_BYTES,
   'metadata.log.segment.bytes': SETTINGS.limits.maxBatchBytes.default + HEADROOM_BYTES,

@@ -1,13 +1,13 @@
 /**
- * Keeps logins working whose names or passwords are beyond ASCII, in a Kafka file that is saved in UTF-8. Kafka reads
- * such a file as Latin-1, but earlier releases read it as UTF-8, and their clients and controllers still send that.
+ * Keeps logins working whose names or passwords are not ASCII, in a Kafka file that is saved in UTF-8. Kafka reads such
+ * a file as Latin-1, but earlier releases read it as UTF-8, and their clients and controllers still send that.
  */
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { readReference } from '../../base/file-reference.ts';
 import { type CertificateFiles, type ListenerSecurity, QUORATE, type SecurityConfig } from '../config.ts';
 
-/** `security`: what Kafka's reading of the file gives. `earlier`: what its reading as UTF-8 gives. */
+/** `security` is the result of reading the file as Kafka does, and `earlier` that of reading it as UTF-8. */
 export function withUtf8Logins(security: SecurityConfig, earlier: SecurityConfig): SecurityConfig {
   const merged = (name: string, listener: ListenerSecurity): ListenerSecurity =>
     withBothLogins(withKeyPassword(listener, earlier.listeners[name]), earlier.listeners[name]);

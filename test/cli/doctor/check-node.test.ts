@@ -68,7 +68,11 @@ const OF_BROKER: readonly Fault[] = [
     () => ['log.retention.hours=7d'],
     `${file}:7:21 log.retention.hours: Kafka rejects it`,
   ],
-  ['a foreign folder in the second directory', () => mkdirSync(join(second, 'lost+found')), `${second}: lost+found`],
+  [
+    'a foreign folder in the second directory',
+    () => mkdirSync(join(second, 'lost+found')),
+    `${second} contains folders that are not its own: lost+found`,
+  ],
   ["a program on the broker's port", () => occupy(brokerPort), 'is in use by another program'],
   ["a missing store of the broker's listener", () => SSL('PLAINTEXT'), 'none.p12: there is no such file'],
 ];

@@ -28,7 +28,7 @@ function config(protocol: string): NodeConfig {
 
 test.each([
   [0, 'ok', 'the certificate of CN=controller-1 is valid until'],
-  [45, 'warning', 'for 14 more days: renew it'],
+  [45, 'warning', 'only 14 more days: renew it'],
   [61, 'problem', 'expired on'],
 ])('after %d days, rates a certificate that is valid for 60 days as %s', (days, status, text) => {
   const now = Date.now() + days * DAY_MS + 60_000;

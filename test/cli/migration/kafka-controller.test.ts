@@ -16,7 +16,7 @@ describe("metadata for Kafka's controllers", () => {
       const state = new MetadataState();
       const source = new RecordSource(seed);
       for (const { record, offset: at } of source.take(100)) state.apply(record, at);
-      // Lower levels have no room for all that is in it.
+      // Lower levels cannot represent all of this state.
       state.apply({ kind: 'FeatureLevel', name: 'metadata.version', level: 33 }, source.nextOffset);
       const disk = formattedOnly();
       expect(newKafkaDirectory(disk)).toMatchObject({ clusterId: 'the-cluster', nodeId: 3 });

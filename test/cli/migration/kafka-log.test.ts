@@ -20,7 +20,7 @@ function directoryFrom(snapshotEnd: number): MemoryDisk {
   return disk;
 }
 
-/** Kafka takes a snapshot and deletes the older files after so many reads. */
+/** Simulates that Kafka takes a snapshot and deletes the older files after the given number of reads. */
 function cleanedAfter(reads: number): DiskReader {
   const [before, after] = [directoryFrom(1), directoryFrom(3)];
   let left = reads;

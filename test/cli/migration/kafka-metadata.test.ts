@@ -19,11 +19,11 @@ import { formattedOnly, topic, write } from './kafka-files.ts';
 
 const LOG = '__cluster_metadata-0';
 const NEWEST = 33;
-/** Records in a batch. */
+/** Number of records in each batch. */
 const EACH = 7;
 const LEVEL: SingleRecord = { kind: 'FeatureLevel', name: 'metadata.version', level: NEWEST };
 
-/** Batches of one epoch with so many records each, as Kafka's controllers write them. */
+/** Batches of one epoch with the given number of records each, as Kafka's controllers write them. */
 function batches(records: readonly SingleRecord[], baseOffset: number, each = EACH): Uint8Array {
   const encode = recordEncoder(NEWEST);
   const out: Uint8Array[] = [];
@@ -102,14 +102,22 @@ describe("metadata in a Kafka controller's directory", () => {
   });
 
   test.each<[string, (disk: MemoryDisk) => void, string]>([
-    ['that is not formatted', (disk) => disk.runSync([{ kind: 'remove', path: 'meta.properties' }]), 'has no meta.properties'],
+    [
+      'that is not formatted',
+      (disk) => disk.runSync([{ kind: 'remove', path: 'meta.properties' }]),
+      'has no meta.properties',
+    ],
     ['of a broker', () => undefined, 'it has no metadata'],
     [
       'of a Quorate controller',
       (disk) => write(disk, 'meta.properties', new TextEncoder().encode(formatMetaProperties(readProperties(disk)))),
       "Quorate's controllers, not of Kafka's",
     ],
-    ['with an old metadata.version', (disk) => write(disk, segment(0), batches([{ ...LEVEL, level: 14 }], 0)), 'at least 17'],
+    [
+      'with an old metadata.version',
+      (disk) => write(disk, segment(0), batches([{ ...LEVEL, level: 14 }], 0)),
+      'at least 17',
+    ],
     [
       'whose brokers still use ZooKeeper',
       (disk) => {

@@ -1,4 +1,4 @@
-/** Commands against a made-up cluster: what they ask, what they print, how they end. */
+/** Runs commands against a fake cluster, and checks their requests, output and exit codes. */
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import type { ReadFrom } from '../../../src/schema/commands/commands.ts';

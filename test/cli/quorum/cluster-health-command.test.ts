@@ -6,7 +6,7 @@ import { type Outcome, run } from '../run-in-process.ts';
 
 const BOOTSTRAP = '127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093';
 
-/** Three controllers of which node 2 leads; those that are named answer. */
+/** Three controllers, of which node 2 leads. Only the given ones respond. */
 function cluster(answering: readonly number[], underReplicated = 0): FakeAdmin {
   const admin = new FakeAdmin({
     CheckHealth: () => ({

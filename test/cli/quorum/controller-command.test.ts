@@ -1,4 +1,4 @@
-/** `quorate controller` around a made-up controller: start, orderly stop, refusals. */
+/** Tests start, shutdown and errors of `quorate controller` with a fake controller. */
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ beforeEach(async () => {
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const format = () => run(['storage', 'format', '-t', CLUSTER, '-c', file, '--node-id', '1']);
 
-/** Runs until it is told to stop; remembers what it was started and stopped with. */
+/** Runs until it is stopped, and records the arguments of its start and stop. */
 class FakeController implements RunningController {
   readonly address = '127.0.0.1:19091';
   readonly stopped: RunningController['stopped'];
@@ -137,7 +137,7 @@ test('the controller prints in one line why it cannot start', async () => {
   expect({ exitCode, err }).toEqual({ exitCode: 2, err: 'error: port 19091 on 127.0.0.1 is in use\n' });
 });
 
-/** Starts it on whatever is there, and stops it at once. */
+/** Starts the controller on the current directory contents, and stops it at once. */
 function startOnce(...args: readonly string[]) {
   const controller = new FakeController();
   controller.settle({ exitCode: 0, problem: null });
@@ -173,7 +173,7 @@ describe('controller --format-if-empty with bootstrap servers instead of voters'
     writeFileSync(kafkaFile, [...lines, servers, `log.dirs=${join(dir, 'c1')}`].join('\n'));
   });
 
-  /** `clusterId`: of the quorum that the other controller knows. */
+  /** `clusterId` is the cluster that the other controller reports. */
   function start(clusterId: string, ...args: readonly string[]) {
     const controller = new FakeController();
     controller.settle({ exitCode: 0, problem: null });

@@ -1,8 +1,8 @@
-/** `quorate features …`: what is typed, what is asked, what is printed. */
+/** Tests the requests and the output of `quorate features …`. */
 import { expect, test } from 'vitest';
 import { FakeAdmin, runOn } from '../fake-admin.ts';
 
-/** As the controller describes it: the value that counts while none is stored. */
+/** The controller's description of the default that applies while no value is stored. */
 const MINIMUM_OF_CONTROLLERS = {
   name: 'min.insync.replicas',
   value: '2',

@@ -35,15 +35,18 @@ test('remove-controller removes a voter whose directory id was never recorded', 
   expect(admin.changes).toMatchObject([{ kind: 'remove', id: 3 }]);
 });
 
-test.each([['--dry-run'], []])('repeating replace-controller does not replace the live voter with a stale directory %j', async (...flags) => {
-  const admin = adminWithObservers();
-  const observers = admin.quorum.observers.map((one) => ({ ...one, lastFetchTimestampMs: NOW_MS - 45_000 }));
-  admin.quorum = { ...admin.quorum, observers };
-  const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3', ...flags);
-  expect(exitCode).toBe(5);
-  expect(err).toContain(`${NEW_DIRECTORY}, which would replace it, last answered 44997 ms earlier`);
-  expect(admin.changes).toEqual([]);
-});
+test.each([['--dry-run'], []])(
+  'repeating replace-controller does not replace the live voter with a stale directory %j',
+  async (...flags) => {
+    const admin = adminWithObservers();
+    const observers = admin.quorum.observers.map((one) => ({ ...one, lastFetchTimestampMs: NOW_MS - 45_000 }));
+    admin.quorum = { ...admin.quorum, observers };
+    const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3', ...flags);
+    expect(exitCode).toBe(5);
+    expect(err).toContain(`${NEW_DIRECTORY}, which would replace it, last answered 44997 ms earlier`);
+    expect(admin.changes).toEqual([]);
+  },
+);
 
 test('replace-controller chooses the directory that is fetching now over a stale one', async () => {
   const admin = adminWithObservers();
@@ -58,28 +61,23 @@ test('replace-controller chooses the directory that is fetching now over a stale
 test.each([
   [3, 0, ['remove', 'add']],
   [Number.POSITIVE_INFINITY, 124, []],
-])(
-  'replace-controller keeps the old voter while the new one lags for %d polls',
-  async (looks, code, kinds) => {
-    const admin = adminWithObservers();
-    const { quorum } = admin;
-    const observers = quorum.observers.map((one) => ({
-      ...one,
-      logEndOffset: offset(9),
-      lastCaughtUpTimestampMs: null,
-    }));
-    let asked = 0;
-    admin.describeQuorum = async () => {
-      expect(admin.changes).toEqual([]);
-      return asked++ < looks ? { ...quorum, observers } : quorum;
-    };
-    const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3');
-    expect([exitCode, admin.changes.map(({ kind }) => kind), asked > 3]).toEqual([code, kinds, true]);
-    expect(err.includes('is 111 records behind; try again once it has caught up. Nothing was changed')).toBe(
-      code !== 0,
-    );
-  },
-);
+])('replace-controller keeps the old voter while the new one lags for %d polls', async (looks, code, kinds) => {
+  const admin = adminWithObservers();
+  const { quorum } = admin;
+  const observers = quorum.observers.map((one) => ({
+    ...one,
+    logEndOffset: offset(9),
+    lastCaughtUpTimestampMs: null,
+  }));
+  let asked = 0;
+  admin.describeQuorum = async () => {
+    expect(admin.changes).toEqual([]);
+    return asked++ < looks ? { ...quorum, observers } : quorum;
+  };
+  const { exitCode, err } = await runOn(admin, 'quorum replace-controller --controller-id 3');
+  expect([exitCode, admin.changes.map(({ kind }) => kind), asked > 3]).toEqual([code, kinds, true]);
+  expect(err.includes('is 111 records behind; try again once it has caught up. Nothing was changed')).toBe(code !== 0);
+});
 
 test('replace-controller says what it has already done if its second step fails', async () => {
   const admin = adminWithObservers();

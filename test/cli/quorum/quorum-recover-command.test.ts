@@ -30,7 +30,7 @@ function recover(
   return run(['quorum', 'recover', '-c', file, '--node-id', String(nodeId), ...how.split(' ')], { openAdmin, ...more });
 }
 
-/** Names and content of all files but the lock's. */
+/** The names and contents of all files except the lock. */
 function content(): readonly string[] {
   return readdirSync(own, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== '.lock')
@@ -72,7 +72,7 @@ test("inspects the node's directory in a dry run without changing it, and then r
   expect(done.out).toContain('controller 1 is the only voter');
   const written = /written .+/.exec(looked.out)?.[0];
   expect(written).toMatch(/^written 20/);
-  // Nothing but a snapshot is left, and that says it too.
+  // Only a snapshot is left, and it has the cluster id too.
   expect((await recover('--dry-run')).out).toContain(written);
 });
 

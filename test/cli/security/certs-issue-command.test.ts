@@ -1,4 +1,4 @@
-/** One more certificate of an authority that is there already. */
+/** Tests issuing one more certificate with an existing authority. */
 
 import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { KEYS_TIMEOUT_MS, newKeys } from '../../net/tls/test-certificates.ts';
 import { goldenTranscripts } from '../golden-transcripts.ts';
 import { run } from '../run-in-process.ts';
 
-/** What the commands take for now. */
+/** The current time that the commands see. */
 const NOW_MS = 1_700_000_000_000;
 const DAY_MS = 86_400_000;
 const CONTROLLERS = `controllers:
@@ -48,7 +48,7 @@ function put(name: string, { certificate, key }: CertificateAndKey): void {
 }
 
 test('names a file that cannot be written, and leaves no files behind', async () => {
-  // To those who look it is not there, and to those who make it, it is.
+  // The file seems not to exist when it is checked, but creating it fails.
   symlinkSync(join(dir, 'nowhere', 'x'), join(dir, 'certs', 'lame.crt'));
   const config = join(dir, 'cluster.yaml');
   const { exitCode, err } = await run(['certs', 'issue', 'admin', '--name', 'lame', '-c', config]);

@@ -1,4 +1,4 @@
-/** `quorate users …`: what is typed, what is asked, what is printed. */
+/** Tests the requests and the output of `quorate users …`. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -68,7 +68,7 @@ test('never gives up on a broker that has served, and backs off for at most a mi
     return pauseMs;
   });
   expect(pauses).toEqual([1, 2, 4, 8, 16, 32, 60, 60].map((seconds) => seconds * 1000));
-  expect(life.problem(UNREGISTERED, 0)).toBe('the broker is starting; before, it failed');
+  expect(life.problem(UNREGISTERED, 0)).toBe('the broker is starting; previously it failed');
 });
 
 test('a broker that keeps crashing must stay up longer each time, until its crashes are forgotten', () => {

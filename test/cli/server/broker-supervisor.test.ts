@@ -1,4 +1,4 @@
-/** `quorate server` around a made-up broker: a shell script, whose listener the test opens. */
+/** Tests `quorate server` with a fake broker: a shell script whose listener the test opens. */
 import { once } from 'node:events';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -92,7 +92,7 @@ test('ready ignores the status that a killed server has left', async () => {
   writeFileSync(join(data, 'broker.status'), '999999999 1\nready\n');
   expect(await run(['ready', file, '--json'])).toMatchObject({
     exitCode: 10,
-    out: expect.stringContaining('no `quorate'),
+    out: expect.stringContaining('is not running it'),
   });
 });
 

@@ -1,9 +1,9 @@
-/** A made-up Java and Kafka release, so that tests of nodes with a broker need neither. */
+/** A fake Java and Kafka release, so that tests of nodes with a broker need neither. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 
-/** Tells its version, and rejects `log.retention.hours=7d` as Kafka's storage tool does. */
+/** Prints its version, and rejects `log.retention.hours=7d` as Kafka's storage tool does. */
 const JAVA = `[ "$1" = -version ] && { echo 'openjdk version "17"' >&2; exit 0; }
 grep -q '^log.retention.hours=7d' || exit 0
 echo 'Exception in thread "main" org.apache.kafka.common.config.ConfigException: Invalid value 7d for configuration log.retention.hours: Not a number of type INT

@@ -1,4 +1,4 @@
-/** Backups, from a cluster that is made up, on real files. */
+/** Tests backups of a fake cluster, on real files. */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,7 +31,7 @@ beforeEach(() => {
   writeClusterFile(dir, [1]);
 });
 
-/** A cluster that has two records, and then some of a transaction that does not end. */
+/** A cluster with two records, followed by an unfinished transaction. */
 async function snapshot(first: readonly MetadataRecord[] = RECORDS): Promise<MetadataSnapshot> {
   const batch = (baseOffset: number, records: readonly MetadataRecord[]) => ({
     baseOffset: offset(baseOffset),
@@ -49,7 +49,7 @@ async function snapshot(first: readonly MetadataRecord[] = RECORDS): Promise<Met
   return replayMetadata(messages(), offset(2), CLUSTER);
 }
 
-/** `meanwhile` is done when all but the end is written. */
+/** `meanwhile` is called when everything but the end has been written. */
 async function save(meanwhile: () => void = () => {}): Promise<Outcome> {
   const admin = new FakeAdmin();
   const saved = await snapshot();

@@ -1,4 +1,4 @@
-/** `quorate metadata shell` on files of its own, and on a cluster that is made up. */
+/** Tests `quorate metadata shell` on files and on a fake cluster. */
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -127,12 +127,12 @@ describe('the metadata shell on files', () => {
 });
 
 describe('the metadata shell on a running cluster', () => {
-  /** Sends these after the snapshot, and then fails as told. */
+  /** Sends these records after the snapshot, and then fails with the configured error. */
   class ChangingAdmin extends FakeAdmin {
     readonly positions: unknown[] = [];
     ending: () => Promise<never> = () => new Promise(() => undefined);
 
-    /** null: nobody leads. */
+    /** null: there is no leader. */
     leader: number | null = 1;
 
     override async snapshot({ consistency }: Query = {}): Promise<MetadataSnapshot> {
@@ -147,7 +147,7 @@ describe('the metadata shell on a running cluster', () => {
     }
   }
 
-  /** By the time of the last command all has come that there is. */
+  /** Runs the commands in a session. All records have arrived by the last command. */
   function talk(admin: ChangingAdmin, ...lines: string[]): Promise<Outcome> {
     return run(['metadata', 'shell', '--bootstrap-server', 'x:1'], { openAdmin: async () => admin, lines });
   }

@@ -85,7 +85,7 @@ describe("a broker's directories", () => {
   test.each([
     [version1(ID_B).replace(CLUSTER, 'other'), 'has cluster.id=other'],
     [VERSION_0.replace('broker.id=1', 'broker.id=2'), 'the node id is 1'],
-    [version1(ID_A), `has directory.id=${ID_A}, like`],
+    [version1(ID_A), `has directory.id=${ID_A}, the same as`],
     [version1('AAAAAAAAAAAAAAAAAAAAAQ'), 'which is reserved'],
     ['', 'broker.id is missing. Correct the file'],
   ])('rejects a second directory with which Kafka does not start: %j', (text, problem) => {

@@ -32,7 +32,10 @@ const ALONE: VoterSet = [{ id: 3, directoryId: OWN, endpoints: [], kraftVersion:
 test.each<[name: string, quorum: QuorumDescription]>([
   ['one of three voters if the others have caught up', quorum(SOUND)],
   ['one of five voters if three others have caught up', quorum([...SOUND, voter(4, 100), voter(5, null)])],
-  ['a directory if the voter with its node id has another directory', quorum([voter(1, 100), voter(2, 100), voter(3, 100, OTHER)])],
+  [
+    'a directory if the voter with its node id has another directory',
+    quorum([voter(1, 100), voter(2, 100), voter(3, 100, OTHER)]),
+  ],
   ['a controller that is not a voter', quorum([voter(1, 100), voter(2, 100)])],
   ["the voter whose state differs from the majority's", quorum(SOUND, { stateAlarm: STATE_ALARM })],
 ])('allows the repair of %s', (_name, described) => {
@@ -57,7 +60,11 @@ test.each<[name: string, quorum: QuorumDescription, why: string]>([
     quorum(SOUND, { stateAlarm: { ...STATE_ALARM, hasMajority: false } }),
     'may itself be wrong',
   ],
-  ['nothing has been committed in this epoch', quorum(SOUND, { highWatermark: null }), 'has committed nothing in epoch 4 yet'],
+  [
+    'nothing has been committed in this epoch',
+    quorum(SOUND, { highWatermark: null }),
+    'has committed nothing in epoch 4 yet',
+  ],
   [
     'another voter lags, so that only the leader might keep a committed record',
     quorum([voter(1, 105), voter(2, 99), voter(3, 100)]),

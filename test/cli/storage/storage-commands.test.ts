@@ -156,7 +156,10 @@ describe('storage format while a quorum is running', () => {
 
   test('rejects --standalone, which would start a second quorum', async () => {
     const { exitCode, err } = await lives('--standalone');
-    expect([exitCode, err]).toEqual([5, expect.stringContaining('would create a second quorum with the same cluster id')]);
+    expect([exitCode, err]).toEqual([
+      5,
+      expect.stringContaining('would create a second quorum with the same cluster id'),
+    ]);
     expect(files()).toEqual(['cluster.yaml']);
   });
 
@@ -177,7 +180,7 @@ describe('storage format while a quorum is running', () => {
 
 describe("storage format with Kafka's controller.properties", () => {
   const DIRECTORY = 'kNKVMSSPSBCWNs_EbeSDVA';
-  /** Formats controller 1 of such a file, and says who votes first. */
+  /** Formats controller 1 with such a file, and returns the first voters. */
   async function voters(line: string, ...args: string[]) {
     const file = join(dir, 'controller.properties');
     const lines = [

@@ -49,7 +49,7 @@ function directoryId(): Uuid {
   return readFormatted(new NodeDisk(own)).metaProperties.directoryId;
 }
 
-/** The other two, led by controller 2, with all that is committed. */
+/** The other two controllers, led by controller 2, with all committed records. */
 function others(more: Partial<QuorumDescription> = {}): FakeAdmin {
   const admin = new FakeAdmin({ CheckHealth: () => HEALTH });
   const voters = admin.quorum.voters.map((voter) =>
@@ -120,7 +120,7 @@ test.each<[name: string, admin: () => FakeAdmin | QuorateError, why: string]>([
   [
     'no controller is reachable',
     () => new QuorateError('UNREACHABLE', 'nobody answers'),
-    'this directory may hold data that no other has',
+    'this directory may hold data that no other controller has',
   ],
   [
     'the quorum cannot commit without this controller',
@@ -133,7 +133,11 @@ test.each<[name: string, admin: () => FakeAdmin | QuorateError, why: string]>([
     },
     'no leader can commit without this controller (no majority within 5000 ms)',
   ],
-  ['the controllers belong to another cluster', () => others({ clusterId: 'elsewhere' }), 'the leader belongs to cluster elsewhere'],
+  [
+    'the controllers belong to another cluster',
+    () => others({ clusterId: 'elsewhere' }),
+    'the leader belongs to cluster elsewhere',
+  ],
 ])('refuses and changes nothing if %s', async (_name, admin, why) => {
   const before = files();
   const { exitCode, err } = await repair(admin(), '--yes');

@@ -1,4 +1,4 @@
-/** `quorate configs …`: what is typed, what is asked, what is printed. */
+/** Tests the requests and the output of `quorate configs …`. */
 
 import { describe, expect, test } from 'vitest';
 import { parseConfigs } from '../../../src/cli/topics/config-list.ts';

@@ -1,4 +1,4 @@
-/** `brokers explain`, `partitions explain` and elections that say first what they cost, on the real decisions. */
+/** Tests `brokers explain`, `partitions explain` and the warnings of elections against the real controller logic. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { heartbeat, newIsr, topic } from '../../controller/requests.ts';
@@ -15,7 +15,7 @@ beforeEach(() => {
     [1, 2, 3],
     [2, 1, 4],
   ]);
-  // Broker 3 falls behind on orders-0, then brokers 1 and 2 go.
+  // Broker 3 falls behind on orders-0, then brokers 1 and 2 are lost.
   const isr = [1, 2].map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
   world.run(newIsr(world, 1, 'orders', 0, { isr }));
   for (let ms = 0; ms < 12_000; ms += 4_000) {

@@ -1,4 +1,4 @@
-/** `quorate partitions reassign …`: files and words of Kafka's tool, the difference, the way back. */
+/** Tests `quorate partitions reassign …`: the files and output of Kafka's tool, the preview and the rollback. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ describe('transcripts of the reassign commands', () => {
     () => dir,
     () => ({
       openAdmin: async () => new WorldAdmin(world),
-      // While somebody watches, one partition after the other catches up.
+      // While the command watches, the partitions catch up one after the other.
       onPause: () => {
         const { reply } = world.run({ kind: 'ListPartitionReassignments', topics: null });
         const [first] = (reply as Replies['ListPartitionReassignments']).topics;

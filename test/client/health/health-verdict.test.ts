@@ -23,7 +23,7 @@ function directoryOf(id: number): Uuid {
   return DIRECTORY_IDS[(id - 1) % DIRECTORY_IDS.length] as Uuid;
 }
 
-/** A replica that fetched and was caught up so many milliseconds ago; null: never in this epoch. */
+/** A replica that fetched and was caught up the given number of milliseconds ago; null: never in this epoch. */
 function replica(id: number, lag: number, fetchedAgo: number | null, caughtUpAgo = fetchedAgo): ReplicaDescription {
   return {
     id,
@@ -57,7 +57,7 @@ function answers(id: number, logEndOffset = END, bounds: ControllerDescription['
   return { address: `host${id}:9090`, id, status };
 }
 
-/** The same with something else that it says of itself. */
+/** The same controller with some of its status overridden. */
 function on(controller: SurveyedController, more: Partial<ControllerDescription>): SurveyedController {
   if (typeof controller.status === 'string') throw new Error('it does not answer');
   return { ...controller, status: { ...controller.status, ...more } };
@@ -114,13 +114,17 @@ const QUIET = quorum([replica(2, 0, 40), replica(3, 0, 40)]);
 const TWO_OF_THREE = quorum([replica(2, 0, 40), replica(3, 7, 5_200)]);
 
 /**
- * What is found, and what is then said: problems by code and a part of their text, remarks, and how many controllers may be
- * lost unless it is one.
+ * Each case has the findings and the expected report: problems by code and a part of their text, remarks, and how many
+ * controllers can be lost if that is not one.
  */
 const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, ...said: string[]])[] = [
   ['three voters that have caught up are healthy', {}],
   ['a sole voter is healthy, but cannot be lost', { controllers: [answers(1)], quorum: quorum([]) }, 'can lose 0'],
-  ['five voters that have caught up can lose two', { quorum: quorum([2, 3, 4, 5].map((id) => replica(id, 0, 10))) }, 'can lose 2'],
+  [
+    'five voters that have caught up can lose two',
+    { quorum: quorum([2, 3, 4, 5].map((id) => replica(id, 0, 10))) },
+    'can lose 2',
+  ],
   [
     'recommends a repair for a follower whose state differs',
     { quorum: { ...QUIET, stateAlarm: STATE_ALARM } },
@@ -140,7 +144,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'reports a voter that is down, and that no other can be lost',
     { controllers: [answers(1), answers(2), isSilent(3)], quorum: TWO_OF_THREE },
     'voter-silent: voter 3 has not fetched for 5.2 s and does not answer (connection refused): start it',
-    'no-spare-voter: of 3 voters 2 voters, and only that many are caught up',
+    'no-spare-voter: the quorum needs 2 of its 3 voters, and only that many are caught up',
     'can lose 0',
   ],
   [
@@ -178,7 +182,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       quorum: quorum([replica(2, 0, 40), replica(3, 0, null)]),
       controllers: [answers(1), answers(2), on(answers(3), { directoryId: TOPIC_ID })],
     },
-    `voter-silent: it runs on directory ${TOPIC_ID}, and ${DIRECTORY_IDS[2]}`,
+    `voter-silent: it runs on directory ${TOPIC_ID}, but the voter's directory is ${DIRECTORY_IDS[2]}`,
     'no-spare-voter',
     'can lose 0',
   ],
@@ -261,7 +265,12 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     { histories: [clockOf(1, 0), clockOf(2, 2_000), clockOf(3, -3 * 3_600_000)] },
     "remark: the clock of controller 3 is 10800.0 s behind the others': synchronise all controllers with a time server",
   ],
-  ['suggests trying again if all controllers run but none leads', NO_LEADER, 'no-leader: all are running: try again in a moment', 'can lose null'],
+  [
+    'suggests trying again if all controllers run but none leads',
+    NO_LEADER,
+    'no-leader: all are running: try again in a moment',
+    'can lose null',
+  ],
   [
     'reports a proposal that is not committed',
     { proposal: { failed: 'no answer within 10 s' }, brokers: null },

@@ -1,4 +1,7 @@
-/** Plans are valid, as even as can be, and copy no more than that takes: small ones against every other way there is. */
+/**
+ * Checks that plans are valid, as balanced as possible, and copy no more than needed. Small plans are compared with
+ * every alternative.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -25,7 +28,7 @@ function loadsOf(lists: readonly (readonly number[])[], brokers: readonly Broker
 
 const squares = (loads: readonly number[]): number => loads.reduce((sum, load) => sum + load * load, 0);
 
-/** Replicas that are not where their partition is now. */
+/** The replicas that have to be copied to another broker. */
 function copies(before: readonly PartitionReplicas[], after: readonly (readonly number[])[]): number {
   return after.flatMap((replicas, at) => replicas.filter((id) => !before[at]?.replicas.includes(id))).length;
 }

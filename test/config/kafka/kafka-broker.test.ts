@@ -80,6 +80,6 @@ describe('the broker in a server.properties', () => {
   test("is absent from a controller's file, and is rejected if it has no listener", () => {
     expect(read(['process.roles=controller', 'node.id=1'])).toBeNull();
     const lines = COMBINED.map((line) => line.replace(/^listeners=.*/, 'listeners=CONTROLLER://:9093'));
-    expect(() => read(lines)).toThrow('server.properties:4:11 listeners: has none for the broker');
+    expect(() => read(lines)).toThrow('server.properties:4:11 listeners: has no listener for the broker');
   });
 });

@@ -73,7 +73,7 @@ test('warns about an advertised address that other machines cannot reach', () =>
   ];
   const { warnings } = parseConfig('controller.properties', [...KAFKA, ...own].join('\n'));
   expect(warnings).toEqual([
-    'controller.properties:7:22 advertised.listeners: names localhost:9093, which other machines cannot reach; use this machine\'s host name',
+    "controller.properties:7:22 advertised.listeners: names localhost:9093, which other machines cannot reach; use this machine's host name",
   ]);
 });
 

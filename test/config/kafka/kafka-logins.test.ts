@@ -70,7 +70,7 @@ test('logs in as the first user of a section with several modules, and takes use
 test('replaces system properties in values, and rejects one that is not set', () => {
   const option = OPTION + jaasFile(`KafkaServer { ${PLAIN} user_a="\${secret}!"; };`);
   expect(loadSasl(`${option} -Dsecret=a=b`)?.users).toEqual([{ name: 'a', password: 'a=b!' }]);
-  expect(() => loadSasl(option)).toThrow('names a property in user_a that is not set with -D in KAFKA_OPTS');
+  expect(() => loadSasl(option)).toThrow('uses a system property in user_a that is not set with -D in KAFKA_OPTS');
 });
 
 test('says what is wrong with the file, without showing a password', () => {

@@ -132,14 +132,17 @@ describe('encodings', () => {
     expect(warnings).toContain(`${JAAS}: is saved in UTF-8, but read as Latin-1`);
   });
 
-  test.each(['latin1', 'utf16le'] as const)('gives broker and controller the same characters from a file in %s', (encoding) => {
-    const { node, values, warnings } = read(['delegation.token.secret.key=p§ss'], {}, encoding);
-    expect([node.security.tokenSecretKey, values['delegation.token.secret.key'], warnings]).toEqual([
-      'p§ss',
-      'p§ss',
-      '',
-    ]);
-  });
+  test.each(['latin1', 'utf16le'] as const)(
+    'gives broker and controller the same characters from a file in %s',
+    (encoding) => {
+      const { node, values, warnings } = read(['delegation.token.secret.key=p§ss'], {}, encoding);
+      expect([node.security.tokenSecretKey, values['delegation.token.secret.key'], warnings]).toEqual([
+        'p§ss',
+        'p§ss',
+        '',
+      ]);
+    },
+  );
 
   test('decrypts a key with whichever encoding of its password works', () => {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
@@ -224,7 +227,7 @@ describe('placeholders', () => {
     const { node, values, warnings } = read(login('pa${hidden}word'));
     expect(node.security.listeners.QUORATE.sasl?.controller?.password).toBe('pa${hidden}word');
     expect(values[JAAS]).toContain('pa${hidden}word');
-    expect(warnings).toMatch(/has a placeholder that stays text/);
+    expect(warnings).toMatch(/has a placeholder that is not replaced/);
     expect(warnings).not.toContain('hidden');
   });
 

@@ -1,4 +1,6 @@
-/** What a client is told of a request that was too large for its own end of the connection, or for the broker's; and of others. */
+/**
+ * Tests the errors for requests that exceed the size limit of the client or of the broker, and for similar failures.
+ */
 
 import { promisify } from 'node:util';
 import { Server, ServerCredentials, type ServerUnaryCall, type sendUnaryData, status } from '@grpc/grpc-js';
@@ -16,7 +18,7 @@ const MIB = 1024 * 1024;
 let server: Server;
 let link: BrokerLink;
 let arrived: number;
-/** What the broker fails with after it has taken a request in. */
+/** The error that the broker returns after it has received a request. */
 let refusal: { readonly code: status; readonly details: string } | null;
 
 beforeEach(async () => {
@@ -46,12 +48,15 @@ function produce(bytes: number): Promise<ProduceResponse> {
   return link.call(LOG_BROKER_SERVICE.Produce, request, { timeoutMs: 20_000 });
 }
 
-test.each([20 * MIB, 70 * MIB])('a request of %i bytes fails with MESSAGE_TOO_LARGE and is known not to be appended', async (bytes) => {
-  await expect(produce(bytes)).rejects.toMatchObject({ code: 'MESSAGE_TOO_LARGE', maybeAppended: false });
-  expect(arrived).toBe(0);
-  // The connection is as good as before.
-  await expect(produce(MIB)).resolves.toMatchObject({ leaderEpoch: 7 });
-});
+test.each([20 * MIB, 70 * MIB])(
+  'a request of %i bytes fails with MESSAGE_TOO_LARGE and is known not to be appended',
+  async (bytes) => {
+    await expect(produce(bytes)).rejects.toMatchObject({ code: 'MESSAGE_TOO_LARGE', maybeAppended: false });
+    expect(arrived).toBe(0);
+    // The connection still works.
+    await expect(produce(MIB)).resolves.toMatchObject({ leaderEpoch: 7 });
+  },
+);
 
 test('any other RESOURCE_EXHAUSTED means that the messages may have been appended', async () => {
   refusal = { code: status.RESOURCE_EXHAUSTED, details: 'Too many requests, calm down' };

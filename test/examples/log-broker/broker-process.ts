@@ -1,9 +1,9 @@
 /**
- * One start of a broker: the real BrokerCore and the real replicas, connected as the log broker connects them, without
- * sockets. Time, the controller and the other brokers are its owner's.
+ * One run of a broker process: the real BrokerCore and the real replicas, wired as in the log broker but without
+ * sockets. Its owner supplies time, the controller and the other brokers.
  *
- * Its line to the controller can be cut (nothing passes); deaf (it is heard, but hears nothing), and it can break just when
- * the answer to an ISR change is on it.
+ * Its connection to the controller can be cut in both directions, or only towards the broker ("deaf"). It can also
+ * break just when the response to an ISR change is in flight.
  */
 
 import type { IsrMember, Leader } from '../../../examples/log-broker/src/core/leader.ts';
@@ -20,7 +20,7 @@ import type { MemoryLog } from './memory-log.ts';
 
 export interface BrokerProcessOptions {
   readonly brokerId: number;
-  /** Which start of the broker this is. */
+  /** How many times the broker has been started, including this run. */
   readonly start: number;
   readonly previousBrokerEpoch: number | null;
   readonly replica: ReplicaOptions;
@@ -28,21 +28,21 @@ export interface BrokerProcessOptions {
   readonly nowMs: () => number;
   readonly logOf: (partition: number) => MemoryLog;
   readonly report: (text: string) => void;
-  /** The process is over, by itself. `cleanEpoch`: its broker epoch, after a controlled shutdown. */
+  /** Called when the process exits by itself. `cleanEpoch` is its broker epoch after a controlled shutdown. */
   readonly ended: (cleanEpoch: number | null) => void;
 }
 
-/** Refusals that leave open whether the change is in force; the log broker has the same rule. */
+/** Errors after which the change may be in effect. The log broker has the same list. */
 const UNCLEAR: ReadonlySet<string> = new Set(['SHUTTING_DOWN', 'OUTCOME_UNKNOWN', 'REQUEST_TIMED_OUT']);
 
 export class BrokerProcess {
   readonly core: BrokerCore;
   readonly replicas = new Map<number, Replica>();
-  /** Stopped in its tracks, as by SIGSTOP. */
+  /** Paused, as by SIGSTOP. */
   isPaused = false;
   isCut = false;
   isDeaf = false;
-  /** The next answer to an ISR change is lost, and the line with it. */
+  /** The next response to an ISR change is lost, together with the connection. */
   losesNextAnswer = false;
   readonly #options: BrokerProcessOptions;
   readonly #asked = new Map<number, { readonly leader: Leader; readonly wanted: string; readonly name: string }>();
@@ -93,13 +93,13 @@ export class BrokerProcess {
     this.isCut = false;
   }
 
-  /** What it did not hear while it was deaf arrives. */
+  /** Delivers the messages that were held back while it was deaf. */
   hear(): void {
     this.isDeaf = false;
     this.#inbox.push(...this.#unheard.splice(0));
   }
 
-  /** Does what is to be done now; says whether there was anything. */
+  /** Does the work that is due, and returns whether there was any. */
   run(): boolean {
     if (this.isPaused || this.#isOver) return false;
     const events = this.#inbox.splice(0);
@@ -108,7 +108,7 @@ export class BrokerProcess {
     return (!this.isDeaf && this.#follow(Number.POSITIVE_INFINITY)) || events.length > 0;
   }
 
-  /** The replicas' own time. */
+  /** Advances the time of the replicas. */
   tick(): void {
     if (this.isPaused || this.#isOver) return;
     for (const replica of this.replicas.values()) replica.tick(this.#options.nowMs());
@@ -121,7 +121,7 @@ export class BrokerProcess {
     this.#inbox.push({ kind: 'linkLost', link: this.#link as never, reason: 'the line is cut' });
   }
 
-  /** Of the metadata, so many batches arrive though it is deaf: it lives a little less far in the past. */
+  /** Delivers the given number of metadata batches although the broker is deaf. */
   hearBatches(count: number): void {
     if (!this.isPaused && !this.#isOver) this.#follow(count);
   }
@@ -141,7 +141,7 @@ export class BrokerProcess {
     if (this.#isOver) return;
     const altered: (() => void)[] = [];
     for (const effect of this.core.step(event, this.#options.nowMs())) this.#carryOut(effect, altered);
-    // The library's promises are kept after everything else that the same step brought.
+    // The library resolves its promises after the other effects of the same step.
     for (const settle of altered) settle();
   }
 

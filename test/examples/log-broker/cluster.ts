@@ -1,6 +1,6 @@
 /**
- * A cluster of log brokers on virtual time: the real controller, and brokers that are the real core with everything
- * around it played. Brokers have disks, which outlive their processes.
+ * A cluster of log brokers on virtual time, with the real controller logic and the real broker core in a simulated
+ * environment. Brokers have disks, which outlive their processes.
  */
 import type { Acks, Produced } from '../../../examples/log-broker/src/core/leader.ts';
 import type { LogFailure } from '../../../examples/log-broker/src/core/log-error.ts';
@@ -21,11 +21,11 @@ export interface ClusterOptions {
   readonly minInsyncReplicas?: number;
 }
 
-/** What a machine is, whether or not the broker runs. */
+/** The state of a machine, whether or not its broker runs. */
 export interface Machine {
   readonly brokerId: number;
   readonly logs: readonly MemoryLog[];
-  /** Its disk takes its time: what is written is flushed when told. */
+  /** Its disk flushes only on request. */
   isDiskSlow: boolean;
   /** It pulls by itself. */
   isPulling: boolean;
@@ -35,25 +35,25 @@ export interface Machine {
   cleanEpoch: number | null;
 }
 
-/** A produce request and what its sender was told. */
+/** A produce request and its response. */
 export interface Order {
   readonly partition: number;
   readonly texts: readonly string[];
   readonly acks: Acks;
-  /** Who got it; null: nobody. */
+  /** The broker that received it; null: none did. */
   readonly to: BrokerProcess | null;
   readonly answers: (Produced | LogFailure)[];
 }
 
-/** `isRoutine`: what happens all the time, such as a pull. */
+/** `isRoutine`: the event is frequent, such as a pull. */
 export type Say = (who: string, text: string, isRoutine?: boolean) => void;
 
-/** How often brokers pull by themselves and look at the time. The real ones are quicker, which changes nothing but text. */
+/** How often brokers pull and tick. Real brokers are faster, which would change only the amount of output. */
 const BEAT_MS = 100;
 /** By then all brokers are registered and unfenced. */
 const STARTUP_MS = 1000;
 
-/** What can happen to one machine, in stories and in random lives. */
+/** The events that can happen to one machine, in golden scripts and in random runs. */
 export const MACHINE_EVENTS = {
   hold: ({ brokerId }, { network }) => network.delayMs.set(brokerId, Number.POSITIVE_INFINITY),
   quick: ({ brokerId }, { network }) => {
@@ -94,7 +94,7 @@ export class Cluster {
   #nextBeatMs = BEAT_MS;
   readonly #told = new Map<number, string>();
 
-  /** `report`: hears what happens. */
+  /** `report` receives a line for each event. */
   constructor(options: ClusterOptions, say: Say = () => undefined) {
     this.#options = options;
     this.#say = say;
@@ -125,7 +125,7 @@ export class Cluster {
   start(brokerId: number): void {
     const machine = this.machine(brokerId);
     if (machine.process !== null) return;
-    // What an opened log holds is brought to the disk before it counts.
+    // An opened log flushes its contents before they count.
     for (const log of machine.logs) log.flush();
     const previousBrokerEpoch = machine.cleanEpoch;
     machine.cleanEpoch = null;
@@ -154,7 +154,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Of each log, as many entries that were not flushed survive. */
+  /** The given number of unflushed entries survive in each log. */
   losePower(brokerId: number, survivors = 0): void {
     const { logs } = this.machine(brokerId);
     for (const log of logs) log.losePower(survivors);
@@ -186,7 +186,7 @@ export class Cluster {
     return made;
   }
 
-  /** What a consumer gets from a broker, in as many requests as it takes; the code of a refusal. */
+  /** Everything that a consumer can read from a broker, or the error code. */
   consume(brokerId: number, partition: number, from: number): readonly Entry[] | string {
     const process = this.machine(brokerId).process;
     const replica = process?.isPaused === false ? process.replicas.get(partition) : undefined;
@@ -212,7 +212,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Time goes on; everything due is done in its order. */
+  /** Advances time, and does everything that is due in order. */
   passTime(ms: number): void {
     const endMs = this.nowMs + ms;
     for (;;) {
@@ -228,7 +228,7 @@ export class Cluster {
     this.settle();
   }
 
-  /** Does what can be done at this time, until nothing is left. */
+  /** Runs all work that is due now, until none is left. */
   settle(): void {
     for (let isBusy = true; isBusy; ) {
       isBusy = false;
@@ -282,7 +282,7 @@ export class Cluster {
     for (let partition = 0; partition < this.controlPlane.partitionCount; partition++) this.#tellPartition(partition);
   }
 
-  /** What has changed of a partition, as it is now in force. */
+  /** Reports the changes of a partition that have taken effect. */
   #tellPartition(partition: number): void {
     const { leader, leaderEpoch, isr } = this.controlPlane.partition(partition);
     const text = `t-${partition} has leader ${leader < 0 ? 'nobody' : leader} (epoch ${leaderEpoch}), ISR ${isr}`;

@@ -1,4 +1,4 @@
-/** The controller, the real one, and the log of what it has decided, from which brokers learn. */
+/** The real controller logic, and the metadata log that brokers follow. */
 import { offset } from '../../../src/base/ids.ts';
 import type { PartitionState } from '../../../src/client/core/partition-state.ts';
 import { partitionStateAt } from '../../../src/client/core/partition-state.ts';
@@ -10,7 +10,7 @@ import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { topic } from '../../controller/requests.ts';
 import { type Done, World } from '../../controller/world.ts';
 
-/** The one topic of these stories. */
+/** The only topic of these tests. */
 export const TOPIC = 't';
 
 export class ControlPlane {
@@ -18,7 +18,7 @@ export class ControlPlane {
   readonly batches: RecordBatch[] = [];
   readonly #told: (records: readonly MetadataRecord[]) => void;
 
-  /** `told`: hears of each decision, when it is in force. */
+  /** The callback receives each decision when it takes effect. */
   constructor(options: Partial<ControllerOptions>, told: (records: readonly MetadataRecord[]) => void) {
     this.world = new World(options);
     this.#told = told;
@@ -52,7 +52,7 @@ export class ControlPlane {
     return this.world.state.topics.byName(TOPIC)?.partitionCount ?? 0;
   }
 
-  /** The partition as it is in force. */
+  /** The current state of the partition. */
   partition(partition: number): PartitionState {
     const found = this.world.state.topics.byName(TOPIC);
     if (found === undefined) throw new Error('the topic has not been created');

@@ -1,4 +1,4 @@
-/** What a log does with a file that is not as it was written: a torn end is repaired, anything else is refused. */
+/** Tests damaged log files: a torn tail is repaired, and anything else is rejected. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ const WHOLE = Buffer.concat(ENTRIES);
 /** Where each entry begins, and where the last one ends. */
 const STARTS = [0, ...ENTRIES.map((_, index) => Buffer.concat(ENTRIES.slice(0, index + 1)).length)];
 
-/** Opens a file with these bytes; its end offset and what was cut, or why not. */
+/** Opens a file with these bytes. Returns its end offset and the truncated bytes, or the error. */
 function openBytes(bytes: Uint8Array): { readonly endOffset: number; readonly cutBytes: number } | LogError {
   writeFileSync(PATH, bytes);
   try {

@@ -1,4 +1,4 @@
-/** A flush that fails: Linux then counts the bytes as written, and reads them back. */
+/** Tests a failed flush, after which Linux counts the bytes as written and reads them back from its cache. */
 import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ const disk = { fails: false };
 const { fdatasync } = fs;
 const DIRECTORY = mkdtempSync(join(tmpdir(), 'disk-log-flush-'));
 
-/** For whoever imports it, and has already. */
+/** Replaces the flush for all modules, including those that have already imported it. */
 function replaceFlush(flush: unknown): void {
   Object.assign(fs, { fdatasync: flush });
   syncBuiltinESMExports();

@@ -1,4 +1,4 @@
-/** Ctrl-C at the wrong moment. */
+/** Tests Ctrl-C at awkward moments. */
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';

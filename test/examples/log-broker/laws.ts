@@ -1,16 +1,16 @@
 /**
- * What must hold after every step, whatever happens, looked at from outside: all disks, all processes and the controller
- * at once. It remembers what was acknowledged, seen and answered.
+ * Checks the invariants of replication after every step, across all disks, all processes and the controller. It
+ * remembers what was acknowledged, read and answered.
  *
- * Laws:
- *  W1 What was acknowledged to acks=all is at its offset in the log of every later leader, for ever.
- *  W2 What a consumer could see at an offset, of any leader, never changes, and no later leader is without it.
- *  W3 The high watermark of any leader is at most the flushed end of each member of the ISR in force.
- *     Each of them has flushed all that was ever committed, whoever knows that: it may be elected at any time.
+ * Invariants:
+ *  W1 A message acknowledged with acks=all stays at its offset in the log of every later leader.
+ *  W2 What a consumer could read at an offset never changes, and every later leader has it.
+ *  W3 The high watermark of any leader is at most the flushed end of each member of the current ISR. Each member
+ *     has flushed all that was ever committed, because it may be elected at any time.
  *  W4 The high watermark never falls while one process leads in one epoch.
  *  W5 Two logs that have the same epoch at the same offset are equal up to there.
- *  W6 No log has a lower epoch after a higher one; each epoch was written by one start of one broker.
- *  W7 Each produce request is answered at most once; what was refused for sure is in no log.
+ *  W6 No log has a lower epoch after a higher one. Each epoch was written by one run of one broker.
+ *  W7 Each produce request is answered at most once. A message that failed as "not appended" is in no log.
  */
 import type { Leader } from '../../../examples/log-broker/src/core/leader.ts';
 import type { Entry } from '../../../examples/log-broker/src/log/entry.ts';
@@ -27,7 +27,7 @@ export class Laws {
   /** By partition, then offset: what was below a high watermark. */
   readonly #seen: string[][];
   readonly #highWatermarks = new WeakMap<Leader, number>();
-  /** By partition and epoch: who leads in it. */
+  /** The leader of each partition and epoch. */
   readonly #leaders = new Map<string, Leader>();
 
   constructor(cluster: Cluster) {
@@ -35,7 +35,7 @@ export class Laws {
     this.#seen = Array.from({ length: cluster.controlPlane.partitionCount }, () => []);
   }
 
-  /** Throws with the law that is broken. */
+  /** Throws an error that names the violated invariant. */
   check(): void {
     this.#seen.forEach((seen, partition) => {
       const leaders = this.#leadersOf(partition);
@@ -60,7 +60,7 @@ export class Laws {
     });
   }
 
-  /** At the end, when all is well again. */
+  /** Checks the final state, after the cluster has recovered. */
   checkHealed(): void {
     for (let partition = 0; partition < this.#seen.length; partition++) {
       const { isr, leader, replicas } = this.#cluster.controlPlane.partition(partition);

@@ -1,7 +1,7 @@
 /**
- * The log of one replica in memory, which tells what is written from what is flushed. The end of the process leaves all
- * that is written, the loss of power only what is flushed. It looks everything up by walking over the entries, so that it
- * shares nothing with the real log.
+ * The log of one replica in memory, which distinguishes written from flushed entries. A crash of the process keeps all
+ * that is written, a power loss only what is flushed. It finds entries by scanning, so that it shares no logic with the
+ * real log.
  */
 
 import type { EpochEnd, NewMessage, ReplicaLog } from '../../../examples/log-broker/src/core/replica-log.ts';
@@ -23,14 +23,14 @@ export class MemoryLog implements ReplicaLog {
     return this.#flushedEndOffset;
   }
 
-  /** Says whether there was anything to flush. */
+  /** Returns whether there was anything to flush. */
   flush(): boolean {
     const isNews = this.#flushedEndOffset < this.endOffset;
     this.#flushedEndOffset = this.endOffset;
     return isNews;
   }
 
-  /** The machine goes dark. Of what was not flushed, a piece from its beginning may have reached the disk by itself. */
+  /** Simulates a power loss. A prefix of the unflushed entries may survive. */
   losePower(survivors = 0): void {
     this.#entries.length = Math.min(this.endOffset, this.#flushedEndOffset + survivors);
     this.#flushedEndOffset = this.endOffset;

@@ -1,6 +1,6 @@
 /**
- * Pulls on their way: a request to the leader, its answer back. A follower has one pull out at a time; a newer one makes
- * it deaf to the answer of the older, whose request may still arrive at the leader, however late.
+ * The pulls and responses in flight. A follower has one pull in flight at a time. After a newer pull it ignores the
+ * response to the older one, whose request may still reach the leader at any later time.
  */
 import type { Follower } from '../../../examples/log-broker/src/core/follower.ts';
 import type { PullResult } from '../../../examples/log-broker/src/core/leader.ts';
@@ -25,18 +25,18 @@ export interface PullNetworkHost {
   readonly nowMs: () => number;
   /** The process that runs as this broker; null: none. */
   readonly processOf: (brokerId: number) => BrokerProcess | null;
-  /** `isRoutine`: it happens all the time. */
+  /** `isRoutine`: the event is frequent. */
   readonly report: (brokerId: number, text: string, isRoutine: boolean) => void;
 }
 
 export class PullNetwork {
-  /** Of each broker's pulls, milliseconds one way; Infinity: they are held until they are released. */
+  /** The one-way delay of each broker's pulls, in milliseconds; Infinity: they are held until they are released. */
   readonly delayMs = new Map<number, number>();
   /** Truncations that were done. */
   cuts = 0;
   readonly #host: PullNetworkHost;
   #onTheWay: PullOnTheWay[] = [];
-  /** Requests that nobody waits for any more. */
+  /** Requests that their sender has given up on. */
   readonly #late: PullOnTheWay[] = [];
   readonly #newest = new WeakMap<Follower, Pull>();
 
@@ -51,7 +51,7 @@ export class PullNetwork {
     );
   }
 
-  /** Sends a pull for each partition that the broker follows, if none is out. */
+  /** Sends a pull for each partition that the broker follows, if none is in flight. */
   pull(brokerId: number): void {
     const sender = this.#host.processOf(brokerId);
     if (sender === null || sender.isPaused) return;
@@ -67,7 +67,7 @@ export class PullNetwork {
     this.run();
   }
 
-  /** The sender has no patience any more: what is out counts as lost by it, though requests still arrive. */
+  /** Times out the sender's pulls. It counts them as lost, but the requests may still arrive. */
   giveUp(brokerId: number): void {
     const own = (one: PullOnTheWay): boolean => one.pull.brokerId === brokerId;
     for (const one of this.#onTheWay) if (own(one)) this.#newest.delete(one.follower);
@@ -75,13 +75,13 @@ export class PullNetwork {
     this.#onTheWay = this.#onTheWay.filter((one) => !own(one));
   }
 
-  /** A request that its sender has given up reaches the leader after all. */
+  /** Delivers a request to the leader after its sender has given up on it. */
   deliverLate(which: number): void {
     const [late] = this.#late.splice(which % Math.max(1, this.#late.length), 1);
     if (late !== undefined) this.#deliver(late);
   }
 
-  /** What was held goes on, once as far as the leader, then as far as back. */
+  /** Releases held pulls: the first call delivers them to the leader, the second delivers the responses. */
   release(brokerId: number): void {
     const nowMs = this.#host.nowMs();
     const due = this.#onTheWay.filter((one) => one.pull.brokerId === brokerId);
@@ -89,7 +89,7 @@ export class PullNetwork {
     this.run();
   }
 
-  /** Delivers what has arrived by now; says whether there was anything. */
+  /** Delivers the messages that are due, and returns whether there were any. */
   run(): boolean {
     let count = 0;
     for (let next = this.#takeDue(); next !== undefined; next = this.#takeDue()) {
@@ -105,7 +105,7 @@ export class PullNetwork {
     return at < 0 ? undefined : this.#onTheWay.splice(at, 1)[0];
   }
 
-  /** A process that is paused takes nothing. */
+  /** A paused process receives nothing. */
   #reached({ answer, sender, leader }: PullOnTheWay): boolean {
     return answer === null ? this.#host.processOf(leader)?.isPaused !== true : !sender.isPaused;
   }

@@ -1,4 +1,4 @@
-/** Random lives of a cluster, looked at after every step. */
+/** Random runs of a cluster, checked after every step. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Laws } from './laws.ts';
@@ -35,6 +35,6 @@ test('the invariants of replication hold after every random step, and the cluste
     ),
     { numRuns: RUNS },
   );
-  // Lives in which nothing happens prove nothing.
+  // Runs in which nothing happens prove nothing.
   for (const [what, count] of Object.entries(reached)) expect(count, what).toBeGreaterThan(RUNS / 4);
 });

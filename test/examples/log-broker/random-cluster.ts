@@ -1,4 +1,4 @@
-/** Random lives of a cluster of log brokers: what can happen, as values that shrink, and what each does. */
+/** Random runs of a cluster of log brokers: the possible steps, as values that shrink, and their effects. */
 
 import fc from 'fast-check';
 import type { Acks } from '../../../examples/log-broker/src/core/leader.ts';
@@ -6,7 +6,7 @@ import { Cluster, MACHINE_EVENTS, type MachineEvent } from './cluster.ts';
 
 export type Step =
   | { readonly kind: 'produce'; readonly partition: number; readonly acks: Acks; readonly to: number | null }
-  /** As soon as there is a leader, it takes messages that hardly anybody gets, and dies. */
+  /** As soon as there is a leader, it accepts messages that few followers get, and dies. */
   | {
       readonly kind: 'orphan';
       readonly partition: number;
@@ -35,7 +35,7 @@ export function randomCluster(minInsyncReplicas: number): Cluster {
     assignments: ASSIGNMENTS,
     minInsyncReplicas,
     replica: { replicaLagMs: 1500, maxReadBytes: 120 },
-    // Short, so that a life of a few dozen steps sees several leaders.
+    // Short, so that a run of a few dozen steps has several leaders.
     controller: { brokerSessionTimeoutMs: 3000, brokerHeartbeatIntervalMs: 1000, leaderImbalanceCheckIntervalMs: 4000 },
   });
   for (const id of BROKERS) cluster.machine(id).isPulling = true;
@@ -54,7 +54,7 @@ function likely<Kind extends Step['kind'], Fields extends object>(
   return { weight, arbitrary: fc.record(fields).map((made) => ({ kind, ...made })) };
 }
 
-/** What happens, and how often. Repairs are more frequent than faults: else most lives are spent waiting. */
+/** The steps and their weights. Repairs are more frequent than faults, or most runs would be spent waiting. */
 export const step: fc.Arbitrary<Step> = fc.oneof(
   likely(20, 'produce', { partition, acks, to: fc.constantFrom(null, null, null, null, null, ...BROKERS) }),
   likely(10, 'pull', { brokers: fc.shuffledSubarray(BROKERS) }),
@@ -153,7 +153,7 @@ function orphan(
   cluster.kill(leader);
 }
 
-/** Everything works again, and has the time to recover. */
+/** Ends all faults, and gives the cluster time to recover. */
 export function heal(cluster: Cluster): void {
   for (const machine of cluster.machines.values()) {
     machine.isDiskSlow = false;
@@ -164,7 +164,7 @@ export function heal(cluster: Cluster): void {
     machine.process?.join();
     machine.process?.hear();
   }
-  // A broker in the middle of a shutdown ends first; a registration may have to wait for the session before it.
+  // A broker that is shutting down ends first, and its new registration may have to wait for the old session to expire.
   for (let round = 0; round < 3; round++) {
     cluster.passTime(4000);
     for (const id of BROKERS) cluster.start(id);

@@ -1,4 +1,4 @@
-/** One replica by itself: whom it answers, and what it refuses. How replicas work together is in the stories. */
+/** Tests which requests a single replica accepts and rejects. The golden scripts test replicas together. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Acks, IsrMember, LedPartition, Produced } from '../../../examples/log-broker/src/core/leader.ts';
 import type { LogFailure } from '../../../examples/log-broker/src/core/log-error.ts';
@@ -14,7 +14,7 @@ const PARTITION: LedPartition = {
   replicas: [1, 2, 3],
   leaderRecoveryState: 'RECOVERED',
 };
-/** 2026. */
+/** A time in 2026. */
 const WALL_MS = 1_780_000_000_000;
 const PULL = { brokerId: 2, brokerEpoch: 40, leaderEpoch: 5, offset: 0, lastEpoch: null };
 
@@ -38,7 +38,7 @@ beforeEach(() => {
   replica = new Replica(log, ports, resolveReplicaOptions(options));
 });
 
-/** Everything that the producer is told. */
+/** Produces messages, and returns all responses. */
 function produce(texts: readonly string[], acks: Acks = -1, minInsyncReplicas = 1): (Produced | LogFailure)[] {
   const answers: (Produced | LogFailure)[] = [];
   const messages = texts.map((text) => ({ key: null, value: Buffer.from(text) }));
@@ -67,7 +67,7 @@ describe('a replica without a role', () => {
 
   test('a follower rejects every request, and names the leader', () => {
     replica.becomeFollower(3, 5);
-    expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: broker 3 does' });
+    expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: its leader is broker 3' });
     replica.becomeFollower(-1, 6);
     expect(replica.read(0, 100)).toMatchObject({ message: 'broker 1 does not lead t-0: it has no leader now' });
   });
@@ -255,7 +255,7 @@ test('does not add a broker to the ISR until it keeps up with the leader', () =>
   replica.notePull({ ...PULL, brokerId: 3, offset: 1, lastEpoch: 5 }, 0);
   produce(['b']);
   flush();
-  // It has all below the high watermark, but there is more, and it has never had everything.
+  // It has everything below the high watermark, but has never reached the end of the log.
   replica.notePull({ ...PULL, offset: 1, lastEpoch: 5 }, 10);
   expect(asked).toEqual([]);
   replica.notePull({ ...PULL, offset: 2, lastEpoch: 5 }, 20);

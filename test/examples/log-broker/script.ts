@@ -1,20 +1,20 @@
 /**
- * Stories of the log broker's replication: golden scripts of commands, each followed by what came of it.
+ * Golden scripts of the log broker's replication: each command is followed by its results.
  * Commands (words in brackets may be left out; all times are milliseconds of virtual time):
  *   cluster <1,2,3/2,3,1> [min=n] [lag=ms]       brokers start, and a topic with these replicas is made
  *   produce <text>… [acks=all|1|0] [partition=n] [to=broker] [timeout=ms]    to the leader, together
  *   consume [from=n] [partition=n] [at=broker]   at the leader
  *   pull <broker>…                               one pull round, from the request to the bytes on the disk
- *   pulling <broker>… | idle <broker>…           by itself, ten times a second; not any more
- *   slow <broker> <ms>                           each way of its pulls takes so long
- *   disk <broker> slow|quick | flush <broker>    with a slow disk, what is written is flushed when told
+ *   pulling <broker>… | idle <broker>…           starts or stops pulling ten times a second
+ *   slow <broker> <ms>                           the one-way delay of its pulls
+ *   disk <broker> slow|quick | flush <broker>    a slow disk flushes only on `flush`
  *   kill | start | pause | resume <broker>       kill: kill -9
- *   cut <broker> | join <broker>                 its line to the controller
- *   deafen <broker> | hear <broker>              it is heard by the controller, but hears nothing from it
- *   lose <broker>                                the answer to its next ISR change is lost, and the line with it
+ *   cut <broker> | join <broker>                 its connection to the controller
+ *   deafen <broker> | hear <broker>              stops or resumes messages from the controller to it
+ *   lose <broker>                                loses its next ISR response, and the connection
  *   elect <partition>                            an operator has a leader elected uncleanly
- *   time <ms> [produce=ms]                       time goes on; a numbered message every so often. What
- *                                                repeats itself is not told: pulls, numbered acknowledgements
+ *   time <ms> [produce=ms]                       advances time, producing numbered messages. Routine
+ *                                                pulls and acknowledgements are not shown
  *   show [partition]
  */
 
@@ -31,7 +31,7 @@ const NUMBERED = /^m\d+: acknowledged/;
 export class Script {
   #cluster: Cluster | null = null;
   #told: string[] = [];
-  /** When the command of which this tells began. */
+  /** When the current command began. */
   #startedMs = 0;
   #numbered = 0;
 
@@ -60,7 +60,7 @@ export class Script {
       if (this.#cluster === null) return;
       const at = this.#cluster.nowMs;
       const isNow = at === this.#startedMs;
-      // While time passes, what repeats itself says little.
+      // Omit routine events while time passes.
       if (!isNow && (isRoutine || NUMBERED.test(text))) return;
       this.#told.push(`${isNow ? '' : `${at} ms: `}${who}${Number.isNaN(Number(who)) ? ': ' : ' '}${text}`);
     });

@@ -1,4 +1,7 @@
-/** A partition as a table: each replica's log, what is on its disk, what it knows of the others; what consumers see. */
+/**
+ * Shows a partition as a table: each replica's log, its flushed end, what it knows of the others, and what consumers
+ * see.
+ */
 import type { Entry } from '../../../examples/log-broker/src/log/entry.ts';
 import type { Cluster, Machine } from './cluster.ts';
 
@@ -19,7 +22,7 @@ export function textsOf(entries: readonly Entry[]): string {
   return entries.length === 0 ? 'nothing' : shortened(entries.map(textOf));
 }
 
-/** Numbered messages in a row as the first and the last of them. */
+/** Shortens consecutive numbered messages to the first and the last. */
 export function shortened(texts: readonly string[]): string {
   const runs: string[][] = [];
   for (const text of texts) {

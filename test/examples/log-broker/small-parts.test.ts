@@ -1,4 +1,4 @@
-/** The arithmetic of replication, against second versions that are too simple to be wrong. */
+/** Compares the arithmetic of replication with naive reference implementations. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { addressText, hostAndPort } from '../../../examples/log-broker/src/address.ts';

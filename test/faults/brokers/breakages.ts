@@ -1,4 +1,6 @@
-/** Ways to break a valid history, each with the law that the checker must then report. For tests of the checker. */
+/**
+ * Ways to break a valid history, each with the invariant that the checker must then report. For tests of the checker.
+ */
 import type { Law } from '../laws.ts';
 import type { FinalTopic, History, ProduceAttempt, Reading } from './history.ts';
 

@@ -84,7 +84,7 @@ test('allows the loss of a message that only the leader has acknowledged', () =>
       const lost = history.attempts.filter(({ acks, firstId }) => acks === 'leader' && !kept.has(firstId));
       fc.pre(lost.length > 0);
       expect(check(history, ENOUGH)).toEqual([]);
-      // If the whole ISR had the message, the same loss breaks the law.
+      // If the whole ISR had the message, the same loss violates the invariant.
       const attempts = history.attempts.map((a) => (a === lost[0] ? { ...a, acks: 'all' as const } : a));
       expect(lawsBroken({ ...history, attempts })).toContain('acked message kept');
     }),
@@ -160,7 +160,7 @@ test('every invariant is violated by some test', () => {
   const broken = new Set<string>([
     ...BREAKAGES.map(([law]) => law),
     ...['processes stay up', 'progress after faults', 'run not void'],
-    // Laws of other scenarios: see ../quorum.
+    // Invariants of other scenarios: see ../quorum.
     ...['client histories', 'observer streams', 'equal metadata', 'rest after a pause'],
   ]);
   expect(Object.keys(LAWS).filter((law) => !broken.has(law))).toEqual([]);

@@ -1,13 +1,10 @@
-/**
- * Checks a history. Pure and exact: it trusts no counter. laws.ts lists the laws. A history that could not have shown a loss is
- * rejected.
- */
+/** Checks a history. Pure and exact: it trusts no counter.  A history that could not have shown a loss is rejected. */
 import { Findings, type Violation } from '../laws.ts';
 import { seconds } from '../scenario.ts';
 import { checkMessages, checkReadings, SentMessages } from './check-messages.ts';
 import type { FinalTopic, History, ProduceAttempt, TopicCreation } from './history.ts';
 
-/** The broken laws in this history; empty: it is valid. */
+/** The invariants that this history violates; empty: it is valid. */
 export function check(history: History, enough: Enough): readonly Violation[] {
   const findings = new Findings();
   const sent = new SentMessages(history.attempts);

@@ -30,7 +30,7 @@ export async function keepReading(options: ConsumerOptions, recorder: Recorder, 
   }
 }
 
-/** Reads a whole partition after all producers have stopped. Throws if there is no answer in time. */
+/** Reads a whole partition after all producers have stopped. Throws if there is no response in time. */
 export async function readToEnd(options: ConsumerOptions, recorder: Recorder, timeoutMs: number): Promise<void> {
   const name = partitionName(options.topic, options.partition);
   const reading = recorder.reading(options.name, 'final', name);

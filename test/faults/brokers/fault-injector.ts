@@ -152,7 +152,9 @@ export class FaultInjector {
     return null;
   }
 
-  /** The processes that the target means now. If nobody has the role, or it is not known who, the first process of this kind. */
+  /**
+   * The processes that the target means now. If no process is known to have the role, the first process of this kind.
+   */
   async #resolve(target: Target): Promise<readonly SupervisedProcess[]> {
     const { brokers, processes } = this.#cluster;
     const controllers = this.#cluster.controllers.map(({ process }) => process);

@@ -1,4 +1,4 @@
-/** Generates histories that break no law, with a small model of a correct cluster. For tests of the checker. */
+/** Generates histories that violate no invariant, with a small model of a correct cluster. For tests of the checker. */
 import fc from 'fast-check';
 import {
   type AppliedFault,

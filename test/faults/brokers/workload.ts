@@ -62,7 +62,7 @@ export class Workload {
 
   start(brokers: number): void {
     for (let i = 0; i < PRODUCERS_PER_PARTITION; i++) this.#addProducers(`producer-${i + 1}`, 'all');
-    // Messages of this producer may be lost, but all other laws apply to them.
+    // Messages of this producer may be lost, but all other invariants apply to them.
     this.#addProducers('careless', 'leader');
     for (const name of CONSUMERS) {
       const client = this.#client();

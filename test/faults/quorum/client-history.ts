@@ -55,7 +55,7 @@ export class ClientHistory {
     return result.reply as Replies[C['kind']];
   }
 
-  /** Describes the broken law; null: none is broken. */
+  /** Describes the violated invariant; null: there is no violation. */
   problem(): string | null {
     try {
       this.#oracle.atEnd();

@@ -8,7 +8,7 @@ const SOURCES = join(process.cwd(), 'test', 'faults', 'shim');
 /** The path of the library, or why there is none. */
 export type BuiltShim = { readonly library: string } | { readonly reason: string };
 
-/** `source`: shim.c watches changes of files, hanging-names.c simulates DNS names without an answer. */
+/** `source`: shim.c watches changes of files, hanging-names.c simulates DNS names whose lookups hang. */
 export function buildShim(dir: string, source: 'shim' | 'hanging-names' = 'shim'): BuiltShim {
   if (process.platform !== 'linux') return { reason: `it is made for Linux, not for ${process.platform}` };
   const library = join(dir, `${source}.so`);

@@ -1,4 +1,6 @@
-/** Nodes with a past are adopted, handed back and adopted again, while Kafka is started by mistake in between. */
+/**
+ * Nodes with existing data are adopted, handed back and adopted again, while Kafka is started by mistake in between.
+ */
 import { Kafka, logLevel } from 'kafkajs';
 import { afterEach, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';

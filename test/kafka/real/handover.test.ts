@@ -1,4 +1,4 @@
-/** Changes the leader and the voters while all processes run. No connection breaks, so brokers must be told. */
+/** Changes the leader and the voters while all processes run. No connection breaks, so brokers must be notified. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

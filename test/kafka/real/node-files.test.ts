@@ -88,7 +88,7 @@ async function readWithKafka(files: readonly string[]): Promise<readonly KafkaRe
   const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), resolve('test/kafka/real/ReadNodeFiles.java')];
   const { stdout } = await promisify(execFile)(javaProgram(), [...flags, ...program, ...files], {
     cwd: workingDirectory,
-    // Java needs this locale for paths beyond ASCII.
+    // Java needs this locale for non-ASCII paths.
     env: { ...process.env, ...PROVIDED, LC_ALL: 'C.UTF-8' },
     maxBuffer: 256 * 1024 * 1024,
   });

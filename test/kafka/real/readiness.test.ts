@@ -83,7 +83,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
     return Number(pid);
   }
 
-  /** Waits for the first yes of the probe, and expects that the broker serves at that moment. */
+  /** Waits until the probe first succeeds, and expects that the broker serves at that moment. */
   async function expectServesWhenReady(node: TestNode): Promise<void> {
     await until(async () => (await probe(node)) === 'ok\n', 'the node to be ready', START_MS);
     expect(await connectError({ host: '127.0.0.1', port: node.port })).toBeNull();

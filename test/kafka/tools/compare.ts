@@ -1,7 +1,8 @@
 /**
- * `npm run kafka:tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes the differences to
- * docs/kafka-tools.md. The exit code is 1 if an answer differs and differences.ts has no reason for it. `-- --again` only compares
- * the answers of the last run again. `-- --consoles` compares the calls of consoles and exporters.
+ * `npm run kafka:tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes the
+ * differences to docs/kafka-tools.md. The exit code is 1 if an output differs and differences.ts has no reason for it.
+ * `-- --again` only compares the outputs of the last run again. `-- --consoles` compares the calls of consoles and
+ * exporters.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -139,7 +140,7 @@ function table(verdicts: ReadonlyMap<Command, Verdict>): string {
   return rows.join('\n');
 }
 
-/** Runs the tools, or with `--again` reads the answers of the last run. */
+/** Runs the tools, or with `--again` reads the outputs of the last run. */
 async function runOf(controllers: 'quorate' | 'kafka'): Promise<Run> {
   const file = join('dist-test', `kafka-${ofConsoles ? 'consoles' : 'tools'}-${controllers}.json`);
   if (process.argv.includes('--again') && existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'));

@@ -109,7 +109,7 @@ export const CONSOLE_CALLS: readonly Command[] = [
   ),
 ];
 
-/** Describes how answers differ with Quorate's controllers, by the call as it appears in the table. */
+/** Describes how results differ with Quorate's controllers, by the call as it appears in the table. */
 export const CONSOLE_DIFFERENCES: Readonly<Record<string, string>> = {
   "`kafbat's UI describeFeatures`": '`kraft.version` is 1 from the beginning.',
   "`kafbat's UI describeFeatures`, asked of the controllers":

@@ -175,7 +175,7 @@ describe('a listener with mTLS', () => {
 
   test.each([
     ['none', 'it showed no certificate'],
-    ['foreign', 'its certificate is not signed by an authority'],
+    ['foreign', 'its certificate is of another authority'],
     ['expired', 'its certificate has expired'],
   ])('rejects calls and streams without a valid certificate (%s) and logs the reason once', async (name, why) => {
     const from = client(name);

@@ -1,6 +1,6 @@
 /**
  * Which leader wrote which part of a log: the leader epochs that occur, each with the offset of its first entry. Each
- * entry carries its leader epoch, so the index is built anew from the log when it is opened and cannot contradict it.
+ * entry carries its leader epoch, so the index is rebuilt from the log when it is opened and cannot contradict it.
  *
  * Invariants:
  *  E1 Epochs and start offsets rise strictly.
@@ -20,7 +20,7 @@ export class EpochIndex {
     return this.#starts.at(-1)?.epoch ?? null;
   }
 
-  /** An entry is appended. */
+  /** Notes an appended entry. */
   append(epoch: number, offset: number): void {
     const last = this.#starts.at(-1);
     if (last?.epoch === epoch) return;
@@ -30,7 +30,7 @@ export class EpochIndex {
     this.#starts.push({ epoch, startOffset: offset });
   }
 
-  /** Entries from this offset on are gone. */
+  /** Removes the entries from this offset on. */
   truncate(endOffset: number): void {
     while ((this.#starts.at(-1)?.startOffset ?? -1) >= endOffset) this.#starts.pop();
   }

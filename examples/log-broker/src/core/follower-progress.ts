@@ -1,17 +1,17 @@
 /**
- * What a leader knows of one follower: where it is and when it last had everything. The rule for "when" is Kafka's: a pull
- * from the leader's end was complete at that time; a pull from where the end was at the pull before was complete at the
- * time of that one. So a follower that keeps pace with a busy leader counts as caught up though it is always a step behind.
+ * Tracks the position of one follower, and when it was last caught up. The rule is Kafka's. A follower that pulls from
+ * the leader's end is caught up now. One that pulls from where the end was at its previous pull was caught up at that
+ * pull. So a follower that keeps up with a busy leader counts as caught up, although it is always one step behind.
  */
 export class FollowerProgress {
-  /** The start of the follower's process that speaks; −1: it has not spoken. */
+  /** The broker epoch of the follower's last pull; −1: it has not pulled yet. */
   #brokerEpoch = -1;
   #endOffset: number | null = null;
   #caughtUpMs: number;
   #lastPullMs = 0;
   #leaderEndAtLastPull = 0;
 
-  /** `caughtUpMs`: when it last had everything; members of the ISR get the time at which the leader begins. */
+  /** `caughtUpMs`: when it was last caught up. For members of the ISR, this is the start of the leadership. */
   constructor(caughtUpMs: number) {
     this.#caughtUpMs = caughtUpMs;
   }
@@ -25,15 +25,15 @@ export class FollowerProgress {
     return this.#endOffset;
   }
 
-  /** How long it has lacked something, in milliseconds; 0: it has everything. */
+  /** How long it has been behind, in milliseconds; 0: it is caught up. */
   behindMs(leaderEnd: number, nowMs: number): number {
     return this.#endOffset === leaderEnd ? 0 : nowMs - this.#caughtUpMs;
   }
 
-  /** It pulls from this offset on, so it has everything before. */
+  /** Notes a pull from this offset, which acknowledges everything before it. */
   pulled(brokerEpoch: number, offset: number, leaderEnd: number, nowMs: number): void {
     if (brokerEpoch !== this.#brokerEpoch) {
-      // Another start may have less than the one before; it is in no ISR until it has caught up.
+      // A restarted follower may have less than before, so it must catch up again.
       if (this.#brokerEpoch >= 0) this.#caughtUpMs = Number.NEGATIVE_INFINITY;
       this.#brokerEpoch = brokerEpoch;
       this.#leaderEndAtLastPull = leaderEnd;

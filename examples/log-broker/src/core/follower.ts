@@ -1,9 +1,9 @@
 /**
- * One partition followed by this broker, in one leader epoch: what it asks the leader for and what it does with the answer.
+ * Follows one partition in one leader epoch: decides what to pull from the leader, and handles the response.
  *
  * Invariants:
- *  F1 It asks from the end of what it has flushed, so that each pull vouches for everything before its offset.
- *  F2 It cuts its log only where the leader says that the two logs part.
+ *  F1 It pulls from the end of what it has flushed, so that each pull acknowledges everything before its offset.
+ *  F2 It truncates its log only where the leader says that the two logs diverge.
  */
 import type { EpochEnd, ReplicaLog } from './replica-log.ts';
 
@@ -21,26 +21,27 @@ export class Follower {
     this.#highWatermark = highWatermark;
   }
 
-  /** As far as the leaders so far have told. */
+  /** The highest one that a leader has reported. */
   get highWatermark(): number {
     return this.#highWatermark;
   }
 
-  /** What to ask for next; null: the last answer is still being flushed (F1). */
+  /** The position for the next pull; null: the last response is still being flushed (F1). */
   get position(): { readonly offset: number; readonly lastEpoch: number | null } | null {
     const { endOffset, flushedEndOffset } = this.#log;
     return flushedEndOffset < endOffset ? null : { offset: endOffset, lastEpoch: this.#log.epochBefore(endOffset) };
   }
 
-  /** The leader has sent what comes next. */
+  /** Appends the entries that the leader has sent. */
   takeEntries(entries: Uint8Array, leaderHighWatermark: number): void {
     if (entries.length > 0) this.#log.appendEntries(entries);
     this.#highWatermark = Math.max(this.#highWatermark, Math.min(leaderHighWatermark, this.#log.endOffset));
   }
 
   /**
-   * The logs part (F2): keeps what both can have in common. The next answer tells whether that was enough. Returns the new
-   * end, and whether entries went that were committed already, which only an unclean election explains.
+   * Truncates a diverging log to what both logs can have in common (F2). The next response shows whether that was
+   * enough. Returns the new end, and whether committed entries were removed, which happens only after an unclean
+   * election.
    */
   cut(leaderEnd: EpochEnd): { readonly endOffset: number; readonly lostCommitted: boolean } {
     const ownEnd = this.#log.epochEnd(leaderEnd.epoch).endOffset;

@@ -1,6 +1,6 @@
 /**
- * How far a log is replicated: the least end among those that count, the leader among them; null as long as one of them
- * has not said where it is. What was once below a high watermark stays below it; the caller takes the larger one.
+ * How far a log is replicated: the lowest end offset of the given replicas, including the leader; null while one of
+ * them has not reported its end. A high watermark never falls, so the caller keeps the larger value.
  */
 export function replicatedEnd(leaderEnd: number, counted: readonly (number | null)[]): number | null {
   let end = leaderEnd;

@@ -1,16 +1,16 @@
 /**
- * One partition led by this broker, in one leader epoch: takes messages, knows where the followers are, moves the high
- * watermark and the ISR. It decides only; connections, disk and clock are its caller's.
+ * Leads one partition in one leader epoch: accepts messages, tracks the followers, and moves the high watermark and the
+ * ISR. It only makes decisions; connections, disk and clock belong to its caller.
  *
- * Owns: the followers' progress, produce requests that wait, the ISR change under way.
+ * Owns: the followers' progress, the waiting produce requests, the pending ISR change.
  * Invariants:
- *  P1 A message is acknowledged to acks=all only below the high watermark, and the high watermark is at or below the end
- *     of every member of the ISR: of the one that the controller has, and of the one that was asked for (it may already be
- *     in force).
+ *  P1 With acks=all, a message is acknowledged only below the high watermark. That is at or below the end of every
+ *     member of both the controller's ISR and the requested one, which may already be in effect.
  *  P2 The high watermark never falls.
- *  P3 One ISR change at a time; a member is added only when it has everything below the high watermark and everything
- *     that was there when this leader epoch began, and keeps pace: else it would have to leave at the next look.
- *  P4 Each produce request is answered exactly once; once its messages are in the log it is never refused for sure.
+ *  P3 There is one ISR change at a time. A follower is added only if it has everything below the high watermark and
+ *     everything from earlier leader epochs, and keeps up. Otherwise the next check would remove it again.
+ *  P4 Each produce request is answered exactly once. Once its messages are in the log, it never fails as "not
+ *     appended".
  */
 import { FollowerProgress } from './follower-progress.ts';
 import { replicatedEnd } from './high-watermark.ts';
@@ -23,7 +23,7 @@ export type { Acks, Produced };
 
 export interface ProduceOrder {
   readonly messages: readonly NewMessage[];
-  /** When they came, in milliseconds since 1970: stored with them, and nothing is decided by it. */
+  /** When the messages arrived, in milliseconds since 1970. It is stored with them, and affects no decision. */
   readonly wallMs: number;
   readonly acks: Acks;
   /** min.insync.replicas of the topic. */
@@ -38,11 +38,14 @@ export interface LedPartition {
   readonly partitionEpoch: number;
   readonly isr: readonly number[];
   readonly replicas: readonly number[];
-  /** RECOVERING: elected uncleanly; the controller keeps the ISR at the leader alone until it says that it has recovered. */
+  /**
+   * RECOVERING after an unclean election. The controller keeps the leader alone in the ISR until it reports its
+   * recovery.
+   */
   readonly leaderRecoveryState: 'RECOVERING' | 'RECOVERED';
 }
 
-/** −1 as the epoch: it has not pulled yet, take the one that the metadata has. */
+/** The epoch −1 means that the follower has not pulled yet, so its epoch in the metadata is used. */
 export interface IsrMember {
   readonly brokerId: number;
   readonly brokerEpoch: number;
@@ -55,9 +58,9 @@ export interface LeaderPorts {
   readonly name: string;
   /** Asks the controller for another ISR, and says that the leader has recovered. Answered by `isrAltered` or `isrRefused`. */
   alterIsr(members: readonly IsrMember[]): void;
-  /** The metadata has this start of the broker as alive: unfenced and not shutting down. */
+  /** Whether the metadata shows this registration of the broker as unfenced and not shutting down. */
   isAlive(brokerId: number, brokerEpoch: number): boolean;
-  /** Entries or committed entries have become more: who waits for them may look again. */
+  /** Called when there are new or newly committed entries, to wake waiting requests. */
   changed(): void;
 }
 
@@ -74,7 +77,7 @@ export type PullResult =
   | { readonly kind: 'diverging'; readonly end: EpochEnd }
   | { readonly kind: 'refused'; readonly failure: LogFailure };
 
-/** After a refusal the ISR is looked at again only after this time: the metadata that explains it is on its way. */
+/** The backoff after a rejected ISR change. It leaves time for the metadata that explains the rejection to arrive. */
 const AFTER_REFUSAL_MS = 200;
 
 export class Leader {
@@ -89,7 +92,7 @@ export class Leader {
   #isr: readonly number[];
   #partitionEpoch: number;
   #isRecovering: boolean;
-  /** The ISR that was asked for, until its fate is known. */
+  /** The requested ISR, until its outcome is known. */
   #wanted: readonly number[] | null = null;
   #nextIsrCheckMs = 0;
   #highWatermark: number;
@@ -120,7 +123,7 @@ export class Leader {
     return this.#highWatermark;
   }
 
-  /** As the controller has it, as far as this broker knows. */
+  /** The controller's ISR, as far as this broker knows. */
   get isr(): readonly number[] {
     return this.#isr;
   }
@@ -129,7 +132,9 @@ export class Leader {
     return this.#followers;
   }
 
-  /** Takes messages in, or refuses them for sure; `reply` is called at once or when the acknowledgement is due. */
+  /**
+   * Appends messages, or rejects them without appending. `reply` is called at once or when the acknowledgement is due.
+   */
   produce(order: ProduceOrder, nowMs: number): void {
     const refusal = this.#refusalOf(order);
     if (refusal !== null) {
@@ -146,7 +151,7 @@ export class Leader {
     this.#ports.changed();
   }
 
-  /** A pull has arrived: whatever it answers, it says where the follower is. */
+  /** Records the follower's position from a pull, whatever the response will be. */
   notePull(from: PullFrom, nowMs: number): LogFailure | null {
     const follower = this.#followers.get(from.brokerId);
     if (follower === undefined) {
@@ -164,7 +169,7 @@ export class Leader {
     return null;
   }
 
-  /** What there is to say to a follower at this position, as often as it is asked. */
+  /** The response for a follower at this position. It may be called repeatedly for one pull. */
   handlePull(from: PullFrom): PullResult {
     const diverging = this.#divergence(from);
     if (diverging !== null) return { kind: 'diverging', end: diverging };
@@ -178,16 +183,16 @@ export class Leader {
       const text = `offset ${offset} of ${this.#ports.name} is past the end of the log (${this.#log.endOffset})`;
       return logFailure('OFFSET_OUT_OF_RANGE', text);
     }
-    // Between the high watermark and the end is what a former leader may have shown as committed already: it will be again.
+    // A former leader may already have committed offsets above this high watermark, so they are not out of range.
     return this.#log.read(offset, this.#highWatermark, Math.min(maxBytes, this.#options.maxReadBytes));
   }
 
-  /** The log has flushed more. */
+  /** Call this when the log has flushed more. */
   flushed(nowMs: number): void {
     this.#advance(nowMs);
   }
 
-  /** The metadata has another ISR or other replicas, in the same leader epoch. */
+  /** Call this when the metadata has another ISR or other replicas in the same leader epoch. */
   updated(partition: LedPartition, nowMs: number): void {
     if (partition.partitionEpoch > this.#partitionEpoch) {
       this.#partitionEpoch = partition.partitionEpoch;
@@ -208,22 +213,22 @@ export class Leader {
     this.#advance(nowMs);
   }
 
-  /** The controller has refused the ISR change: for sure, it is not in force. */
+  /** The controller has rejected the ISR change, so it is certainly not in effect. */
   isrRefused(nowMs: number): void {
     this.#wanted = null;
     this.#nextIsrCheckMs = nowMs + AFTER_REFUSAL_MS;
     this.#advance(nowMs);
   }
 
-  /** Time has gone on: late followers leave the ISR, late produce requests are answered. */
+  /** Removes lagging followers from the ISR, and fails produce requests that have timed out. */
   tick(nowMs: number): void {
     this.#shrinkIsr(nowMs);
-    // A follower that is not in the ISR holds the high watermark up only as long as it keeps pace.
+    // A follower outside the ISR holds back the high watermark only while it keeps up.
     this.#advance(nowMs);
     this.#waiting.expire(this.#isr, nowMs);
   }
 
-  /** This broker leads the partition no more. */
+  /** Call this when this broker no longer leads the partition. */
   resign(): void {
     this.#waiting.leadershipLost();
   }
@@ -248,7 +253,7 @@ export class Leader {
     return null;
   }
 
-  /** Where the follower's log and this one part, if they do before the offset that it asks for. */
+  /** Where the follower's log diverges from this one, if it does so before the requested offset. */
   #divergence({ offset, lastEpoch }: PullFrom): EpochEnd | null {
     if (lastEpoch === null) return offset === 0 ? null : { epoch: -1, endOffset: 0 };
     const end = this.#log.epochEnd(lastEpoch);
@@ -258,20 +263,21 @@ export class Leader {
   #setFollowers(replicas: readonly number[], nowMs: number): void {
     for (const id of replicas) {
       if (id === this.#ports.brokerId || this.#followers.has(id)) continue;
-      // A member of the ISR gets the lag time to make itself heard, others must first catch up.
+      // A member of the ISR has the lag time to send its first pull. Other replicas must catch up first.
       this.#followers.set(id, new FollowerProgress(this.#isr.includes(id) ? nowMs : Number.NEGATIVE_INFINITY));
     }
     for (const id of this.#followers.keys()) if (!replicas.includes(id)) this.#followers.delete(id);
   }
 
-  /** P1: the ISR in force is the known one or the wanted one, so a member of either counts. */
+  /** Either the known or the requested ISR may be in effect, so a member of either counts (P1). */
   #mayBeInIsr(brokerId: number): boolean {
     return this.#isr.includes(brokerId) || (this.#wanted?.includes(brokerId) ?? false);
   }
 
   /**
-   * Moves the high watermark and answers what waited for it. A follower outside of the ISR that keeps pace is waited for
-   * too: else a busy leader's high watermark would always be past what the follower can have, and it could never come back.
+   * Advances the high watermark, and answers the requests that waited for it. It also waits for a follower outside the
+   * ISR that keeps up. Otherwise a busy leader's high watermark would always be ahead, and that follower could never
+   * rejoin.
    */
   #advance(nowMs: number): void {
     const counted: (number | null)[] = [];
@@ -288,7 +294,7 @@ export class Leader {
     this.#waiting.acknowledge({ flushedEndOffset, highWatermark: this.#highWatermark, isr: this.#isr });
   }
 
-  /** P3. */
+  /** Adds followers that have caught up to the ISR (P3). */
   #expandIsr(brokerId: number, follower: FollowerProgress, nowMs: number): void {
     const { endOffset, brokerEpoch } = follower;
     if (this.#wanted !== null || this.#isr.includes(brokerId) || nowMs < this.#nextIsrCheckMs) return;
@@ -297,7 +303,7 @@ export class Leader {
       this.#wantIsr([...this.#isr, brokerId]);
   }
 
-  /** It had everything, and not too long ago. */
+  /** Whether the follower was caught up recently. */
   #keepsPace(follower: FollowerProgress, nowMs: number): boolean {
     return follower.behindMs(this.#log.endOffset, nowMs) <= this.#options.replicaLagMs;
   }
@@ -308,7 +314,7 @@ export class Leader {
       const follower = this.#followers.get(id);
       return follower === undefined || this.#keepsPace(follower, nowMs);
     });
-    // This log has nothing to repair after an unclean election: the leader says so at once.
+    // This log has nothing to repair after an unclean election, so the leader reports its recovery at once.
     if (stays.length < this.#isr.length || this.#isRecovering) this.#wantIsr(stays);
   }
 

@@ -1,14 +1,17 @@
-/** The times and bounds of a replica. */
+/** The timeouts and limits of a replica. */
 import { LogError } from './log-error.ts';
 
 export interface ReplicaOptions {
-  /** A follower that has not had everything for so long leaves the ISR. Milliseconds. Default 10000 [replica.lag.time.max.ms]. */
+  /**
+   * A follower that has not been caught up for this long leaves the ISR. Milliseconds. Default 10000
+   * [replica.lag.time.max.ms].
+   */
   readonly replicaLagMs: number;
   /** Produce requests that may wait for one partition's ISR. Default 10000; more are refused with OVERLOADED. */
   readonly maxWaitingProduces: number;
   /** The largest message, key and value together. Bytes. Default 1 MiB. */
   readonly maxMessageBytes: number;
-  /** Entries in one answer to a follower or consumer, for each partition. Bytes. Default 1 MiB. */
+  /** Entries in one response to a follower or consumer, for each partition. Bytes. Default 1 MiB. */
   readonly maxReadBytes: number;
 }
 

@@ -1,4 +1,7 @@
-/** The log of one replica, as the replica's rules see it. The real one is `log/disk-log.ts`; stories use one in memory. */
+/**
+ * The interface between the replication logic and a replica's log. `log/disk-log.ts` implements it; tests use a log in
+ * memory.
+ */
 
 /** A message on its way into a log. */
 export interface NewMessage {
@@ -6,7 +9,7 @@ export interface NewMessage {
   readonly value: Uint8Array;
 }
 
-/** Where a log has the last entry of the largest leader epoch not above the one asked about. */
+/** The largest leader epoch in a log that is not above the requested one, and where it ends. */
 export interface EpochEnd {
   readonly epoch: number;
   /** Exclusive. */
@@ -16,15 +19,17 @@ export interface EpochEnd {
 export interface ReplicaLog {
   /** The offset of the next entry. */
   readonly endOffset: number;
-  /** What the flush policy vouches for: entries below it survive what the policy promises to survive. */
+  /** Entries below this offset are as durable as the flush policy promises. */
   readonly flushedEndOffset: number;
-  /** Appends in order, at the end. The flush that follows is told by the `onFlushed` that the log was opened with. */
+  /** Appends messages in order. The log calls its `onFlushed` when they are flushed. */
   append(messages: readonly NewMessage[], leaderEpoch: number, timestampMs: number): void;
-  /** Appends entries as a leader has stored them. Throws LogError CORRUPT unless they are whole and go on at the end. */
+  /**
+   * Appends entries as a leader has stored them. Throws LogError CORRUPT unless they are complete and continue the log.
+   */
   appendEntries(entries: Uint8Array): void;
   /** Whole entries from an offset on, below `end`: as many as fit, but at least one. */
   read(from: number, end: number, maxBytes: number): Uint8Array;
-  /** Cuts everything from an offset on. Returns when the cut is on disk. */
+  /** Removes everything from an offset on. Returns when the truncation is on disk. */
   truncate(endOffset: number): void;
   /** The leader epoch of the entry before an offset; null: there is none. */
   epochBefore(offset: number): number | null;

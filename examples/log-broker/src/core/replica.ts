@@ -1,6 +1,6 @@
 /**
- * This broker's replica of one partition, whatever its role: none yet, leader, follower. It checks that who speaks to it
- * means the same leader epoch, and hands on what it knows when the role changes.
+ * This broker's replica of one partition, whatever its role: none yet, leader, follower. It checks the leader epoch of
+ * each request, and carries its state over when the role changes.
  *
  * Invariants:
  *  R1 Leader epochs only rise; the controller gives each to one leader.
@@ -55,7 +55,7 @@ export class Replica {
     return this.#role.kind === 'follower' ? this.#role.follower.leaderEpoch : -1;
   }
 
-  /** As far as this replica knows; 0 after a start, until a leader tells or the ISR is heard. */
+  /** As far as this replica knows. It is 0 after a start, until the leader or the ISR has reported. */
   get highWatermark(): number {
     if (this.#role.kind === 'leader') return this.#role.leader.highWatermark;
     return this.#role.kind === 'follower' ? this.#role.follower.highWatermark : 0;
@@ -78,7 +78,7 @@ export class Replica {
     this.#ports.changed();
   }
 
-  /** The metadata has another ISR or other replicas for the same leader epoch. */
+  /** Call this when the metadata has another ISR or other replicas in the same leader epoch. */
   updated(partition: LedPartition, nowMs: number): void {
     if (this.#role.kind === 'leader' && partition.leaderEpoch === this.leaderEpoch)
       this.#role.leader.updated(partition, nowMs);
@@ -89,12 +89,12 @@ export class Replica {
     else order.reply(this.#notLeader());
   }
 
-  /** Committed entries, or why not. */
+  /** Returns committed entries, or a failure. */
   read(offset: number, maxBytes: number): Uint8Array | LogFailure {
     return this.#role.kind === 'leader' ? this.#role.leader.read(offset, maxBytes) : this.#notLeader();
   }
 
-  /** A pull has arrived. null: it counts; ask `handlePull` what there is to say. */
+  /** Records a pull. Returns null if it is accepted; `handlePull` then gives the response. */
   notePull(pull: Pull, nowMs: number): LogFailure | null {
     const leader = this.#leaderFor(pull);
     return leader instanceof Leader ? leader.notePull(pull, nowMs) : leader;
@@ -105,7 +105,7 @@ export class Replica {
     return leader instanceof Leader ? leader.handlePull(pull) : { kind: 'refused', failure: leader };
   }
 
-  /** The log has flushed more. */
+  /** Call this when the log has flushed more. */
   flushed(nowMs: number): void {
     if (this.#role.kind === 'leader') this.#role.leader.flushed(nowMs);
   }
@@ -114,13 +114,13 @@ export class Replica {
     if (this.#role.kind === 'leader') this.#role.leader.tick(nowMs);
   }
 
-  /** Answers all that waits; it will not be acknowledged here. */
+  /** Fails all waiting requests, which this broker can no longer acknowledge. */
   stop(): void {
     if (this.#role.kind === 'leader') this.#role.leader.resign();
     this.#role = { kind: 'none' };
   }
 
-  /** R2. */
+  /** The leader, if this broker leads in the request's leader epoch; otherwise a failure (R2). */
   #leaderFor({ leaderEpoch }: Pull): Leader | LogFailure {
     if (leaderEpoch > this.leaderEpoch) {
       const text = `broker ${this.#ports.brokerId} has not heard of leader epoch ${leaderEpoch} of ${this.name} yet`;

@@ -2,12 +2,16 @@
  * Produce requests whose messages are in the log and whose acknowledgement is not due yet.
  *
  * Invariants:
- *  Q1 Each is answered exactly once, and is forgotten before it is answered: what an answer sets off finds the rest as it is.
- *  Q2 The messages are in the log, so a refusal here always leaves open whether they become visible.
+ *  Q1 Each is answered exactly once. It is removed before it is answered, so that its callback sees a consistent
+ *     list.
+ *  Q2 The messages are in the log, so they may become visible even if the request fails here.
  */
 import { type LogFailure, logFailure } from './log-error.ts';
 
-/** 0: answered before it is written anywhere safe; 1: the leader has flushed it; −1 (all): below the high watermark. */
+/**
+ * When a request is answered. 0: at once; 1: when the leader has flushed it; −1 (all): when it is below the high
+ * watermark.
+ */
 export type Acks = 0 | 1 | -1;
 
 export interface Produced {
@@ -26,7 +30,7 @@ export interface WaitingProduce {
   readonly reply: (result: Produced | LogFailure) => void;
 }
 
-/** How far the leader is. */
+/** The leader's progress. */
 export interface Reached {
   readonly flushedEndOffset: number;
   readonly highWatermark: number;
@@ -37,7 +41,7 @@ export class WaitingProduces {
   readonly #name: string;
   #waiting: WaitingProduce[] = [];
 
-  /** `name`: of the partition, for messages. */
+  /** `name` is the name of the partition, for error messages. */
   constructor(name: string) {
     this.#name = name;
   }
@@ -50,7 +54,7 @@ export class WaitingProduces {
     this.#waiting.push(produce);
   }
 
-  /** Answers those that have what they wait for. */
+  /** Acknowledges the requests that have reached their acks level. */
   acknowledge({ flushedEndOffset, highWatermark, isr }: Reached): void {
     const done = this.#take(({ acks, endOffset }) => endOffset <= (acks === -1 ? highWatermark : flushedEndOffset));
     for (const { acks, minInsyncReplicas, reply, produced } of done) {
@@ -63,7 +67,7 @@ export class WaitingProduces {
     }
   }
 
-  /** Answers those that have waited too long. */
+  /** Fails the requests that have timed out. */
   expire(isr: readonly number[], nowMs: number): void {
     for (const { reply, endOffset } of this.#take(({ deadlineMs }) => deadlineMs <= nowMs)) {
       const text = `offset ${endOffset - 1} of ${this.#name} did not reach all of the ISR (${isr}) in time`;
@@ -71,7 +75,7 @@ export class WaitingProduces {
     }
   }
 
-  /** Answers all: this broker leads the partition no more. */
+  /** Fails all requests, because this broker no longer leads the partition. */
   leadershipLost(): void {
     for (const { reply } of this.#take(() => true)) {
       const text = `this broker lost the leadership of ${this.#name} before the messages were acknowledged`;

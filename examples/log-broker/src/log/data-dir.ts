@@ -1,10 +1,10 @@
 /**
  * The directory of a log broker:
  *
- *   meta.json                        whose directory it is; written once, whole
- *   clean-shutdown.json              after a controlled shutdown only: the broker epoch that ended so
+ *   meta.json                        the broker and the cluster; written once, atomically
+ *   clean-shutdown.json              after a controlled shutdown only: its broker epoch
  *   <topic id>/<partition>.log       one file of entries for each replica
- *   set-aside/<topic id>/…           replicas that the metadata no longer has, though nobody saw them go
+ *   set-aside/<topic id>/…           replicas that vanished from the metadata without a record
  */
 import {
   closeSync,
@@ -46,7 +46,7 @@ export class DataDir {
     mkdirSync(path, { recursive: true });
   }
 
-  /** Nobody has used this directory before. */
+  /** The directory has never been used. */
   get isNew(): boolean {
     return !existsSync(join(this.path, 'meta.json'));
   }
@@ -62,12 +62,12 @@ export class DataDir {
     return meta.clusterId;
   }
 
-  /** Makes it the directory of this broker in this cluster for good. */
+  /** Assigns the directory permanently to this broker and cluster. */
   claim(clusterId: string): void {
     if (this.isNew) this.#write('meta.json', { brokerId: this.#brokerId, clusterId } satisfies Meta);
   }
 
-  /** The broker epoch that ended with a controlled shutdown; said once, and only if that was the last thing that happened. */
+  /** The broker epoch of the last run, if it ended with a controlled shutdown. Only the first call returns it. */
   takeCleanShutdown(): number | null {
     const file = join(this.path, 'clean-shutdown.json');
     if (!existsSync(file)) return null;
@@ -96,7 +96,7 @@ export class DataDir {
   }
 
   /**
-   * Keeps a replica's file where it is not served, until somebody deletes it or the replica is here again. Gives the place;
+   * Moves a replica's file aside, where it stays until it is deleted or the replica returns. Returns the new path;
    * null: there was no file.
    */
   setAside(replica: StoredReplica): string | null {
@@ -108,7 +108,7 @@ export class DataDir {
     return file;
   }
 
-  /** The replica is here again: so is what was set aside of it. */
+  /** Restores the file that was set aside for a replica that has returned. */
   takeBack(replica: StoredReplica): void {
     const [file, aside] = [this.logFile(replica), this.#asideFile(replica)];
     if (existsSync(file) || !existsSync(aside)) return;
@@ -136,7 +136,7 @@ export class DataDir {
     }
   }
 
-  /** Whole or not at all. */
+  /** Writes a file atomically. */
   #write(name: string, content: unknown): void {
     const file = join(this.path, name);
     writeFileSync(`${file}.tmp`, `${JSON.stringify(content)}\n`, { flush: true });

@@ -1,12 +1,12 @@
 /**
- * The log of one replica: a file of entries, appended to with one write and, by policy, flushed. Writes go to the page
- * cache at once (they are small); flushes run in the background, one at a time, each for all that was written before it.
+ * The log of one replica: a file of entries. Each append is one write to the page cache. If the policy requires
+ * flushes, they run in the background, one at a time, and each covers all that was written before it.
  *
  * Invariants:
- *  D1 `flushedEndOffset` never passes the end that a finished flush was begun at; a flush that began before a cut vouches
- *     for nothing, because other bytes may stand there now.
- *  D2 A failed write or flush ends the use of the file: what the page cache says is not to be trusted any more. After a failed
- *     flush it is cut to what was flushed before: the next start would read the rest from there and vouch for it.
+ *  D1 `flushedEndOffset` never passes the end at which a finished flush began. A flush that began before a
+ *     truncation does not count, because the file may have other bytes there now.
+ *  D2 After a failed write or flush the file is not used again, because the page cache cannot be trusted. After a
+ *     failed flush it is truncated to the flushed end, or the next start would read the rest from the cache as durable.
  */
 import { closeSync, fdatasync, fsyncSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -19,15 +19,16 @@ import type { PositionIndex } from './position-index.ts';
 import { recoverLog } from './recover-log.ts';
 
 /**
- * When entries count as kept. `always`: after an fdatasync, so they survive the loss of power. `os`: when the operating
- * system has them, so they survive the end of the process, and of the machine only if other replicas have them.
+ * When entries count as durable. `always`: after an fdatasync, so they survive the loss of power. `os`: when the
+ * operating system has them, so they survive the end of the process, and of the machine only if other replicas have
+ * them.
  */
 export type FlushPolicy = 'always' | 'os';
 
 export interface DiskLogOptions {
   readonly path: string;
   readonly flush: FlushPolicy;
-  /** More is flushed. Never called from within a method of the log. */
+  /** Called when more has been flushed, but never from within a method of the log. */
   readonly onFlushed: () => void;
   /** A write or a flush has failed (D2). */
   readonly onFailed: (error: Error) => void;
@@ -48,7 +49,7 @@ export class DiskLog implements ReplicaLog {
   #flushing = false;
   #closed = false;
 
-  /** Opens the file, or makes it, and recovers it. Throws LogError CORRUPT. */
+  /** Opens the file, or creates it, and recovers it. Throws LogError CORRUPT. */
   static open(options: DiskLogOptions): DiskLog {
     mkdirSync(dirname(options.path), { recursive: true });
     const fd = openSync(options.path, 'a+');
@@ -95,7 +96,8 @@ export class DiskLog implements ReplicaLog {
     for (let at = 0, offset = this.#endOffset, epoch = this.#epochs.last ?? 0; at < bytes.length; offset++) {
       const head = headAt(bytes, at);
       if (head === null || head.offset !== offset || head.leaderEpoch < epoch) {
-        const what = head === null ? 'bytes that are not a valid entry' : `offset ${head.offset} in epoch ${head.leaderEpoch}`;
+        const what =
+          head === null ? 'bytes that are not a valid entry' : `offset ${head.offset} in epoch ${head.leaderEpoch}`;
         throw new LogError('CORRUPT', `${this.path}: offset ${offset} should come next, but the leader sent ${what}`);
       }
       epoch = head.leaderEpoch;
@@ -137,7 +139,7 @@ export class DiskLog implements ReplicaLog {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    // A flush that runs has the descriptor; it closes it when it is done.
+    // A running flush uses the descriptor, and closes it when it is done.
     if (!this.#flushing) closeSync(this.#fd);
   }
 
@@ -177,16 +179,16 @@ export class DiskLog implements ReplicaLog {
     });
   }
 
-  /** D2. Nobody was told that this replica has it. */
+  /** Removes the unflushed entries, which were never acknowledged (D2). */
   #forgetUnflushed(): void {
     try {
       ftruncateSync(this.#fd, this.#positionOf(this.#flushedEndOffset));
     } catch {
-      // The disk has failed before, and that is what is told.
+      // The disk has already failed, and that first error is reported.
     }
   }
 
-  /** D2. */
+  /** Runs file operations, and stops using the file if one fails (D2). */
   #guard(work: () => void): void {
     try {
       work();
@@ -217,7 +219,7 @@ function wholeEntries(block: Buffer): number {
   return end;
 }
 
-/** The entries, and the name of the file. */
+/** Flushes the entries and the file's directory entry. */
 function syncFileAndFolder(fd: number, path: string): void {
   fsyncSync(fd);
   const folder = openSync(dirname(path), 'r');

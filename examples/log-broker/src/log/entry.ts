@@ -1,5 +1,5 @@
 /**
- * One entry of a log, as it stands on disk and as followers get it:
+ * One entry of a log, as it is on disk and as followers get it:
  *
  *   bytes  0…3   length of all that follows the checksum
  *          4…7   CRC-32 of it
@@ -20,7 +20,7 @@ export const LENGTH_BYTES = 4;
 const BEFORE_BODY = 8;
 const BODY_BEFORE_KEY = 24;
 const NO_KEY = 0xffff_ffff;
-/** Larger than any entry that the bounds of a broker allow: a length beyond it is garbage. */
+/** Larger than any entry that a broker's limits allow. A length beyond it is garbage. */
 const MAX_ENTRY_BYTES = 128 * 1024 * 1024;
 
 export interface Entry extends NewMessage {
@@ -50,7 +50,7 @@ export function encodeEntry({ offset, leaderEpoch, timestampMs, key, value }: En
   return bytes;
 }
 
-/** The entry at a position, checked against its checksum; null: what stands there is not a whole entry. */
+/** The entry at a position, checked against its checksum; null: the bytes there are not a complete entry. */
 export function headAt(bytes: Buffer, at: number): EntryHead | null {
   if (at + BEFORE_BODY + BODY_BEFORE_KEY > bytes.length) return null;
   const bodyBytes = bytes.readUInt32BE(at);
@@ -61,19 +61,19 @@ export function headAt(bytes: Buffer, at: number): EntryHead | null {
   return { offset, leaderEpoch: bytes.readUInt32BE(at + 16), sizeBytes: end - at };
 }
 
-/** Bytes from the beginning of an entry that {@link claimedOffset} looks at. */
+/** Bytes from the beginning of an entry that {@link claimedOffset} reads. */
 export const CLAIM_BYTES = 16;
-/** No entry is smaller. */
+/** The size of the smallest entry. */
 export const SMALLEST_ENTRY_BYTES: number = BEFORE_BODY + BODY_BEFORE_KEY;
 
-/** The offset that an entry at a position would have, by its fields alone; null: no entry begins like that. */
+/** The offset in the entry at a position, without checking the checksum; null: the bytes cannot begin an entry. */
 export function claimedOffset(bytes: Buffer, at: number): number | null {
   const bodyBytes = bytes.readUInt32BE(at);
   if (bodyBytes < BODY_BEFORE_KEY || bodyBytes > MAX_ENTRY_BYTES) return null;
   return bytes.readUInt32BE(at + 8) * 2 ** 32 + bytes.readUInt32BE(at + 12);
 }
 
-/** How many bytes the entry at a position takes, by its length field alone, whatever that is worth. */
+/** The size of the entry at a position, according to its unchecked length field. */
 export function sizeAt(bytes: Buffer, at: number): number {
   return BEFORE_BODY + bytes.readUInt32BE(at);
 }

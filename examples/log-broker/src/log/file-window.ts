@@ -14,7 +14,7 @@ export class FileWindow {
     this.sizeBytes = fstatSync(fd).size;
   }
 
-  /** Bytes of the file; null: it ends before. Valid until the next call. */
+  /** Bytes of the file; null: the file is too short. Valid until the next call. */
   at(position: number, count: number): Buffer | null {
     if (position + count > this.sizeBytes) return null;
     const isInside = position >= this.#position && position + count <= this.#position + this.#bytes.length;
@@ -26,7 +26,7 @@ export class FileWindow {
   }
 }
 
-/** Exactly so many bytes from a position on. */
+/** Reads exactly the given number of bytes from a position. */
 export function readFully(fd: number, position: number, count: number): Buffer {
   const bytes = Buffer.allocUnsafe(count);
   for (let got = 0; got < count; ) {

@@ -1,4 +1,6 @@
-/** Where in the file entries begin: every entry that starts at least 4 KiB after the one noted before. Others are found by a walk. */
+/**
+ * A sparse index of file positions, with one mark about every 4 KiB. Other entries are found by scanning from a mark.
+ */
 const SPACING_BYTES = 4096;
 
 interface Mark {

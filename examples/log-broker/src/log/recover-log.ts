@@ -1,7 +1,7 @@
 /**
- * Reads a log file from its beginning and finds its end. A torn tail, which a crash in the middle of a write leaves
- * behind, is cut. Bad bytes with good entries after them are no torn tail: then the file is left as it is and refused,
- * because cutting there would drop messages that were acknowledged.
+ * Reads a log file from its beginning and finds its end. A torn tail, left by a crash during a write, is truncated. Bad
+ * bytes that are followed by valid entries are corruption. Such a file is rejected and left unchanged, because
+ * truncating it would drop acknowledged messages.
  */
 import { fsyncSync, ftruncateSync } from 'node:fs';
 import { EpochIndex } from '../core/epoch-index.ts';
@@ -72,9 +72,9 @@ function refuseIfEntriesFollow(file: FileWindow, path: string, badAt: number, en
 }
 
 /**
- * The first whole entry from a position on whose offset is not before the end. The place itself counts: a whole entry
- * there, of another offset or an older epoch, is as wrong as bad bytes with good ones after them. Entries may begin at any
- * byte, so what is cheap to see is looked at before the checksum.
+ * Finds the first valid entry at or after a position whose offset is not below the log end. The position itself is
+ * included: a valid entry there with the wrong offset or an older epoch is corruption too. Entries may begin at any
+ * byte, so the cheap checks come before the checksum.
  */
 function findEntry(
   file: FileWindow,
@@ -84,7 +84,7 @@ function findEntry(
   const maxOffset = endOffset + (file.sizeBytes - from) / SMALLEST_ENTRY_BYTES;
   for (let start = from; start < file.sizeBytes; start += SEARCH_BYTES) {
     const piece = file.at(start, Math.min(SEARCH_BYTES + CLAIM_BYTES - 1, file.sizeBytes - start));
-    // A look at a whole entry makes the window forget its bytes.
+    // Reading a whole entry invalidates the window's bytes.
     const bytes = Buffer.from(piece ?? []);
     for (let at = 0; at + CLAIM_BYTES <= bytes.length; at++) {
       const offset = claimedOffset(bytes, at);
