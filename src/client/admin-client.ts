@@ -17,40 +17,51 @@ import {
 } from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
-import type { ScramMechanism } from '../metadata/security/security-records.ts';
+import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import {
+  type AclFilter,
+  type AlterClientQuotasReply,
   type AlterPartitionReassignmentsCommand,
   type AlterPartitionReassignmentsReply,
   type CheckHealthReply,
   type Command,
+  type ConfigEntry,
+  type CreateAclsReply,
   type CreatedTopic,
-  type CreatePartitionsCommand,
   type CreatePartitionsReply,
   type CreateTopicsReply,
+  type DeleteAclsReply,
   type DeleteTopicsReply,
+  type DescribeAclsReply,
   type DescribeBrokersReply,
+  type DescribeClientQuotasReply,
   type DescribeConfigsCommand,
   type DescribeConfigsReply,
+  type DescribeFeaturesReply,
   type DescribeTopicsReply,
+  type DescribeUserScramCredentialsReply,
   type ElectedPartition,
   type ElectionType,
   type ElectLeadersReply,
   type ExplainCommand,
   type ExplainReply,
+  type FeatureUpdate,
   type IncrementalAlterConfigsCommand,
   type IncrementalAlterConfigsReply,
   isRead,
   type ListPartitionReassignmentsCommand,
   type ListPartitionReassignmentsReply,
   type ListTopicsReply,
+  type NewPartitions,
   type NewTopic,
+  type QuotaChanges,
+  type QuotaFilter,
   type ReadCommand,
   type Replies,
   type TopicSelector,
 } from '../schema/commands/commands.ts';
-import type { DescribeFeaturesReply, UpdateFeaturesCommand } from '../schema/commands/features.ts';
 import type {
   CommandResult,
   ControllerDescription,
@@ -88,12 +99,21 @@ export interface AdminClientOptions extends AdminCoreOptions, SecurityOptions {
   readonly onTrouble?: (failure: Failure) => void;
 }
 
-/** A new topic. If `partitions` or `replicationFactor` are left out, the cluster's settings apply; everything else is empty. */
-export type TopicToCreate = Pick<NewTopic, 'name'> & Partial<NewTopic>;
+/** A topic to create, like {@link NewTopic}, but only its name is required. */
+export interface TopicToCreate {
+  /** At most 249 characters: ASCII letters, digits, `.`, `_` and `-`. */
+  readonly name: string;
+  /** The number of partitions. Default: the cluster's. Leave it out if `assignments` is given. */
+  readonly partitions?: number;
+  /** The number of replicas of each partition. Default: the cluster's. Leave it out if `assignments` is given. */
+  readonly replicationFactor?: number;
+  /** The broker ids for each partition, the preferred leader first. By default, the controller places the replicas. */
+  readonly assignments?: readonly { readonly partition: number; readonly replicas: readonly number[] }[] | null;
+  /** The configs that differ from the cluster's defaults. */
+  readonly configs?: readonly ConfigEntry[];
+}
 
 const THE_CLUSTERS = { partitions: -1, replicationFactor: -1, assignments: null, configs: [] } as const;
-
-type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 
 interface Waiting {
   readonly resolve: (reply: never) => void;
@@ -191,10 +211,7 @@ export class AdminClient {
   }
 
   /** Adds partitions; `count` is the total afterwards. */
-  createPartitions(
-    topics: CreatePartitionsCommand['topics'],
-    options: ChangeOptions = {},
-  ): Promise<CreatePartitionsReply> {
+  createPartitions(topics: readonly NewPartitions[], options: ChangeOptions = {}): Promise<CreatePartitionsReply> {
     return this.execute({ kind: 'CreatePartitions', topics, validateOnly: options.validateOnly ?? false }, options);
   }
 
@@ -266,20 +283,17 @@ export class AdminClient {
   }
 
   /** Adds ACLs. Existing ones stay as they are. The reply has a result for each. */
-  createAcls(acls: CommandOf<'CreateAcls'>['acls'], options: ChangeOptions = {}): Promise<Replies['CreateAcls']> {
+  createAcls(acls: readonly Acl[], options: ChangeOptions = {}): Promise<CreateAclsReply> {
     return this.execute({ kind: 'CreateAcls', acls, validateOnly: options.validateOnly ?? false }, options);
   }
 
   /** Removes the ACLs that match any of the filters, and returns them. With `validateOnly`, only returns them. */
-  deleteAcls(filters: CommandOf<'DeleteAcls'>['filters'], options: ChangeOptions = {}): Promise<Replies['DeleteAcls']> {
+  deleteAcls(filters: readonly AclFilter[], options: ChangeOptions = {}): Promise<DeleteAclsReply> {
     return this.execute({ kind: 'DeleteAcls', filters, validateOnly: options.validateOnly ?? false }, options);
   }
 
   /** The ACLs that match a filter. */
-  describeAcls(
-    filter: CommandOf<'DescribeAcls'>['filter'],
-    options: ReadOptions = {},
-  ): Promise<Replies['DescribeAcls']> {
+  describeAcls(filter: AclFilter, options: ReadOptions = {}): Promise<DescribeAclsReply> {
     return this.execute({ kind: 'DescribeAcls', filter, ...queryOptionsOf(options) }, options);
   }
 
@@ -292,23 +306,20 @@ export class AdminClient {
    * Changes the finalized levels of features: all of them, or none. With `validateOnly`, only checks whether that is
    * possible. Rejects with INVALID_UPDATE_VERSION, which names every broker and controller that does not support a level.
    */
-  async updateFeatures(updates: UpdateFeaturesCommand['updates'], options: ChangeOptions = {}): Promise<void> {
+  async updateFeatures(updates: readonly FeatureUpdate[], options: ChangeOptions = {}): Promise<void> {
     await this.execute({ kind: 'UpdateFeatures', updates, validateOnly: options.validateOnly ?? false }, options);
   }
 
   /** Sets client quotas for brokers; null removes one. With `validateOnly`, only checks whether that would work. */
-  alterClientQuotas(
-    entries: CommandOf<'AlterClientQuotas'>['entries'],
-    options: ChangeOptions = {},
-  ): Promise<Replies['AlterClientQuotas']> {
+  alterClientQuotas(entries: readonly QuotaChanges[], options: ChangeOptions = {}): Promise<AlterClientQuotasReply> {
     return this.execute({ kind: 'AlterClientQuotas', entries, validateOnly: options.validateOnly ?? false }, options);
   }
 
   /** The quotas that match a filter. Default: all. */
   describeClientQuotas(
-    filter: CommandOf<'DescribeClientQuotas'>['filter'] = { parts: [], strict: false },
+    filter: QuotaFilter = { parts: [], strict: false },
     options: ReadOptions = {},
-  ): Promise<Replies['DescribeClientQuotas']> {
+  ): Promise<DescribeClientQuotasReply> {
     return this.execute({ kind: 'DescribeClientQuotas', filter, ...queryOptionsOf(options) }, options);
   }
 
@@ -331,7 +342,7 @@ export class AdminClient {
   describeUsers(
     users: readonly string[] | null = null,
     options: ReadOptions = {},
-  ): Promise<Replies['DescribeUserScramCredentials']> {
+  ): Promise<DescribeUserScramCredentialsReply> {
     return this.execute({ kind: 'DescribeUserScramCredentials', users, ...queryOptionsOf(options) }, options);
   }
 

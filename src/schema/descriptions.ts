@@ -1,9 +1,11 @@
 /** Descriptions of a controller, its quorum and its past, and the results of commands. */
 
 import type { Failure } from '../base/error.ts';
-import type { Offset, OffsetAndEpoch } from '../base/ids.ts';
+import type { Epoch, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
+import type { Uuid } from '../base/uuid.ts';
 import type { RoleName } from '../raft/events.ts';
+import type { Endpoint } from '../raft/membership/voters.ts';
 import type { Command, Replies } from './commands/commands.ts';
 import {
   absentAs,
@@ -23,8 +25,10 @@ import {
   uuid,
 } from './fields.ts';
 import { message } from './message.ts';
-import type { ValueOf } from './shape.ts';
-import { endpoints, leaderAddress } from './shared.ts';
+import { endpoints, type LeaderAddress, leaderAddress } from './shared.ts';
+import type { StateAlarm } from './state-alarm.ts';
+
+export type { LeaderAddress };
 
 /** The result of a command: its reply, or why there is none. */
 export type CommandResult<K extends Command['kind'] = Command['kind']> =
@@ -35,8 +39,6 @@ export type CommandResult<K extends Command['kind'] = Command['kind']> =
       /** With NOT_CONTROLLER: the address of the active controller, if this node knows it. */
       readonly leader: LeaderAddress | null;
     };
-
-export interface LeaderAddress extends ValueOf<typeof leaderAddress> {}
 
 /** The client that sends a request, as far as it is known. */
 export interface Origin {
@@ -56,108 +58,180 @@ export interface FinalizedFeatures {
 /** Why this node has not executed a request, with the address of the active controller, if known. */
 export type FailureHere = Failure & { readonly leader: LeaderAddress | null };
 
-export const leadershipTransfer = message({ to: [1, nodeId] });
-/** The new leader. */
-export interface LeadershipTransfer extends ValueOf<typeof leadershipTransfer> {}
+/** The result of a transfer of leadership. */
+export interface LeadershipTransfer {
+  /** The id of the new leader. */
+  readonly to: number;
+}
+
+export const leadershipTransfer = message<LeadershipTransfer>({ to: [1, nodeId] });
 
 const role = stringEnum<RoleName>(['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned']);
 
-export const controllerDescription = message({
+/** A controller's role in the quorum, and the state of its log. */
+export interface NodeStatus {
+  readonly clusterId: string;
+  readonly nodeId: number;
+  /** The id that its data directory got when it was formatted. */
+  readonly directoryId: Uuid;
+  readonly role: RoleName;
+  /** The newest epoch of the quorum that it knows. */
+  readonly epoch: Epoch;
+  /** The leader that this node knows, which may be itself; null: it knows no leader. */
+  readonly leader: LeaderAddress | null;
+  /** This node is the active controller: it leads, and has applied everything before its epoch. */
+  readonly active: boolean;
+  /** The end of the committed records; null: not known yet. */
+  readonly highWatermark: Offset | null;
+  /** The end of its log, including records that are not committed yet. */
+  readonly logEndOffset: Offset;
+  /** The end of the committed records outside of an open transaction, which brokers may see. */
+  readonly stableOffset: Offset;
+  /** The end of the records that it has applied to its state. */
+  readonly appliedOffset: Offset;
+  /** It can neither write nor vote until there is free space. */
+  readonly diskIsFull?: true;
+}
+
+/** A controller's description of itself. */
+export interface ControllerDescription extends NodeStatus {
+  /** All its limits and their use; empty: its release does not report them. */
+  readonly bounds: readonly BoundUse[];
+  /** The 99th percentile of the duration of the last flushes of the log; null: not reported. */
+  readonly flushP99Ms: number | null;
+  /** After a restore: the brokers that came to this process with newer metadata than the restored one. */
+  readonly brokersWithNewerMetadata: readonly number[];
+}
+
+export const controllerDescription = message<ControllerDescription>({
   clusterId: [1, string],
   nodeId: [2, nodeId],
   directoryId: [3, uuid],
   role: [4, role],
   epoch: [5, epoch],
-  /** The leader that this node knows, which may be itself. */
   leader: [6, optional(leaderAddress)],
-  /** This node is the active controller: it leads, and has applied everything before its epoch. */
   active: [7, bool],
   highWatermark: [8, optional(offset)],
   logEndOffset: [9, offset],
-  /** The end of the committed records outside of an open transaction, which brokers may see. */
   stableOffset: [10, offset],
   appliedOffset: [11, offset],
-  /** All its limits; empty: its release does not report them. */
   bounds: [
     12,
     repeated(message<BoundUse>({ name: [1, string], inUse: [2, uint64], limit: [3, uint64], refused: [4, uint64] })),
   ],
-  /** 99th percentile of the duration of the last flushes of the log, milliseconds; null: not reported. */
   flushP99Ms: [13, optional(double)],
-  /** It can neither write nor vote until there is free space. */
   diskIsFull: [14, absentAs(undefined, onlyTrue)],
-  /** After a restore: the brokers that came to this process with metadata that is newer than the restored one. */
   brokersWithNewerMetadata: [15, repeated(nodeId)],
 });
-/** A controller's description of itself. */
-export interface ControllerDescription extends ValueOf<typeof controllerDescription> {}
-export interface NodeStatus extends Omit<ControllerDescription, 'bounds' | 'flushP99Ms' | 'brokersWithNewerMetadata'> {}
 
-const roleChange = message({
-  /** Wall clock of that node, milliseconds. */
-  wallMs: [1, uint64],
-  /** The epoch after the change; `to` and `leaderId` are also those after it. */
-  epoch: [2, epoch],
+/** A change of role, epoch or known leader on a node. */
+export interface RoleChange {
+  /** The time by that node's clock, in milliseconds since 1970. */
+  readonly wallMs: number;
+  /** The epoch after the change. */
+  readonly epoch: Epoch;
   /** null: the process started. */
+  readonly from: RoleName | null;
+  readonly to: RoleName;
+  /** The leader after the change; null: the node knew no leader. */
+  readonly leaderId: number | null;
+  /** A fixed name for the cause, for programs. Later releases may add names. */
+  readonly cause: string;
+  /** The cause with its details, for operators. */
+  readonly reason: string;
+}
+
+const roleChange = message<RoleChange>({
+  wallMs: [1, uint64],
+  epoch: [2, epoch],
   from: [3, optional(role)],
   to: [4, role],
   leaderId: [5, optional(nodeId)],
-  /** One of {@link ROLE_CHANGE_CAUSES}; a node of a later release may know others. */
   cause: [6, string],
-  /** An explanation of the cause for operators, with details. */
   reason: [7, string],
 });
-/** A change of role, epoch or known leader on a node. */
-export interface RoleChange extends ValueOf<typeof roleChange> {}
 
-export const electionHistory = message({
+/** The roles and leaders that a node remembers, also from before restarts. */
+export interface ElectionHistory {
+  readonly nodeId: number;
+  /**
+   * The time of the response by that node's clock, in milliseconds since 1970. Use it to compare the clocks of nodes.
+   */
+  readonly wallMs: number;
+  /**
+   * Oldest first. The number is limited, and the oldest are dropped. A change that is repeated within an epoch is
+   * listed once.
+   */
+  readonly changes: readonly RoleChange[];
+}
+
+export const electionHistory = message<ElectionHistory>({
   nodeId: [1, nodeId],
-  /** Its wall clock when it answered, milliseconds: used to compare the clocks of nodes. */
   wallMs: [2, uint64],
-  /** Oldest first. The number is limited, and the oldest are dropped. A change that is repeated within an epoch is listed once. */
   changes: [3, repeated(roleChange)],
 });
-/** The roles and leaders that a node remembers, also from before restarts. */
-export interface ElectionHistory extends ValueOf<typeof electionHistory> {}
 
-const replica = message({
+/** A voter or an observer of the metadata log. */
+export interface ReplicaDescription {
+  readonly id: number;
+  /** The id of its data directory; null: not known. */
+  readonly directoryId: Uuid | null;
+  readonly endpoints: readonly Endpoint[];
+  /** null: it has not fetched yet in this epoch, or the node that answers is not the leader. */
+  readonly logEndOffset: Offset | null;
+  /**
+   * When it last fetched, in milliseconds since 1970; null: unknown. For the leader, it is the time of the response.
+   */
+  readonly lastFetchTimestampMs: number | null;
+  /** When it last had the leader's whole log, in the same form. */
+  readonly lastCaughtUpTimestampMs: number | null;
+}
+
+const replica = message<ReplicaDescription>({
   id: [1, nodeId],
   directoryId: [2, optional(uuid)],
   endpoints: [3, endpoints],
-  /** null: it has not fetched yet in this epoch, or the node that answers is not the leader. */
   logEndOffset: [4, optional(offset)],
-  /** Wall clock, milliseconds; the leader's own are "now". null: unknown. */
   lastFetchTimestampMs: [5, optional(uint64)],
   lastCaughtUpTimestampMs: [6, optional(uint64)],
 });
-export interface ReplicaDescription extends ValueOf<typeof replica> {}
 
-/** Its types are in `state-alarm.ts`. */
-export const stateAlarm = message({
+export const stateAlarm = message<StateAlarm>({
   offset: [1, offset],
-  /** One group for each different state, the one with most voters first. */
   groups: [
     2,
     repeatedMessage({ hash: [1, string], members: [2, repeatedMessage({ id: [1, nodeId], directoryId: [2, uuid] })] }),
   ],
-  /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
   hasMajority: [3, bool],
-  /** Controllers with another state than the majority; without a majority, all that were compared. */
   suspects: [4, repeated(nodeId)],
 });
 
-export const quorumDescription = message({
+/** The leader and the members of the quorum. */
+export interface QuorumDescription {
+  readonly clusterId: string;
+  /** −1: the node knows no leader, which is possible only with consistency `local`. */
+  readonly leaderId: number;
+  readonly leaderEpoch: Epoch;
+  /** The end of the committed records; null: not known yet. */
+  readonly highWatermark: Offset | null;
+  readonly voters: readonly ReplicaDescription[];
+  /** The nodes that copy the log, but do not vote. */
+  readonly observers: readonly ReplicaDescription[];
+  /**
+   * Controllers have different states, which must never happen; null: they agree, as far as they have been compared.
+   */
+  readonly stateAlarm: StateAlarm | null;
+}
+
+export const quorumDescription = message<QuorumDescription>({
   clusterId: [1, string],
-  /** −1: the node knows no leader; only with consistency `local`. */
   leaderId: [2, int32],
   leaderEpoch: [3, epoch],
   highWatermark: [4, optional(offset)],
   voters: [5, repeated(replica)],
   observers: [6, repeated(replica)],
-  /** Controllers have different states, which must never happen; null: they agree, as far as they have been compared. */
   stateAlarm: [7, optional(stateAlarm)],
 });
-export interface QuorumDescription extends ValueOf<typeof quorumDescription> {}
 
 /** A request to follow the metadata. */
 export interface FollowRequest {

@@ -22,7 +22,7 @@ import {
   type Writer,
 } from './message.ts';
 import { refuse } from './refuse.ts';
-import type { AnyFields, LocalOnly, Shape } from './shape.ts';
+import type { AnyFields, Shape } from './shape.ts';
 
 // --- values --------------------------------------------------------------------------------------------------------
 
@@ -274,9 +274,7 @@ export const onlyTrue: ValueCodec<true> = mapped<boolean, true>(
 );
 
 /** An optional property that has no field, because it never leaves the process. */
-export function localOnly<T>(): LocalOnly<T> | null {
-  return null;
-}
+export const localOnly = null;
 
 const EMPTY: readonly never[] = [];
 

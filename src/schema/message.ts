@@ -9,7 +9,7 @@
  *   replicas: [4, repeated(int32)],
  *   state: [5, enumOf({ ONLINE: 1, OFFLINE: 2 })],
  *   result: outcome([6, created], 7),                // a value in field 6, or an error in field 7
- *   secret: localOnly<string>(),                     // an optional property that is never encoded
+ *   secret: localOnly,                               // an optional property that is never encoded
  * });
  * ```
  *

@@ -1,28 +1,15 @@
 /** The types that follow from declared fields (`message.ts` explains the notation). */
 import type { FieldCodec, FieldType } from './message.ts';
 
-/** Carries the type of a property that has no field. */
-export interface LocalOnly<T> {
-  readonly localOnly: T;
-}
-
 /** Any declaration of fields. */
 export type AnyFields = Readonly<
-  Record<string, readonly [number, { readonly at: unknown }] | { readonly finish: unknown } | LocalOnly<unknown> | null>
+  Record<string, readonly [number, { readonly at: unknown }] | { readonly finish: unknown }>
 >;
 
 /** The value of one declared field; undefined means that the property is omitted. */
-type ValueIn<Field> = Field extends readonly [number, FieldType<infer T>] | FieldCodec<infer T>
-  ? T
-  : Field extends LocalOnly<infer T>
-    ? T | undefined
-    : never;
+type ValueIn<Field> = Field extends readonly [number, FieldType<infer T>] | FieldCodec<infer T> ? T : never;
 
-/**
- * An object with these fields. The published `.d.ts` files show it as `Shape<{ … }>` around the declaration. Do not expand
- * it earlier than in {@link Plain}: the compiler would drop the doc comments from those files. It also drops those of
- * fields that are spread into a declaration (`...COMMON`).
- */
+/** An object with these fields. Only for internal messages: public types are plain interfaces. */
 export type Shape<F> = {
   readonly [K in keyof F as undefined extends ValueIn<F[K]> ? never : K]: ValueIn<F[K]>;
 } & {

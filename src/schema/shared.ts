@@ -1,8 +1,8 @@
 /** Messages that are part of several others: endpoints, positions, leaders, errors. */
+
 import type { Failure } from '../base/error.ts';
-import type { OffsetAndEpoch } from '../base/ids.ts';
+import type { Epoch, OffsetAndEpoch } from '../base/ids.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
-import type { LeaderAddress } from './descriptions.ts';
 import {
   epoch,
   limitedString,
@@ -29,7 +29,15 @@ export const endpoints = repeated(
 
 export const position = message<OffsetAndEpoch>({ offset: [1, offset], epoch: [2, epoch] });
 
-export const leaderAddress = message({ id: [1, nodeId], epoch: [2, epoch], endpoints: [3, endpoints] });
+/** The leader of the quorum, and how to reach it. */
+export interface LeaderAddress {
+  readonly id: number;
+  /** The epoch in which it leads. */
+  readonly epoch: Epoch;
+  readonly endpoints: readonly Endpoint[];
+}
+
+export const leaderAddress = message<LeaderAddress>({ id: [1, nodeId], epoch: [2, epoch], endpoints: [3, endpoints] });
 
 /** An encoded error with the leader, for NOT_CONTROLLER. */
 export const errorWithLeader = message({ ...WIRE_ERROR, leader: [4, optional(leaderAddress)] });

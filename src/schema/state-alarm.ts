@@ -1,13 +1,25 @@
 /** Describes controllers with different states at the same offset, which must never happen. */
-import type { NodeId } from '../base/ids.ts';
-import type { stateAlarm } from './descriptions.ts';
-import type { ValueOf } from './shape.ts';
+import type { NodeId, Offset } from '../base/ids.ts';
+import type { Uuid } from '../base/uuid.ts';
 
-/** Controllers with different states at one offset. */
-export interface StateAlarm extends ValueOf<typeof stateAlarm> {}
+/** Controllers have different states at one offset. */
+export interface StateAlarm {
+  /** The offset at which their states were compared. */
+  readonly offset: Offset;
+  /** One group for each different state, the one with most voters first. */
+  readonly groups: readonly StateGroup[];
+  /** A majority of the voters has the same state. Otherwise it is not known which state is right. */
+  readonly hasMajority: boolean;
+  /** The controllers with another state than the majority; without a majority, all that were compared. */
+  readonly suspects: readonly number[];
+}
 
-/** The controllers with the same state. */
-export type StateGroup = StateAlarm['groups'][number];
+/** The controllers that have the same state. */
+export interface StateGroup {
+  /** The hash of that state. */
+  readonly hash: string;
+  readonly members: readonly { readonly id: number; readonly directoryId: Uuid }[];
+}
 
 /** The alarm as text. `leaderId`: the leader, which may be a suspect itself. */
 export function stateAlarmText(alarm: StateAlarm, leaderId: NodeId): string {

@@ -1,17 +1,22 @@
 /** Commands for ACLs, with Kafka's names and semantics. */
+
+import type { Failure } from '../../base/error.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
   type Acl,
+  type AclOperation,
+  type AclPatternType,
+  type AclPermissionType,
+  type AclResourceType,
 } from '../../metadata/security/security-records.ts';
 import { absentAs, bool, enumOf, enumOrAny, failed, optional, repeated, repeatedMessage, string } from '../fields.ts';
 import { message } from '../message.ts';
-import type { ValueOf } from '../shape.ts';
-import { type CommandOf, change, done, query, type ReplyOf } from './declared.ts';
+import { change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 const acl = message<Acl>({
   resourceType: [1, enumOf(ACL_RESOURCE_TYPES)],
@@ -23,18 +28,28 @@ const acl = message<Acl>({
   permissionType: [7, enumOf(ACL_PERMISSION_TYPES)],
 });
 
-const aclFilter = message({
+/** Selects the ACLs that match all fields. A field that is null matches any value. */
+export interface AclFilter {
+  readonly resourceType: AclResourceType | null;
+  readonly resourceName: string | null;
+  /** MATCH: all ACLs that apply to the resource of this name, including `*` and prefixes. */
+  readonly patternType: AclPatternType | 'MATCH' | null;
+  /** For example `User:alice`. */
+  readonly principal: string | null;
+  readonly host: string | null;
+  readonly operation: AclOperation | null;
+  readonly permissionType: AclPermissionType | null;
+}
+
+const aclFilter = message<AclFilter>({
   resourceType: [1, enumOrAny(ACL_RESOURCE_TYPES)],
   resourceName: [2, optional(string)],
-  /** MATCH: all ACLs that apply to the resource of this name, including `*` and prefixes. */
   patternType: [3, enumOrAny({ ...ACL_PATTERN_TYPES, MATCH: 2 })],
   principal: [4, optional(string)],
   host: [5, optional(string)],
   operation: [6, enumOrAny(ACL_OPERATIONS)],
   permissionType: [7, enumOrAny(ACL_PERMISSION_TYPES)],
 });
-/** Selects ACLs; null: any value. */
-export interface AclFilter extends ValueOf<typeof aclFilter> {}
 
 const ANYTHING: AclFilter = {
   resourceType: null,
@@ -46,15 +61,28 @@ const ANYTHING: AclFilter = {
   permissionType: null,
 };
 
-export const createAcls = change('CreateAcls', {
+/** Creates ACLs. */
+export interface CreateAclsCommand {
+  readonly kind: 'CreateAcls';
+  readonly acls: readonly Acl[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link CreateAclsCommand}. */
+export interface CreateAclsReply {
+  readonly kind: 'CreateAcls';
+  /** In the order of the request. `failure` is null if the ACL was created, or existed already. */
+  readonly results: readonly { readonly failure: Failure | null }[];
+}
+
+export const createAcls = change<CreateAclsCommand, CreateAclsReply>('CreateAcls', {
   field: 18,
   request: {
     acls: [1, repeated(acl)],
-    /** Checks everything, writes nothing. */
     validateOnly: [2, bool],
   },
   reply: {
-    /** In the order of the request; null: the ACL was created, or existed already. */
     results: [1, repeatedMessage({ failure: [1, optional(failed)] })],
   },
   needs: () => [onCluster('ALTER')],
@@ -64,19 +92,29 @@ export const createAcls = change('CreateAcls', {
     items: results.map(({ failure }, at) => ({ name: `ACL ${at + 1}`, failure })),
   }),
 });
-export type CreateAclsCommand = CommandOf<typeof createAcls>;
-export type CreateAclsReply = ReplyOf<typeof createAcls>;
 
 /** Removes all ACLs that match any of the filters. */
-export const deleteAcls = change('DeleteAcls', {
+export interface DeleteAclsCommand {
+  readonly kind: 'DeleteAcls';
+  readonly filters: readonly AclFilter[];
+  /** Only returns the ACLs that match. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link DeleteAclsCommand}. */
+export interface DeleteAclsReply {
+  readonly kind: 'DeleteAcls';
+  /** The ACLs that match each filter, in the order of the request. */
+  readonly results: readonly { readonly acls: readonly Acl[] }[];
+}
+
+export const deleteAcls = change<DeleteAclsCommand, DeleteAclsReply>('DeleteAcls', {
   field: 19,
   request: {
     filters: [1, repeated(aclFilter)],
-    /** Only returns the ACLs that match. */
     validateOnly: [2, bool],
   },
   reply: {
-    /** The ACLs that match each filter, in the order of the request. */
     results: [1, repeatedMessage({ acls: [1, repeated(acl)] })],
   },
   needs: () => [onCluster('ALTER')],
@@ -87,18 +125,26 @@ export const deleteAcls = change('DeleteAcls', {
     items: [...new Set(results.flatMap(({ acls }) => acls.map((each) => JSON.stringify(each))))].map(done),
   }),
 });
-export type DeleteAclsCommand = CommandOf<typeof deleteAcls>;
-export type DeleteAclsReply = ReplyOf<typeof deleteAcls>;
 
-export const describeAcls = query('DescribeAcls', {
+/** Lists the ACLs that match a filter. */
+export interface DescribeAclsCommand extends Query {
+  readonly kind: 'DescribeAcls';
+  readonly filter: AclFilter;
+}
+
+/** The reply to {@link DescribeAclsCommand}. */
+export interface DescribeAclsReply extends QueryReply {
+  readonly kind: 'DescribeAcls';
+  /** Ordered by type, name and pattern of the resource, then by principal. */
+  readonly acls: readonly Acl[];
+}
+
+export const describeAcls = query<DescribeAclsCommand, DescribeAclsReply>('DescribeAcls', {
   field: 20,
   request: { filter: [1, absentAs<AclFilter, AclFilter>(ANYTHING, aclFilter)], consistency: [2, consistency] },
   reply: {
-    /** Ordered by type, name and pattern of the resource, then by principal. */
     acls: [1, repeated(acl)],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE')],
 });
-export type DescribeAclsCommand = CommandOf<typeof describeAcls>;
-export type DescribeAclsReply = ReplyOf<typeof describeAcls>;

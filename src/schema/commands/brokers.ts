@@ -1,6 +1,8 @@
 /** Commands from and about brokers, with Kafka's names and semantics. */
+
+import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
+import type { BrokerListener, FeatureRange, RegisteredBroker } from '../../metadata/records.ts';
 import {
   bool,
   describedOrFailed,
@@ -18,10 +20,9 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import type { ValueOf } from '../shape.ts';
-import { type CommandOf, change, done, ofBroker, query, type ReplyOf } from './declared.ts';
+import { change, done, ofBroker, query } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 /** The protocol of a broker. The first registration decides for the cluster (decision D14). */
 export type BrokerKind = 'native' | 'kafka';
@@ -35,47 +36,98 @@ const listener = message<BrokerListener>({
 
 const feature = message<FeatureRange>({ name: [1, string], minVersion: [2, uint32], maxVersion: [3, uint32] });
 
-export const registerBroker = ofBroker('RegisterBroker', {
+/** Registers a broker, which is then fenced until its heartbeats show that it has caught up. */
+export interface RegisterBrokerCommand {
+  readonly kind: 'RegisterBroker';
+  readonly brokerKind: BrokerKind;
+  /** Must be the id of this cluster. */
+  readonly clusterId: string;
+  readonly brokerId: number;
+  /** New with every start of the broker's process. */
+  readonly incarnationId: Uuid;
+  readonly listeners: readonly BrokerListener[];
+  /** The features that the broker supports. */
+  readonly features: readonly FeatureRange[];
+  /** null: the broker has no rack. */
+  readonly rack: string | null;
+  /** The ids of its online log directories. */
+  readonly logDirs: readonly Uuid[];
+  /** The broker epoch of the last incarnation, if that shut down cleanly; null: unknown or unclean. */
+  readonly previousBrokerEpoch: number | null;
+}
+
+/** The reply to {@link RegisterBrokerCommand}. */
+export interface RegisterBrokerReply {
+  readonly kind: 'RegisterBroker';
+  /** Identifies the registration. The broker sends it with every later command. */
+  readonly brokerEpoch: number;
+  /** The interval at which the broker should send heartbeats; 0: not given. */
+  readonly heartbeatIntervalMs: number;
+}
+
+export const registerBroker = ofBroker<RegisterBrokerCommand, RegisterBrokerReply>('RegisterBroker', {
   field: 2,
   request: {
     brokerKind: [1, enumOf<BrokerKind>({ native: 1, kafka: 2 }, { unset: 'native' })],
     clusterId: [2, string],
     brokerId: [3, nodeId],
-    /** New with every start of the broker's process. */
     incarnationId: [4, uuid],
     listeners: [5, repeated(listener)],
     features: [6, repeated(feature)],
     rack: [7, optional(string)],
     logDirs: [8, repeated(uuid)],
-    /** The broker epoch of the last incarnation, if that shut down cleanly; null: unknown or unclean. */
     previousBrokerEpoch: [9, optional(uint64)],
   },
   reply: {
     brokerEpoch: [1, uint64],
-    /** The interval at which the broker should send heartbeats, milliseconds; 0: not given. */
     heartbeatIntervalMs: [2, uint32],
   },
   // A second registration could bring back a broker that was unregistered in between, or take the id from a newer one.
   isRepeatable: false,
 });
-export type RegisterBrokerCommand = CommandOf<typeof registerBroker>;
-export type RegisterBrokerReply = ReplyOf<typeof registerBroker>;
 
-export const brokerHeartbeat = ofBroker('BrokerHeartbeat', {
+/** Keeps a broker's session alive, and reports the broker's state. */
+export interface BrokerHeartbeatCommand {
+  readonly kind: 'BrokerHeartbeat';
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+  /** The end offset of what the broker has applied: it has seen every record below. */
+  readonly metadataEndOffset: number;
+  /** The broker asks to be fenced, or to stay fenced. */
+  readonly wantFence: boolean;
+  /** The broker asks for a controlled shutdown. */
+  readonly wantShutDown: boolean;
+  /** The log directories that have failed. */
+  readonly offlineLogDirs: readonly Uuid[];
+  /**
+   * The directories that take no new replicas; null or left out: the broker does not report them. Only for requests in
+   * the Kafka protocol.
+   */
+  readonly cordonedLogDirs?: readonly Uuid[] | null;
+}
+
+/** The reply to {@link BrokerHeartbeatCommand}. */
+export interface BrokerHeartbeatReply {
+  readonly kind: 'BrokerHeartbeat';
+  /** The broker has seen its own registration. */
+  readonly isCaughtUp: boolean;
+  readonly isFenced: boolean;
+  /** The broker may stop now. */
+  readonly shouldShutDown: boolean;
+}
+
+export const brokerHeartbeat = ofBroker<BrokerHeartbeatCommand, BrokerHeartbeatReply>('BrokerHeartbeat', {
   field: 3,
   request: {
     brokerId: [1, nodeId],
     brokerEpoch: [2, uint64],
-    /** The end offset of what the broker has applied: it has seen every record below. */
     metadataEndOffset: [3, uint64],
     wantFence: [4, bool],
     wantShutDown: [5, bool],
     offlineLogDirs: [6, repeated(uuid)],
-    /** Directories that get no new replicas; null or left out: the broker does not report them. */
-    cordonedLogDirs: localOnly<readonly Uuid[] | null>(),
+    cordonedLogDirs: localOnly,
   },
   reply: {
-    /** The broker has seen its own registration. */
     isCaughtUp: [1, bool],
     isFenced: [2, bool],
     shouldShutDown: [3, bool],
@@ -83,51 +135,95 @@ export const brokerHeartbeat = ofBroker('BrokerHeartbeat', {
   // A heartbeat reports the broker's present state, and its epoch identifies the incarnation.
   isRepeatable: true,
 });
-export type BrokerHeartbeatCommand = CommandOf<typeof brokerHeartbeat>;
-export type BrokerHeartbeatReply = ReplyOf<typeof brokerHeartbeat>;
 
 /** Allocates a block of ids that the broker can give to its producers. No other request ever gets the same ids. */
-export const allocateProducerIds = ofBroker('AllocateProducerIds', {
-  field: 5,
-  request: { brokerId: [1, nodeId], brokerEpoch: [2, uint64] },
-  /** The ids from `producerIdStart` to `producerIdStart + producerIdLen − 1`. */
-  reply: { producerIdStart: [1, uint64], producerIdLen: [2, uint32] },
-  // A second block is as good as the first, which then stays unused.
-  isRepeatable: true,
-});
-export type AllocateProducerIdsCommand = CommandOf<typeof allocateProducerIds>;
-export type AllocateProducerIdsReply = ReplyOf<typeof allocateProducerIds>;
+export interface AllocateProducerIdsCommand {
+  readonly kind: 'AllocateProducerIds';
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+}
 
-export const unregisterBroker = change('UnregisterBroker', {
+/** The reply to {@link AllocateProducerIdsCommand}. */
+export interface AllocateProducerIdsReply {
+  readonly kind: 'AllocateProducerIds';
+  /** The first id of the block. */
+  readonly producerIdStart: number;
+  /** The number of ids in the block. */
+  readonly producerIdLen: number;
+}
+
+export const allocateProducerIds = ofBroker<AllocateProducerIdsCommand, AllocateProducerIdsReply>(
+  'AllocateProducerIds',
+  {
+    field: 5,
+    request: { brokerId: [1, nodeId], brokerEpoch: [2, uint64] },
+    reply: { producerIdStart: [1, uint64], producerIdLen: [2, uint32] },
+    // A second block is as good as the first, which then stays unused.
+    isRepeatable: true,
+  },
+);
+
+/** Removes a broker's registration. */
+export interface UnregisterBrokerCommand {
+  readonly kind: 'UnregisterBroker';
+  readonly brokerId: number;
+}
+
+/** The reply to {@link UnregisterBrokerCommand}. */
+export interface UnregisterBrokerReply {
+  readonly kind: 'UnregisterBroker';
+}
+
+export const unregisterBroker = change<UnregisterBrokerCommand, UnregisterBrokerReply>('UnregisterBroker', {
   field: 6,
   request: { brokerId: [1, nodeId] },
   reply: {},
   needs: () => [onCluster('ALTER')],
   changes: (_reply, { brokerId }) => ({ items: [done(`broker ${brokerId}`)] }),
 });
-export type UnregisterBrokerCommand = CommandOf<typeof unregisterBroker>;
-export type UnregisterBrokerReply = ReplyOf<typeof unregisterBroker>;
 
-const failedDirectory = message({
-  brokerId: [1, int32],
+/** A broker with a failed log directory. */
+export interface FailedDirectory {
+  readonly brokerId: number;
   /** How many of its replicas are in log directories that have failed. */
+  readonly replicas: number;
+}
+
+const failedDirectory = message<FailedDirectory>({
+  brokerId: [1, int32],
   replicas: [2, uint64],
 });
-export interface FailedDirectory extends ValueOf<typeof failedDirectory> {}
 
-/** Commits a no-op record, so that the answer proves that a majority can write. */
-export const checkHealth = change('CheckHealth', {
+/**
+ * Counts unhealthy partitions. It commits a no-op record, so a reply proves that a majority of the voters can write.
+ */
+export interface CheckHealthCommand {
+  readonly kind: 'CheckHealth';
+}
+
+/** The reply to {@link CheckHealthCommand}. */
+export interface CheckHealthReply {
+  readonly kind: 'CheckHealth';
+  /** The number of all partitions. */
+  readonly partitions: number;
+  /** Partitions without a leader. */
+  readonly offlinePartitions: number;
+  /** Partitions with a replica that is not in sync. */
+  readonly underReplicatedPartitions: number;
+  /** Partitions with fewer in-sync replicas than their topic's min.insync.replicas. */
+  readonly underMinIsrPartitions: number;
+  /** Brokers that serve, but have a failed log directory with replicas. */
+  readonly failedDirectories: readonly FailedDirectory[];
+}
+
+export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
   field: 10,
   request: {},
   reply: {
     partitions: [1, uint64],
-    /** Partitions without a leader. */
     offlinePartitions: [2, uint64],
-    /** Partitions with a replica that is not in sync. */
     underReplicatedPartitions: [3, uint64],
-    /** Partitions with fewer in-sync replicas than their topic's min.insync.replicas. */
     underMinIsrPartitions: [4, uint64],
-    /** Brokers that serve, but have a failed log directory with replicas. */
     failedDirectories: [6, repeated(failedDirectory)],
   },
   needs: () => [onCluster('ALTER')],
@@ -135,10 +231,20 @@ export const checkHealth = change('CheckHealth', {
   isRepeatable: true,
   changes: null,
 });
-export type CheckHealthCommand = CommandOf<typeof checkHealth>;
-export interface CheckHealthReply extends ReplyOf<typeof checkHealth> {}
 
-const brokerDescription = message({
+/** A broker's registration, with what the controller knows about its partitions and heartbeats. */
+export interface BrokerDescription extends RegisteredBroker {
+  /** The number of partitions that it leads. */
+  readonly leaderCount: number;
+  /** The number of partitions in whose ISR it is. */
+  readonly isrCount: number;
+  /** Whole milliseconds since its last heartbeat to the active controller; null: there was none. */
+  readonly msSinceLastContact: number | null;
+  /** Why the broker is fenced; null: it is not. */
+  readonly fencedReason: string | null;
+}
+
+const brokerDescription = message<BrokerDescription>({
   brokerId: [1, nodeId],
   brokerEpoch: [2, uint64],
   incarnationId: [3, uuid],
@@ -148,21 +254,30 @@ const brokerDescription = message({
   fenced: [7, bool],
   inControlledShutdown: [8, bool],
   logDirs: [9, repeated(uuid)],
-  /** The log directories that get no new replicas. */
   cordonedLogDirs: [14, repeated(uuid)],
   leaderCount: [10, uint32],
   isrCount: [11, uint32],
-  /** Whole milliseconds since its last heartbeat to the active controller; null: it has received none. */
   msSinceLastContact: [12, optional(uint64)],
-  /** An explanation why the broker is fenced; null: it is not. */
   fencedReason: [13, optional(string)],
 });
-export interface BrokerDescription extends ValueOf<typeof brokerDescription> {}
 
-export const describeBrokers = query('DescribeBrokers', {
+/** Describes registered brokers. */
+export interface DescribeBrokersCommand extends Query {
+  readonly kind: 'DescribeBrokers';
+  /** null: all brokers. */
+  readonly brokerIds: readonly number[] | null;
+}
+
+/** The reply to {@link DescribeBrokersCommand}. */
+export interface DescribeBrokersReply extends QueryReply {
+  readonly kind: 'DescribeBrokers';
+  /** A broker that is not registered has a failure instead of a description. */
+  readonly brokers: readonly (BrokerDescription | (Failure & { readonly brokerId: number }))[];
+}
+
+export const describeBrokers = query<DescribeBrokersCommand, DescribeBrokersReply>('DescribeBrokers', {
   field: 9,
   request: {
-    /** null: all. */
     brokerIds: [1, optional(wrappedList(int32))],
     consistency: [2, consistency],
   },
@@ -172,5 +287,3 @@ export const describeBrokers = query('DescribeBrokers', {
   },
   needs: () => [onCluster('DESCRIBE')],
 });
-export type DescribeBrokersCommand = CommandOf<typeof describeBrokers>;
-export type DescribeBrokersReply = ReplyOf<typeof describeBrokers>;

@@ -3,17 +3,125 @@
  * command is looked up in {@link COMMANDS}. A command that writes becomes records and a reply. The reply is sent once
  * the log that the command was checked against is stable (decision D6).
  */
-import * as acls from './acls.ts';
-import * as brokers from './brokers.ts';
-import * as configs from './configs.ts';
-import { type CommandOf, type Declaration, isDeclaration, type ReplyOf } from './declared.ts';
-import * as explanations from './explanations.ts';
-import * as features from './features.ts';
-import * as partitions from './partitions.ts';
-import * as quotas from './quotas.ts';
-import * as tokens from './tokens.ts';
-import * as topics from './topics.ts';
-import * as users from './users.ts';
+import {
+  type CreateAclsCommand,
+  type CreateAclsReply,
+  createAcls,
+  type DeleteAclsCommand,
+  type DeleteAclsReply,
+  type DescribeAclsCommand,
+  type DescribeAclsReply,
+  deleteAcls,
+  describeAcls,
+} from './acls.ts';
+import {
+  type AllocateProducerIdsCommand,
+  type AllocateProducerIdsReply,
+  allocateProducerIds,
+  type BrokerHeartbeatCommand,
+  type BrokerHeartbeatReply,
+  brokerHeartbeat,
+  type CheckHealthCommand,
+  type CheckHealthReply,
+  checkHealth,
+  type DescribeBrokersCommand,
+  type DescribeBrokersReply,
+  describeBrokers,
+  type RegisterBrokerCommand,
+  type RegisterBrokerReply,
+  registerBroker,
+  type UnregisterBrokerCommand,
+  type UnregisterBrokerReply,
+  unregisterBroker,
+} from './brokers.ts';
+import {
+  type AlterConfigsCommand,
+  type AlterConfigsReply,
+  alterConfigs,
+  type DescribeConfigsCommand,
+  type DescribeConfigsReply,
+  describeConfigs,
+  type IncrementalAlterConfigsCommand,
+  type IncrementalAlterConfigsReply,
+  incrementalAlterConfigs,
+  type ListConfigResourcesCommand,
+  type ListConfigResourcesReply,
+  listConfigResources,
+} from './configs.ts';
+import type { Category, Declaration } from './declared.ts';
+import { type ExplainCommand, type ExplainReply, explain } from './explanations.ts';
+import {
+  type DescribeFeaturesCommand,
+  type DescribeFeaturesReply,
+  describeFeatures,
+  type UpdateFeaturesCommand,
+  type UpdateFeaturesReply,
+  updateFeatures,
+} from './features.ts';
+import {
+  type AlterPartitionCommand,
+  type AlterPartitionReassignmentsCommand,
+  type AlterPartitionReassignmentsReply,
+  type AlterPartitionReply,
+  type AssignReplicasToDirsCommand,
+  type AssignReplicasToDirsReply,
+  alterPartition,
+  alterPartitionReassignments,
+  assignReplicasToDirs,
+  type ElectLeadersCommand,
+  type ElectLeadersReply,
+  electLeaders,
+  type ListPartitionReassignmentsCommand,
+  type ListPartitionReassignmentsReply,
+  listPartitionReassignments,
+} from './partitions.ts';
+import {
+  type AlterClientQuotasCommand,
+  type AlterClientQuotasReply,
+  alterClientQuotas,
+  type DescribeClientQuotasCommand,
+  type DescribeClientQuotasReply,
+  describeClientQuotas,
+} from './quotas.ts';
+import {
+  type CreateDelegationTokenCommand,
+  type CreateDelegationTokenReply,
+  createDelegationToken,
+  type DescribeDelegationTokenCommand,
+  type DescribeDelegationTokenReply,
+  describeDelegationToken,
+  type ExpireDelegationTokenCommand,
+  type ExpireDelegationTokenReply,
+  expireDelegationToken,
+  type RenewDelegationTokenCommand,
+  type RenewDelegationTokenReply,
+  renewDelegationToken,
+} from './tokens.ts';
+import {
+  type CreatePartitionsCommand,
+  type CreatePartitionsReply,
+  type CreateTopicsCommand,
+  type CreateTopicsReply,
+  createPartitions,
+  createTopics,
+  type DeleteTopicsCommand,
+  type DeleteTopicsReply,
+  type DescribeTopicsCommand,
+  type DescribeTopicsReply,
+  deleteTopics,
+  describeTopics,
+  type ListTopicsCommand,
+  type ListTopicsReply,
+  listTopics,
+} from './topics.ts';
+import {
+  type AlterUserScramCredentialsCommand,
+  type AlterUserScramCredentialsReply,
+  alterUserScramCredentials,
+  type DescribeUserScramCredentialsCommand,
+  type DescribeUserScramCredentialsReply,
+  describeUserScramCredentials,
+} from './users.ts';
 
 export type * from './acls.ts';
 export type * from './brokers.ts';
@@ -27,58 +135,145 @@ export type * from './tokens.ts';
 export type * from './topics.ts';
 export type * from './users.ts';
 
-type Subjects = typeof acls &
-  typeof brokers &
-  typeof configs &
-  typeof explanations &
-  typeof features &
-  typeof partitions &
-  typeof quotas &
-  typeof tokens &
-  typeof topics &
-  typeof users;
-
-type KindOf<Declared> = Declared extends { readonly kind: infer Kind extends string } ? Kind : never;
-
-/** Each kind of command that is declared as `Sort`, with its reply. */
-type Kinds<Sort = unknown> = {
-  [Name in keyof Subjects as Subjects[Name] extends Sort ? KindOf<Subjects[Name]> : never]: [
-    CommandOf<Subjects[Name]>,
-    ReplyOf<Subjects[Name]>,
-  ];
-};
-type Reads = Kinds<{ readonly isQuery: true }>;
-type OfBrokers = Kinds<{ readonly stream: 'session' }>;
-
-/** Questions. The active controller answers from its newest state, once the log that the answer is based on is stable. */
-export type ReadCommand = Reads[keyof Reads][0];
-/** Commands that may write records. They are executed one at a time, in order. */
-export type WriteCommand = Kinds[Exclude<keyof Kinds, keyof Reads>][0];
+/** Any request that `AdminClient.execute` can send. Use `kind` to distinguish them. */
 export type Command = ReadCommand | WriteCommand;
 
-export type ReadKind = keyof Reads;
-export type BrokerKinds = keyof OfBrokers;
-export type BrokerCommand = OfBrokers[BrokerKinds][0];
+/** The commands that change nothing. */
+export type ReadCommand =
+  | DescribeAclsCommand
+  | DescribeBrokersCommand
+  | DescribeConfigsCommand
+  | ListConfigResourcesCommand
+  | ExplainCommand
+  | DescribeFeaturesCommand
+  | ListPartitionReassignmentsCommand
+  | DescribeClientQuotasCommand
+  | DescribeDelegationTokenCommand
+  | DescribeTopicsCommand
+  | ListTopicsCommand
+  | DescribeUserScramCredentialsCommand;
 
-/** The reply to each kind of command. A {@link Failure} instead means that the whole command failed. */
-export type Replies = { readonly [Kind in keyof Kinds]: Kinds[Kind][1] };
+/** The commands that may write records. They are executed one at a time, in order. */
+export type WriteCommand =
+  | CreateAclsCommand
+  | DeleteAclsCommand
+  | CheckHealthCommand
+  | UnregisterBrokerCommand
+  | AlterConfigsCommand
+  | IncrementalAlterConfigsCommand
+  | UpdateFeaturesCommand
+  | AlterPartitionReassignmentsCommand
+  | ElectLeadersCommand
+  | AlterClientQuotasCommand
+  | CreateDelegationTokenCommand
+  | ExpireDelegationTokenCommand
+  | RenewDelegationTokenCommand
+  | CreatePartitionsCommand
+  | CreateTopicsCommand
+  | DeleteTopicsCommand
+  | AlterUserScramCredentialsCommand
+  | BrokerCommand;
+
+/** The commands that a broker sends about itself and its partitions. */
+export type BrokerCommand =
+  | AllocateProducerIdsCommand
+  | BrokerHeartbeatCommand
+  | RegisterBrokerCommand
+  | AlterPartitionCommand
+  | AssignReplicasToDirsCommand;
+
+export type ReadKind = ReadCommand['kind'];
+export type BrokerKinds = BrokerCommand['kind'];
+
+/** The reply to each kind of command. If a command fails as a whole, there is an error instead of a reply. */
+export interface Replies {
+  readonly CreateAcls: CreateAclsReply;
+  readonly DeleteAcls: DeleteAclsReply;
+  readonly DescribeAcls: DescribeAclsReply;
+  readonly AllocateProducerIds: AllocateProducerIdsReply;
+  readonly BrokerHeartbeat: BrokerHeartbeatReply;
+  readonly CheckHealth: CheckHealthReply;
+  readonly DescribeBrokers: DescribeBrokersReply;
+  readonly RegisterBroker: RegisterBrokerReply;
+  readonly UnregisterBroker: UnregisterBrokerReply;
+  readonly AlterConfigs: AlterConfigsReply;
+  readonly DescribeConfigs: DescribeConfigsReply;
+  readonly IncrementalAlterConfigs: IncrementalAlterConfigsReply;
+  readonly ListConfigResources: ListConfigResourcesReply;
+  readonly Explain: ExplainReply;
+  readonly DescribeFeatures: DescribeFeaturesReply;
+  readonly UpdateFeatures: UpdateFeaturesReply;
+  readonly AlterPartition: AlterPartitionReply;
+  readonly AlterPartitionReassignments: AlterPartitionReassignmentsReply;
+  readonly AssignReplicasToDirs: AssignReplicasToDirsReply;
+  readonly ElectLeaders: ElectLeadersReply;
+  readonly ListPartitionReassignments: ListPartitionReassignmentsReply;
+  readonly AlterClientQuotas: AlterClientQuotasReply;
+  readonly DescribeClientQuotas: DescribeClientQuotasReply;
+  readonly CreateDelegationToken: CreateDelegationTokenReply;
+  readonly DescribeDelegationToken: DescribeDelegationTokenReply;
+  readonly ExpireDelegationToken: ExpireDelegationTokenReply;
+  readonly RenewDelegationToken: RenewDelegationTokenReply;
+  readonly CreatePartitions: CreatePartitionsReply;
+  readonly CreateTopics: CreateTopicsReply;
+  readonly DeleteTopics: DeleteTopicsReply;
+  readonly DescribeTopics: DescribeTopicsReply;
+  readonly ListTopics: ListTopicsReply;
+  readonly AlterUserScramCredentials: AlterUserScramCredentialsReply;
+  readonly DescribeUserScramCredentials: DescribeUserScramCredentialsReply;
+}
+
+/** The reply to any command. Its `kind` is that of the command. */
 export type Reply = Replies[Command['kind']];
 
-const SUBJECTS = [acls, brokers, configs, explanations, features, partitions, quotas, tokens, topics, users];
+type Declarations = {
+  readonly [C in Command as C['kind']]: Declaration<C, Replies[C['kind']]> &
+    Category<C extends ReadCommand ? true : false, C extends BrokerCommand ? 'session' : 'commands'>;
+};
 
-export const COMMANDS: { readonly [Kind in keyof Kinds]: Declaration<Kinds[Kind][0], Kinds[Kind][1]> } =
-  Object.fromEntries(
-    SUBJECTS.flatMap((subject) => Object.values<unknown>(subject))
-      .filter(isDeclaration)
-      .map((declaration) => [declaration.kind, declaration]),
-  ) as never;
+export const COMMANDS: Declarations = {
+  CreateAcls: createAcls,
+  DeleteAcls: deleteAcls,
+  DescribeAcls: describeAcls,
+  AllocateProducerIds: allocateProducerIds,
+  BrokerHeartbeat: brokerHeartbeat,
+  CheckHealth: checkHealth,
+  DescribeBrokers: describeBrokers,
+  RegisterBroker: registerBroker,
+  UnregisterBroker: unregisterBroker,
+  AlterConfigs: alterConfigs,
+  DescribeConfigs: describeConfigs,
+  IncrementalAlterConfigs: incrementalAlterConfigs,
+  ListConfigResources: listConfigResources,
+  Explain: explain,
+  DescribeFeatures: describeFeatures,
+  UpdateFeatures: updateFeatures,
+  AlterPartition: alterPartition,
+  AlterPartitionReassignments: alterPartitionReassignments,
+  AssignReplicasToDirs: assignReplicasToDirs,
+  ElectLeaders: electLeaders,
+  ListPartitionReassignments: listPartitionReassignments,
+  AlterClientQuotas: alterClientQuotas,
+  DescribeClientQuotas: describeClientQuotas,
+  CreateDelegationToken: createDelegationToken,
+  DescribeDelegationToken: describeDelegationToken,
+  ExpireDelegationToken: expireDelegationToken,
+  RenewDelegationToken: renewDelegationToken,
+  CreatePartitions: createPartitions,
+  CreateTopics: createTopics,
+  DeleteTopics: deleteTopics,
+  DescribeTopics: describeTopics,
+  ListTopics: listTopics,
+  AlterUserScramCredentials: alterUserScramCredentials,
+  DescribeUserScramCredentials: describeUserScramCredentials,
+};
 
 /** The declaration of a command. */
 export function declarationOf(kind: Command['kind']): Declaration<Command, Reply> {
   return COMMANDS[kind] as unknown as Declaration<Command, Reply>;
 }
 
-/** Whether the message is a question, or the reply to one. */
+/** Whether the message is a query, or the reply to one. */
 export function isRead<T extends { readonly kind: Command['kind'] }>(
   message: T,
 ): message is Extract<T, { readonly kind: ReadKind }> {

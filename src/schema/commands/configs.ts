@@ -1,5 +1,7 @@
 /** Commands for settings of topics, brokers and other resources, with Kafka's names and semantics. */
+
 import { assertNever } from '../../base/assert.ts';
+import type { Failure } from '../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import type { AclOperation } from '../../metadata/security/security-records.ts';
 import {
@@ -16,20 +18,27 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
-import type { AnyFields, Shape, ValueOf } from '../shape.ts';
-import { type Changes, type CommandOf, change, query, type ReplyOf } from './declared.ts';
+import type { AnyFields, Shape } from '../shape.ts';
+import { type Changes, change, query } from './declared.ts';
 import { type Need, onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 const resourceType = enumOf<ConfigResourceType>(CONFIG_RESOURCE_TYPES);
 
-const configResource = message({
+/** A resource that has configs. */
+export interface ConfigResource {
+  readonly resourceType: ConfigResourceType;
+  /**
+   * The name of a topic, a group or a client metrics subscription, or a broker's id as a string. For BROKER, '' is the
+   * default of all brokers.
+   */
+  readonly resourceName: string;
+}
+
+const configResource = message<ConfigResource>({
   resourceType: [1, resourceType],
-  /** A topic's name, a broker's id as text, a group, a client metrics subscription; for BROKER, '' is the default of all brokers. */
   resourceName: [2, string],
 });
-/** A resource with settings. */
-export interface ConfigResource extends ValueOf<typeof configResource> {}
 
 /** A message about one resource, which is in field 1. */
 function ofResource<F extends AnyFields>(fields: F): Message<ConfigResource & Shape<F>> {
@@ -49,14 +58,17 @@ function needOf({ resourceType, resourceName }: ConfigResource, operation: AclOp
   }
 }
 
+/** The result of changing the configs of one resource. */
+export interface AlteredResource extends ConfigResource {
+  /** null: all its changes were made. One invalid config fails the whole resource, but no other resource. */
+  readonly failure: Failure | null;
+}
+
 const alteredResource = ofResource({ failure: [2, optional(failed)] });
 
-const ALTERED = {
-  /** In the order of the request; null: done. An invalid setting refuses its whole resource, but no other. */
-  resources: [1, repeated(alteredResource)],
-} as const;
+const ALTERED = { resources: [1, repeated(alteredResource)] } as const;
 
-function altered({ resources }: Shape<typeof ALTERED>): Changes {
+function altered({ resources }: { readonly resources: readonly AlteredResource[] }): Changes {
   const items = resources.map(({ resourceType, resourceName, failure }) => ({
     name: `${resourceType} ${resourceName}`,
     failure,
@@ -64,40 +76,94 @@ function altered({ resources }: Shape<typeof ALTERED>): Changes {
   return { event: 'configs-altered', items };
 }
 
-export const sentConfig = message({ name: [1, string], value: [2, optional(string)] });
+/** A config and its value. */
+export interface ConfigEntry {
+  /** For example `retention.ms`. */
+  readonly name: string;
+  readonly value: string | null;
+}
 
-/** Replaces all settings of the resources. */
-export const alterConfigs = change('AlterConfigs', {
+export const sentConfig = message<ConfigEntry>({ name: [1, string], value: [2, optional(string)] });
+
+/** Replaces all configs of the resources. */
+export interface AlterConfigsCommand {
+  readonly kind: 'AlterConfigs';
+  readonly resources: readonly (ConfigResource & { readonly configs: readonly ConfigEntry[] })[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link AlterConfigsCommand}. */
+export interface AlterConfigsReply {
+  readonly kind: 'AlterConfigs';
+  /** In the order of the request. */
+  readonly resources: readonly AlteredResource[];
+}
+
+export const alterConfigs = change<AlterConfigsCommand, AlterConfigsReply>('AlterConfigs', {
   field: 11,
   request: { resources: [1, repeated(ofResource({ configs: [2, repeated(sentConfig)] }))], validateOnly: [2, bool] },
   reply: ALTERED,
   needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
   changes: altered,
 });
-export type AlterConfigsCommand = CommandOf<typeof alterConfigs>;
-export type AlterConfigsReply = ReplyOf<typeof alterConfigs>;
 
 /** APPEND adds items to a list, and SUBTRACT removes them. */
 export type ConfigOperation = 'SET' | 'DELETE' | 'APPEND' | 'SUBTRACT';
 
-const configChange = message({
+/** A change of one config. */
+export interface ConfigChange {
+  /** For example `retention.ms`. */
+  readonly name: string;
+  readonly operation: ConfigOperation;
+  /** Ignored for DELETE. */
+  readonly value: string | null;
+}
+
+const configChange = message<ConfigChange>({
   name: [1, string],
   operation: [2, enumOf<ConfigOperation>({ SET: 1, DELETE: 2, APPEND: 3, SUBTRACT: 4 }, { unset: 'SET' })],
-  /** Ignored for DELETE. */
   value: [3, optional(string)],
 });
-export interface ConfigChange extends ValueOf<typeof configChange> {}
 
-/** Changes single settings. */
-export const incrementalAlterConfigs = change('IncrementalAlterConfigs', {
-  field: 12,
-  request: { resources: [1, repeated(ofResource({ configs: [2, repeated(configChange)] }))], validateOnly: [2, bool] },
-  reply: ALTERED,
-  needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
-  changes: altered,
-});
-export type IncrementalAlterConfigsCommand = CommandOf<typeof incrementalAlterConfigs>;
-export type IncrementalAlterConfigsReply = ReplyOf<typeof incrementalAlterConfigs>;
+/** Changes single configs, and keeps the others. */
+export interface IncrementalAlterConfigsCommand {
+  readonly kind: 'IncrementalAlterConfigs';
+  readonly resources: readonly (ConfigResource & { readonly configs: readonly ConfigChange[] })[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link IncrementalAlterConfigsCommand}. */
+export interface IncrementalAlterConfigsReply {
+  readonly kind: 'IncrementalAlterConfigs';
+  /** In the order of the request. */
+  readonly resources: readonly AlteredResource[];
+}
+
+export const incrementalAlterConfigs = change<IncrementalAlterConfigsCommand, IncrementalAlterConfigsReply>(
+  'IncrementalAlterConfigs',
+  {
+    field: 12,
+    request: {
+      resources: [1, repeated(ofResource({ configs: [2, repeated(configChange)] }))],
+      validateOnly: [2, bool],
+    },
+    reply: ALTERED,
+    needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
+    changes: altered,
+  },
+);
+
+/** Where the value of a config comes from. */
+export type ConfigSource =
+  | 'DYNAMIC_TOPIC_CONFIG'
+  | 'DYNAMIC_BROKER_CONFIG'
+  | 'DYNAMIC_DEFAULT_BROKER_CONFIG'
+  | 'STATIC_BROKER_CONFIG'
+  | 'DEFAULT_CONFIG'
+  | 'CLIENT_METRICS_CONFIG'
+  | 'GROUP_CONFIG';
 
 /** Kafka's numbers for the source of a setting. */
 export const CONFIG_SOURCES = {
@@ -108,9 +174,10 @@ export const CONFIG_SOURCES = {
   DEFAULT_CONFIG: 5,
   CLIENT_METRICS_CONFIG: 7,
   GROUP_CONFIG: 8,
-} as const;
+} as const satisfies Record<ConfigSource, number>;
 
-export type ConfigSource = keyof typeof CONFIG_SOURCES;
+/** How the value of a config is parsed. */
+export type ConfigType = 'BOOLEAN' | 'STRING' | 'INT' | 'LONG' | 'DOUBLE' | 'LIST' | 'PASSWORD';
 
 /** Kafka's numbers for the types of settings. */
 export const CONFIG_TYPES = {
@@ -121,29 +188,46 @@ export const CONFIG_TYPES = {
   DOUBLE: 6,
   LIST: 7,
   PASSWORD: 9,
-} as const;
+} as const satisfies Record<ConfigType, number>;
 
-export type ConfigType = keyof typeof CONFIG_TYPES;
+/** The value that one source gives to a config. */
+export interface ConfigSynonym {
+  /** The name of the config in that source, such as `log.retention.ms` for a topic's `retention.ms`. */
+  readonly name: string;
+  /** null: it is a secret, or there is no value. */
+  readonly value: string | null;
+  readonly source: ConfigSource;
+}
 
-const configSynonym = message({
+const configSynonym = message<ConfigSynonym>({
   name: [1, string],
-  /** null: it is a secret, or there is none. */
   value: [2, optional(string)],
   source: [3, enumOf<ConfigSource>(CONFIG_SOURCES, { unset: 'DEFAULT_CONFIG', unknown: 'DEFAULT_CONFIG' })],
 });
-export interface ConfigSynonym extends ValueOf<typeof configSynonym> {}
 
-const sentDescription = message({
+/** A config with its effective value, as far as controllers know it. A broker's own file is not included. */
+export interface ConfigDescription {
+  readonly name: string;
+  /** null: it is a secret, or there is no value. */
+  readonly value: string | null;
+  /** Where the value comes from. */
+  readonly source: ConfigSource;
+  readonly type: ConfigType;
+  /** The value is a secret, and is never returned. */
+  readonly isSensitive: boolean;
+  /** All possible sources of the value, the effective one first. */
+  readonly synonyms: readonly ConfigSynonym[];
+  /** What the config does. Left out: not requested, or the controller does not know the config. */
+  readonly documentation?: string;
+}
+
+const sentDescription = message<Omit<ConfigDescription, 'value' | 'source'>>({
   name: [1, string],
   type: [2, enumOf<ConfigType>(CONFIG_TYPES, { unset: 'STRING', unknown: 'STRING' })],
   isSensitive: [3, bool],
-  /** All possible sources of the value, the effective one first. */
   synonyms: [4, repeated(configSynonym)],
-  /** The description. Left out: not requested, or the setting is not known here. */
   documentation: [5, absentAs(undefined, string)],
 });
-/** A setting with its effective value, as far as controllers know it: a broker's own configuration file is not included. */
-export interface ConfigDescription extends ConfigSynonym, ValueOf<typeof sentDescription> {}
 
 /** The value and its source are not sent, because the first synonym has them. */
 const configDescription = mapped(
@@ -155,39 +239,65 @@ const configDescription = mapped(
   (config) => config,
 );
 
-export const describeConfigs = query('DescribeConfigs', {
+/** The configs of one resource. */
+export interface DescribedResource extends ConfigResource {
+  /** The configs are in ascending order of name. */
+  readonly result: { readonly configs: readonly ConfigDescription[] } | Failure;
+}
+
+/** Describes the configs of resources. */
+export interface DescribeConfigsCommand extends Query {
+  readonly kind: 'DescribeConfigs';
+  /** `names` selects configs; null: all. */
+  readonly resources: readonly (ConfigResource & { readonly names: readonly string[] | null })[];
+  /** Also returns what each config does. */
+  readonly includeDocumentation?: true;
+}
+
+/** The reply to {@link DescribeConfigsCommand}. */
+export interface DescribeConfigsReply extends QueryReply {
+  readonly kind: 'DescribeConfigs';
+  /** In the order of the request. */
+  readonly resources: readonly DescribedResource[];
+}
+
+export const describeConfigs = query<DescribeConfigsCommand, DescribeConfigsReply>('DescribeConfigs', {
   field: 13,
   request: {
-    /** `names`: only these settings; null: all. */
     resources: [1, repeated(ofResource({ names: [2, optional(wrappedList(string))] }))],
-    /** Whether to return descriptions of the settings. */
     includeDocumentation: [3, absentAs(undefined, onlyTrue)],
     consistency: [2, consistency],
   },
   reply: {
-    /** In the order of the request; settings in ascending order of name. */
     resources: [1, repeated(ofResource({ result: inlineOutcome({ configs: [2, repeated(configDescription)] }, 3) }))],
     readFrom: [2, readFrom],
   },
   needs: ({ resources }) => resources.map((each) => needOf(each, 'DESCRIBE_CONFIGS')),
 });
-export type DescribeConfigsCommand = CommandOf<typeof describeConfigs>;
-export type DescribeConfigsReply = ReplyOf<typeof describeConfigs>;
 
-/** Lists the resources with settings of their own. */
-export const listConfigResources = query('ListConfigResources', {
+/** Lists the resources that have configs of their own. */
+export interface ListConfigResourcesCommand extends Query {
+  readonly kind: 'ListConfigResources';
+  /** Only resources of these types; empty: of every type. */
+  readonly types: readonly ConfigResourceType[];
+}
+
+/** The reply to {@link ListConfigResourcesCommand}. */
+export interface ListConfigResourcesReply extends QueryReply {
+  readonly kind: 'ListConfigResources';
+  /** In ascending order of name. */
+  readonly resources: readonly ConfigResource[];
+}
+
+export const listConfigResources = query<ListConfigResourcesCommand, ListConfigResourcesReply>('ListConfigResources', {
   field: 31,
   request: {
-    /** Only resources of these types; empty: of every type. */
     types: [1, repeated(resourceType)],
     consistency: [2, consistency],
   },
   reply: {
-    /** In ascending order of name. */
     resources: [1, repeated(configResource)],
     readFrom: [2, readFrom],
   },
   needs: () => [onCluster('DESCRIBE_CONFIGS')],
 });
-export type ListConfigResourcesCommand = CommandOf<typeof listConfigResources>;
-export type ListConfigResourcesReply = ReplyOf<typeof listConfigResources>;

@@ -1,11 +1,12 @@
 /**
- * The declaration of a command: the fields of request and reply, from which their types follow, who may send it, whether
- * it may be repeated, and its log line. `commands.ts` has the table of all commands.
+ * The declaration of a command: the fields of request and reply, who may send it, whether it may be repeated, and its
+ * log line. The compiler compares the fields with the interfaces of the command and its reply. `commands.ts` has the
+ * table of all commands.
  */
+
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
-import { constant, type Message, message } from '../message.ts';
-import type { AnyFields, Plain, Shape } from '../shape.ts';
+import { constant, type Fields, type Message, message } from '../message.ts';
 import { type KnownTopics, type Need, onCluster } from './needs.ts';
 import type { Query, QueryReply } from './query.ts';
 
@@ -30,11 +31,6 @@ export interface Declaration<Command extends Named, Reply extends Named> {
   /** The intended changes, for the log; null: the command is not logged. */
   readonly changes: ((reply: Reply, command: Command) => Changes) | null;
 }
-
-/** The type of a declared command. */
-export type CommandOf<Declared> = Declared extends { readonly request: Message<infer T> } ? Plain<T> : never;
-/** The type of its reply. */
-export type ReplyOf<Declared> = Declared extends { readonly reply: Message<infer T> } ? Plain<T> : never;
 
 /** The changes of a command, for the log: names, never values, which may be secrets. */
 export interface Changes {
@@ -61,63 +57,51 @@ export interface Change {
   readonly failure: Failure | null;
 }
 
-export function isDeclaration(value: unknown): value is Declaration<Named, Named> {
-  return typeof value === 'object' && value !== null && 'request' in value && 'needs' in value;
-}
-
 export function done(name: string): Change {
   return { name, failure: null };
 }
 
-/** A command or reply of kind `K` with the fields `F`. */
-export type OfKind<K extends string, F> = { readonly kind: K } & Shape<F>;
-
-/** The declaration of the command `K`, whose request has the fields `C`, and whose reply has the fields `R`. */
-export type Declared<K extends string, C, R> = Declaration<OfKind<K, C>, OfKind<K, R>>;
-
-/** The same for a question. `Query` and `QueryReply` add the doc comments of the common fields. */
-export type DeclaredQuery<K extends string, C, R> = Declaration<OfKind<K, C> & Query, OfKind<K, R> & QueryReply> & {
-  readonly isQuery: true;
-};
+/** The properties of a declaration that place its command in `ReadCommand`, `WriteCommand` and `BrokerCommand`. */
+export interface Category<IsRead extends boolean, Stream extends 'commands' | 'session'> {
+  readonly isQuery: IsRead;
+  readonly stream: Stream;
+}
 
 interface Body<C, R> {
   readonly field: number;
-  readonly request: C;
-  readonly reply: R;
+  readonly request: Fields<Omit<C, 'kind'>>;
+  readonly reply: Fields<Omit<R, 'kind'>>;
 }
 
-function messagesOf<K extends string, C extends AnyFields, R extends AnyFields>(
-  kind: K,
-  { field, request, reply }: Body<C, R>,
-): Pick<Declared<K, C, R>, 'kind' | 'field' | 'request' | 'reply'> {
-  const ofKind = <F extends AnyFields>(fields: F) =>
-    message({ kind: constant(kind), ...fields }) as unknown as Message<OfKind<K, F>>;
-  return { kind: kind as Declared<K, C, R>['kind'], field, request: ofKind(request), reply: ofKind(reply) };
+function messageOfKind<T extends Named>(kind: T['kind'], fields: Fields<Omit<T, 'kind'>>): Message<T> {
+  return message<T>({ kind: constant(kind), ...fields } as Fields<T>);
 }
 
-/** Declares a question, which changes nothing. Every client that may read may send it. */
-export function query<K extends string, C extends AnyFields, R extends AnyFields>(
-  kind: K,
-  body: Body<C, R> & Pick<Declared<K, C, R>, 'needs'>,
-): DeclaredQuery<K, C, R> {
-  return { ...change(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuery: true };
+/** Declares a query, which changes nothing. Every client that may read may send it. */
+export function query<C extends Named & Query, R extends Named & QueryReply>(
+  kind: C['kind'] & R['kind'],
+  body: Body<C, R> & Pick<Declaration<C, R>, 'needs'>,
+): Declaration<C, R> & Category<true, 'commands'> {
+  return { ...change<C, R>(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuery: true };
 }
 
 /** Declares a command with which a client changes something. */
-export function change<K extends string, C extends AnyFields, R extends AnyFields>(
-  kind: K,
+export function change<C extends Named, R extends Named>(
+  kind: C['kind'] & R['kind'],
   body: Body<C, R> &
-    Pick<Declared<K, C, R>, 'needs' | 'changes'> & { readonly role?: Role; readonly isRepeatable?: boolean },
-): Declared<K, C, R> {
-  const { needs, changes, role = 'admin', isRepeatable = false } = body;
-  return { ...messagesOf(kind, body), stream: 'commands', isQuery: false, role, needs, isRepeatable, changes };
+    Pick<Declaration<C, R>, 'needs' | 'changes'> & { readonly role?: Role; readonly isRepeatable?: boolean },
+): Declaration<C, R> & Category<false, 'commands'> {
+  const { field, needs, changes, role = 'admin', isRepeatable = false } = body;
+  const request = messageOfKind<C>(kind, body.request);
+  const reply = messageOfKind<R>(kind, body.reply);
+  return { kind, field, request, reply, stream: 'commands', isQuery: false, role, needs, isRepeatable, changes };
 }
 
 /** Declares a command that a broker sends by itself. */
-export function ofBroker<K extends string, C extends AnyFields, R extends AnyFields>(
-  kind: K,
+export function ofBroker<C extends Named, R extends Named>(
+  kind: C['kind'] & R['kind'],
   body: Body<C, R> & { readonly isRepeatable: boolean },
-): Declared<K, C, R> & { readonly stream: 'session' } {
+): Declaration<C, R> & Category<false, 'session'> {
   const needs = () => [onCluster('CLUSTER_ACTION')];
-  return { ...change(kind, { ...body, role: 'broker', needs, changes: null }), stream: 'session' };
+  return { ...change<C, R>(kind, { ...body, role: 'broker', needs, changes: null }), stream: 'session' };
 }

@@ -1,4 +1,6 @@
 /** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
+
+import type { Failure } from '../../base/error.ts';
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
 import {
   absentAs,
@@ -14,13 +16,14 @@ import {
 } from '../fields.ts';
 import type { Fields } from '../message.ts';
 import { joined, message } from '../message.ts';
-import type { ValueOf } from '../shape.ts';
-import { type CommandOf, query, type ReplyOf } from './declared.ts';
+import { query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
+/** The state of a broker or a partition, in sentences for operators. */
 export interface Explanation<State extends string> {
   readonly state: State;
+  /** The state as a sentence. */
   readonly summary: string;
   /** Why there is a problem; null: there is none. */
   readonly reason: string | null;
@@ -37,48 +40,73 @@ function explained<State extends string>(states: readonly State[]): Fields<Expla
   };
 }
 
+/** `stopping`: the broker is in a controlled shutdown. */
+export type ExplainedBrokerState = 'unfenced' | 'fenced' | 'stopping';
 const BROKER_STATES = ['unfenced', 'fenced', 'stopping'] as const;
-export type ExplainedBrokerState = (typeof BROKER_STATES)[number];
 
+/** Why a broker is in its state, and what to do about it. */
 export interface BrokerExplanation extends Explanation<ExplainedBrokerState> {
   readonly brokerId: number;
 }
 
+/**
+ * The role of a replica in its partition. `eligible`: it is not in the ISR, but has every committed record.
+ * `last-known-leader`: it was the leader when the last in-sync replica failed.
+ */
+export type ReplicaStanding = 'leader' | 'in-sync' | 'eligible' | 'last-known-leader' | 'out-of-sync';
 const STANDINGS = ['leader', 'in-sync', 'eligible', 'last-known-leader', 'out-of-sync'] as const;
-/** `eligible`: not in the ISR, but with every committed record. `last-known-leader`: was the leader when the last in-sync replica failed. */
-export type ReplicaStanding = (typeof STANDINGS)[number];
 
 const logEnd = message<LogEnd>({ offset: [1, uint64], epoch: [2, int32] });
 
-const replicaExplanation = message({
+/** The state of one replica of a partition. */
+export interface ReplicaExplanation {
+  readonly brokerId: number;
+  readonly standing: ReplicaStanding;
+  /** Its broker is in service, and its directory is online. */
+  readonly isAvailable: boolean;
+  /** Its state as a sentence for operators. */
+  readonly words: string;
+  /** Where its log ends, if the partition has no leader and the broker has reported it. */
+  readonly logEnd?: LogEnd;
+}
+
+const replicaExplanation = message<ReplicaExplanation>({
   brokerId: [1, int32],
   standing: [2, stringEnum(STANDINGS)],
-  /** Its broker is in service, and its directory is online. */
   isAvailable: [3, bool],
   words: [4, string],
-  /** Where its log ends, if the partition has no leader and the broker has reported it. */
   logEnd: [5, absentAs(undefined, logEnd)],
 });
-export interface ReplicaExplanation extends ValueOf<typeof replicaExplanation> {}
 
-const electionForecast = message({
+/** What an election of a partition's leader would do now. */
+export interface ElectionForecast {
   /** The new leader; null: nothing would change. */
+  readonly leader: number | null;
+  /** The new leader may lack committed records. */
+  readonly mayLoseRecords: boolean;
+  /** The forecast as a sentence for operators. */
+  readonly words: string;
+}
+
+const electionForecast = message<ElectionForecast>({
   leader: [1, optional(int32)],
   mayLoseRecords: [2, bool],
   words: [3, string],
 });
-export interface ElectionForecast extends ValueOf<typeof electionForecast> {}
 
+/** `under-min-isr`: it has fewer in-sync replicas than min.insync.replicas. `offline`: it has no leader. */
+export type ExplainedPartitionState = 'healthy' | 'under-replicated' | 'under-min-isr' | 'offline';
 const PARTITION_STATES = ['healthy', 'under-replicated', 'under-min-isr', 'offline'] as const;
-export type ExplainedPartitionState = (typeof PARTITION_STATES)[number];
 
+/** Why a partition is in its state, and what to do about it. */
 export interface PartitionExplanation extends Explanation<ExplainedPartitionState> {
   readonly topic: string;
   readonly partition: number;
   /** In order of preference. */
   readonly replicas: readonly ReplicaExplanation[];
-  /** What an election of that type would do now. */
+  /** What a preferred election would do now. */
   readonly preferredElection: ElectionForecast;
+  /** What an unclean election would do now. */
   readonly uncleanElection: ElectionForecast;
 }
 
@@ -91,21 +119,36 @@ const explainedPartition = message<Omit<PartitionExplanation, 'topic' | 'partiti
 });
 const PARTITION = { topic: [1, string], partition: [2, int32] } as const;
 
-export const explain = query('Explain', {
+/** Explains the state of brokers and partitions, and what to do about it. It takes at most 500 of them in total. */
+export interface ExplainCommand extends Query {
+  readonly kind: 'Explain';
+  readonly brokerIds: readonly number[];
+  readonly partitions: readonly { readonly topic: string; readonly partition: number }[];
+}
+
+/** The reply to {@link ExplainCommand}. */
+export interface ExplainReply extends QueryReply {
+  readonly kind: 'Explain';
+  /** In the order of the request. */
+  readonly brokers: readonly (BrokerExplanation | (Failure & { readonly brokerId: number }))[];
+  /** In the order of the request. */
+  readonly partitions: readonly (
+    | PartitionExplanation
+    | (Failure & { readonly topic: string; readonly partition: number })
+  )[];
+}
+
+export const explain = query<ExplainCommand, ExplainReply>('Explain', {
   field: 21,
   request: {
-    /** At most 500 brokers and partitions in total. */
     brokerIds: [1, repeated(int32)],
     partitions: [2, repeatedMessage(PARTITION)],
     consistency: [3, consistency],
   },
   reply: {
-    /** In the order of the request, like `partitions`. */
     brokers: [1, repeated(joined(outcome([2, explainedBroker], 3), { brokerId: [1, int32] }))],
     partitions: [2, repeated(joined(outcome([3, explainedPartition], 4), PARTITION))],
     readFrom: [3, readFrom],
   },
   needs: ({ partitions }) => [onCluster('DESCRIBE'), ...onTopicsOf('DESCRIBE', partitions)],
 });
-export type ExplainCommand = CommandOf<typeof explain>;
-export type ExplainReply = ReplyOf<typeof explain>;

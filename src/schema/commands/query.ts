@@ -1,38 +1,49 @@
-/** The common fields of all questions and their answers. */
+/** The common fields of all queries and their replies. */
 import { absentAs, enumOf, nodeId, optional, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
-import type { ValueOf } from '../shape.ts';
 
 /**
- * The state that an answer is based on. `linearizable`: it shows every change that was acknowledged before the question was sent.
- * `local`: the controller answers at once from its own state, which may be old; this needs neither a leader nor a quorum.
+ * How current the result of a query must be.
+ * - `linearizable`: it shows every change that was acknowledged before the query was sent.
+ * - `local`: the controller answers at once from its own state, which may be old. This needs no leader and no quorum.
  */
 export type Consistency = 'linearizable' | 'local';
 
-/** The common fields of all questions. */
+/** The common fields of all queries. */
 export interface Query {
   /** Left out: linearizable. */
   readonly consistency?: Consistency;
 }
 
-const readPosition = message({
+/** The state that the result of a read is based on. */
+export interface ReadFrom {
   /** The controller that answers. */
+  readonly nodeId: number;
+  /**
+   * The result shows every committed record below this offset, except for those of a transaction that is open there. It
+   * shows no later record.
+   */
+  readonly endOffset: number;
+  /**
+   * Whole milliseconds since the leader last answered that controller; 0: it is the leader. null: never since it
+   * started.
+   */
+  readonly msSinceLeader: number | null;
+}
+
+const readPosition = message<ReadFrom>({
   nodeId: [1, nodeId],
-  /** The answer shows every committed record below this offset, except for those of a transaction that is open there, and none after it. */
   endOffset: [2, uint64],
-  /** Whole milliseconds since the leader last answered that controller; 0: it is the leader. null: never since it started. */
   msSinceLeader: [3, optional(uint64)],
 });
-/** The state that an answer is based on. */
-export interface ReadFrom extends ValueOf<typeof readPosition> {}
 
-/** The common fields of all answers. */
+/** The common fields of all replies to queries. */
 export interface QueryReply {
-  /** Set in answers of followers, and in local ones. Left out: the answer is based on the active controller's newest state. */
+  /** Set by followers, and for `local` queries. Left out: the reply shows the active controller's newest state. */
   readonly readFrom?: ReadFrom;
 }
 
-/** Left out in linearizable questions. */
+/** Left out in linearizable queries. */
 export const consistency = absentAs(
   undefined,
   enumOf<Consistency>({ linearizable: 1, local: 2 }, { unset: 'linearizable' }),

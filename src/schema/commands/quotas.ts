@@ -1,4 +1,6 @@
 /** Commands for client quotas, with Kafka's names and semantics. */
+
+import type { Failure } from '../../base/error.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
 import {
   bool,
@@ -14,18 +16,40 @@ import {
   string,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
+import { change, query } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 const entityType = enumOf<QuotaEntityType>({ user: 1, 'client-id': 2, ip: 3 });
 const entity = repeated(message<QuotaEntity[number]>({ type: [1, entityType], name: [2, optional(string)] }));
 
-/** Sets quotas of clients. */
-export const alterClientQuotas = change('AlterClientQuotas', {
+/** Changes of the quotas of one entity. */
+export interface QuotaChanges {
+  readonly entity: QuotaEntity;
+  /** `key` is a name such as `producer_byte_rate`. A value of null removes the quota. */
+  readonly changes: readonly { readonly key: string; readonly value: number | null }[];
+}
+
+/** Sets or removes quotas of clients. */
+export interface AlterClientQuotasCommand {
+  readonly kind: 'AlterClientQuotas';
+  readonly entries: readonly QuotaChanges[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+  /** The host names in `entries` that cannot be resolved. The controller sets it, and a client's value is not sent. */
+  readonly unknownHosts?: readonly string[];
+}
+
+/** The reply to {@link AlterClientQuotasCommand}. */
+export interface AlterClientQuotasReply {
+  readonly kind: 'AlterClientQuotas';
+  /** In the order of the request; null: done. One invalid quota fails its whole entity, but no other entity. */
+  readonly results: readonly { readonly failure: Failure | null }[];
+}
+
+export const alterClientQuotas = change<AlterClientQuotasCommand, AlterClientQuotasReply>('AlterClientQuotas', {
   field: 23,
   request: {
-    /** A value of null removes the quota. */
     entries: [
       1,
       repeatedMessage({
@@ -33,13 +57,10 @@ export const alterClientQuotas = change('AlterClientQuotas', {
         changes: [2, repeatedMessage({ key: [1, string], value: [2, optional(double)] })],
       }),
     ],
-    /** Checks everything, writes nothing. */
     validateOnly: [2, bool],
-    /** Host names in `entries` that cannot be resolved. Set by the node that runs the command. */
-    unknownHosts: localOnly<readonly string[]>(),
+    unknownHosts: localOnly,
   },
   reply: {
-    /** In the order of the request; null: done. An invalid quota refuses its whole entity, but no other. */
     results: [1, repeatedMessage({ failure: [1, optional(failed)] })],
   },
   needs: () => [onCluster('ALTER_CONFIGS')],
@@ -50,8 +71,6 @@ export const alterClientQuotas = change('AlterClientQuotas', {
     })),
   }),
 });
-export type AlterClientQuotasCommand = CommandOf<typeof alterClientQuotas>;
-export type AlterClientQuotasReply = ReplyOf<typeof alterClientQuotas>;
 
 /** Selects the entities that have each of these parts. */
 export interface QuotaFilter {
@@ -73,20 +92,39 @@ const filterPart = mapped(
     typeof name === 'object' ? { type, match: 'exact' as const, name: name.is } : { type, match: name, name: '' },
 );
 
-const quotasOfEntity = message({
-  entity: [1, entity],
+/** The quotas of one entity. */
+export interface EntityQuotas {
+  readonly entity: QuotaEntity;
   /** In ascending order of key. */
+  readonly values: readonly { readonly key: string; readonly value: number }[];
+}
+
+const quotasOfEntity = message<EntityQuotas>({
+  entity: [1, entity],
   values: [2, repeatedMessage({ key: [1, string], value: [2, double] })],
 });
 
-export const describeClientQuotas = query('DescribeClientQuotas', {
-  field: 24,
-  request: {
-    filter: inline<QuotaFilter>({ parts: [1, repeated(filterPart)], strict: [2, bool] }),
-    consistency: [3, consistency],
+/** Lists the quotas of the entities that match a filter. */
+export interface DescribeClientQuotasCommand extends Query {
+  readonly kind: 'DescribeClientQuotas';
+  readonly filter: QuotaFilter;
+}
+
+/** The reply to {@link DescribeClientQuotasCommand}. */
+export interface DescribeClientQuotasReply extends QueryReply {
+  readonly kind: 'DescribeClientQuotas';
+  readonly entries: readonly EntityQuotas[];
+}
+
+export const describeClientQuotas = query<DescribeClientQuotasCommand, DescribeClientQuotasReply>(
+  'DescribeClientQuotas',
+  {
+    field: 24,
+    request: {
+      filter: inline<QuotaFilter>({ parts: [1, repeated(filterPart)], strict: [2, bool] }),
+      consistency: [3, consistency],
+    },
+    reply: { entries: [1, repeated(quotasOfEntity)], readFrom: [2, readFrom] },
+    needs: () => [onCluster('DESCRIBE_CONFIGS')],
   },
-  reply: { entries: [1, repeated(quotasOfEntity)], readFrom: [2, readFrom] },
-  needs: () => [onCluster('DESCRIBE_CONFIGS')],
-});
-export type DescribeClientQuotasCommand = CommandOf<typeof describeClientQuotas>;
-export type DescribeClientQuotasReply = ReplyOf<typeof describeClientQuotas>;
+);

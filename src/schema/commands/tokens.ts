@@ -1,4 +1,5 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
+
 import { type Failure, failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import {
@@ -14,10 +15,9 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import type { Shape } from '../shape.ts';
-import { type Changes, type CommandOf, change, done, query, type ReplyOf } from './declared.ts';
+import { type Changes, change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 /** The principal of clients that have not authenticated. */
 export const ANONYMOUS = 'User:ANONYMOUS';
@@ -32,7 +32,7 @@ export interface Requester {
 
 /** A command that depends on its requester. */
 export interface WithRequester {
-  /** Left out: {@link ANONYMOUS}, who may do nothing. */
+  /** The controller sets it, and a client's value is not sent. Left out: `User:ANONYMOUS`, who may do nothing. */
   readonly requester?: Requester;
 }
 
@@ -46,35 +46,51 @@ const delegationToken = message<DelegationToken>({
   maxTimestampMs: [7, uint64],
 });
 
-export const createDelegationToken = change('CreateDelegationToken', {
-  field: 27,
-  request: {
-    /** null: the requester. */
-    owner: [1, optional(string)],
-    /** Principals that may renew it, in addition to its owner. */
-    renewers: [2, repeated(string)],
-    /** Maximum lifetime in milliseconds; null, or more than the controllers allow: their maximum. */
-    maxLifetimeMs: [3, optional(uint64)],
-    /** Checks everything, writes nothing. */
-    validateOnly: [4, bool],
-    /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: localOnly<Requester>(),
+/** Creates a token with which a client can log in as the token's owner. */
+export interface CreateDelegationTokenCommand extends WithRequester {
+  readonly kind: 'CreateDelegationToken';
+  /** A principal, such as `User:alice`; null: the requester. */
+  readonly owner: string | null;
+  /** The principals that may renew it, besides its owner. */
+  readonly renewers: readonly string[];
+  /** null, or more than the controllers allow: their maximum. */
+  readonly maxLifetimeMs: number | null;
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link CreateDelegationTokenCommand}. */
+export interface CreateDelegationTokenReply {
+  readonly kind: 'CreateDelegationToken';
+  /** It has no id if the command was only checked. */
+  readonly token: DelegationToken;
+  /** The secret of the token, which only the requester gets; empty if the command was only checked. */
+  readonly hmac: Uint8Array;
+}
+
+export const createDelegationToken = change<CreateDelegationTokenCommand, CreateDelegationTokenReply>(
+  'CreateDelegationToken',
+  {
+    field: 27,
+    request: {
+      owner: [1, optional(string)],
+      renewers: [2, repeated(string)],
+      maxLifetimeMs: [3, optional(uint64)],
+      validateOnly: [4, bool],
+      requester: localOnly,
+    },
+    reply: {
+      token: [1, delegationToken],
+      hmac: [2, bytes],
+    },
+    // No right is needed to create a token for oneself.
+    needs: ({ owner, requester }) =>
+      owner === null || owner === requester?.principal
+        ? []
+        : [{ operation: 'CREATE_TOKENS', resourceType: 'USER', resourceName: owner }],
+    changes: ({ token }) => ({ items: [done(token.tokenId)], more: { owner: token.owner } }),
   },
-  reply: {
-    /** Has no id if the command was only checked. */
-    token: [1, delegationToken],
-    /** The secret of the token, which only the requester gets; empty if the command was only checked. */
-    hmac: [2, bytes],
-  },
-  // No right is needed to create a token for oneself.
-  needs: ({ owner, requester }) =>
-    owner === null || owner === requester?.principal
-      ? []
-      : [{ operation: 'CREATE_TOKENS', resourceType: 'USER', resourceName: owner }],
-  changes: ({ token }) => ({ items: [done(token.tokenId)], more: { owner: token.owner } }),
-});
-export type CreateDelegationTokenCommand = CommandOf<typeof createDelegationToken>;
-export type CreateDelegationTokenReply = ReplyOf<typeof createDelegationToken>;
+);
 
 /** A token is named by its secret or by its id. */
 export type TokenSelector = { readonly hmac: Uint8Array } | { readonly tokenId: string };
@@ -84,8 +100,14 @@ const tokenSelector = oneofProperty<TokenSelector>(
   'the request names no token; give its hmac or its id',
 );
 
+/** A token after it was renewed or expired. */
+export interface ChangedToken {
+  readonly tokenId: string;
+  /** When the token expires now, in milliseconds since 1970. */
+  readonly expiryTimestampMs: number;
+}
+
 const CHANGED_TOKEN = { tokenId: [1, string], expiryTimestampMs: [2, uint64] } as const;
-export interface ChangedToken extends Shape<typeof CHANGED_TOKEN> {}
 
 /** What renewing and expiring a token have in common. The controller checks the token's owner, so no ACL is needed. */
 const TOKEN_CHANGE = {
@@ -98,49 +120,91 @@ const TOKEN_CHANGE = {
 } as const;
 
 /** Extends the lifetime of a token, up to its maximum. */
-export const renewDelegationToken = change('RenewDelegationToken', {
-  field: 28,
-  request: {
-    token: [1, tokenSelector],
-    /** Milliseconds from now; null, or more than the controllers allow: their maximum. */
-    periodMs: [2, optional(uint64)],
-    validateOnly: [3, bool],
-    /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: localOnly<Requester>(),
-  },
-  ...TOKEN_CHANGE,
-});
-export type RenewDelegationTokenCommand = CommandOf<typeof renewDelegationToken>;
-export type RenewDelegationTokenReply = ReplyOf<typeof renewDelegationToken>;
+export interface RenewDelegationTokenCommand extends WithRequester {
+  readonly kind: 'RenewDelegationToken';
+  readonly token: TokenSelector;
+  /** Milliseconds from now; null, or more than the controllers allow: their maximum. */
+  readonly periodMs: number | null;
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
 
-export const expireDelegationToken = change('ExpireDelegationToken', {
-  field: 29,
-  request: {
-    token: [1, tokenSelector],
-    /** Milliseconds from now; null: it is removed at once. */
-    periodMs: [2, optional(uint64)],
-    validateOnly: [3, bool],
-    /** Left out: {@link ANONYMOUS}, who may do nothing. */
-    requester: localOnly<Requester>(),
-  },
-  ...TOKEN_CHANGE,
-});
-export type ExpireDelegationTokenCommand = CommandOf<typeof expireDelegationToken>;
-export type ExpireDelegationTokenReply = ReplyOf<typeof expireDelegationToken>;
+/** The reply to {@link RenewDelegationTokenCommand}. */
+export interface RenewDelegationTokenReply {
+  readonly kind: 'RenewDelegationToken';
+  readonly result: ChangedToken | Failure;
+}
 
-export const describeDelegationToken = query('DescribeDelegationToken', {
-  field: 30,
-  request: {
-    /** Tokens that one of these principals owns or may renew; null: all. */
-    owners: [1, optional(wrappedList(string))],
-    consistency: [2, consistency],
+export const renewDelegationToken = change<RenewDelegationTokenCommand, RenewDelegationTokenReply>(
+  'RenewDelegationToken',
+  {
+    field: 28,
+    request: {
+      token: [1, tokenSelector],
+      periodMs: [2, optional(uint64)],
+      validateOnly: [3, bool],
+      requester: localOnly,
+    },
+    ...TOKEN_CHANGE,
   },
-  reply: {
-    /** By owner, oldest first, without their secrets. */
-    tokens: [1, repeated(delegationToken)],
-    readFrom: [2, readFrom],
+);
+
+/** Sets the time at which a token expires, or removes the token. */
+export interface ExpireDelegationTokenCommand extends WithRequester {
+  readonly kind: 'ExpireDelegationToken';
+  readonly token: TokenSelector;
+  /** Milliseconds from now; null: the token is removed at once. */
+  readonly periodMs: number | null;
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link ExpireDelegationTokenCommand}. */
+export interface ExpireDelegationTokenReply {
+  readonly kind: 'ExpireDelegationToken';
+  readonly result: ChangedToken | Failure;
+}
+
+export const expireDelegationToken = change<ExpireDelegationTokenCommand, ExpireDelegationTokenReply>(
+  'ExpireDelegationToken',
+  {
+    field: 29,
+    request: {
+      token: [1, tokenSelector],
+      periodMs: [2, optional(uint64)],
+      validateOnly: [3, bool],
+      requester: localOnly,
+    },
+    ...TOKEN_CHANGE,
   },
-  needs: () => [onCluster('DESCRIBE')],
-});
-export type DescribeDelegationTokenCommand = CommandOf<typeof describeDelegationToken>;
-export type DescribeDelegationTokenReply = ReplyOf<typeof describeDelegationToken>;
+);
+
+/** Lists delegation tokens, without their secrets. */
+export interface DescribeDelegationTokenCommand extends Query {
+  readonly kind: 'DescribeDelegationToken';
+  /** Only tokens that one of these principals owns or may renew; null: all. */
+  readonly owners: readonly string[] | null;
+}
+
+/** The reply to {@link DescribeDelegationTokenCommand}. */
+export interface DescribeDelegationTokenReply extends QueryReply {
+  readonly kind: 'DescribeDelegationToken';
+  /** By owner, oldest first. */
+  readonly tokens: readonly DelegationToken[];
+}
+
+export const describeDelegationToken = query<DescribeDelegationTokenCommand, DescribeDelegationTokenReply>(
+  'DescribeDelegationToken',
+  {
+    field: 30,
+    request: {
+      owners: [1, optional(wrappedList(string))],
+      consistency: [2, consistency],
+    },
+    reply: {
+      tokens: [1, repeated(delegationToken)],
+      readFrom: [2, readFrom],
+    },
+    needs: () => [onCluster('DESCRIBE')],
+  },
+);

@@ -1,6 +1,8 @@
 /** Commands for topics, with Kafka's names and semantics. */
+
+import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { LeaderRecoveryState } from '../../metadata/records.ts';
+import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
 import {
   absentAs,
   bool,
@@ -20,11 +22,12 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import type { ValueOf } from '../shape.ts';
-import { type ConfigDescription, sentConfig } from './configs.ts';
-import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
+import { type ConfigDescription, type ConfigEntry, sentConfig } from './configs.ts';
+import { change, query } from './declared.ts';
 import { onTopic, onTopics } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
+
+export type { PartitionDescription };
 
 /** The client that creates or deletes partitions, for quotas. Left out of a command if no quota can apply. */
 export interface MutationClient {
@@ -36,38 +39,81 @@ export interface MutationClient {
   readonly isStrict: boolean;
 }
 
-const newTopic = message({
+/** A topic to create. */
+export interface NewTopic {
+  /** At most 249 characters: ASCII letters, digits, `.`, `_` and `-`. */
+  readonly name: string;
+  /** The number of partitions; −1: the cluster's default. Must be −1 if `assignments` is given. */
+  readonly partitions: number;
+  /** The number of replicas of each partition; −1: the cluster's default. Must be −1 if `assignments` is given. */
+  readonly replicationFactor: number;
+  /** The broker ids for each partition, the preferred leader first; null: the controller places the replicas. */
+  readonly assignments: readonly { readonly partition: number; readonly replicas: readonly number[] }[] | null;
+  /** The configs that differ from the cluster's defaults. */
+  readonly configs: readonly ConfigEntry[];
+}
+
+const newTopic = message<NewTopic>({
   name: [1, string],
-  /** −1: the cluster's default. Must be −1 with a manual assignment. */
   partitions: [2, absentAs(-1, int32)],
-  /** −1: the cluster's default. Must be −1 with a manual assignment. */
   replicationFactor: [3, absentAs(-1, int32)],
-  /** Replica lists by partition number; null: the controller places them. */
   assignments: [4, optional(wrappedList(message({ partition: [1, int32], replicas: [2, repeated(int32)] })))],
   configs: [5, repeated(sentConfig)],
 });
-export interface NewTopic extends ValueOf<typeof newTopic> {}
 
-const createdTopic = message({ topicId: [1, uuid], partitions: [2, int32], replicationFactor: [3, int32] });
-export interface CreatedTopic extends ValueOf<typeof createdTopic> {}
+/** A topic that was created, with the defaults filled in. */
+export interface CreatedTopic {
+  readonly topicId: Uuid;
+  /** The number of partitions. */
+  readonly partitions: number;
+  /** The number of replicas of each partition. */
+  readonly replicationFactor: number;
+}
 
-export const createTopics = change('CreateTopics', {
+const createdTopic = message<CreatedTopic>({
+  topicId: [1, uuid],
+  partitions: [2, int32],
+  replicationFactor: [3, int32],
+});
+
+/** Creates topics. Each topic succeeds or fails by itself. */
+export interface CreateTopicsCommand {
+  readonly kind: 'CreateTopics';
+  readonly topics: readonly NewTopic[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+  /** The client whose quota applies. Only for requests in the Kafka protocol. */
+  readonly client?: MutationClient;
+  /** Asks for `defaultConfigs` in the reply. Only for requests in the Kafka protocol. */
+  readonly includeDefaultConfigs?: true;
+}
+
+/** The reply to {@link CreateTopicsCommand}. */
+export interface CreateTopicsReply {
+  readonly kind: 'CreateTopics';
+  /** In the order of the request. */
+  readonly topics: readonly { readonly name: string; readonly result: CreatedTopic | Failure }[];
+  /**
+   * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka
+   * protocol.
+   */
+  readonly throttleMs?: number;
+  /** The configs of a topic that has none of its own, if requested. Only for requests in the Kafka protocol. */
+  readonly defaultConfigs?: readonly ConfigDescription[];
+}
+
+export const createTopics = change<CreateTopicsCommand, CreateTopicsReply>('CreateTopics', {
   field: 2,
   request: {
     topics: [1, repeated(newTopic)],
-    /** Checks everything, writes nothing. */
     validateOnly: [2, bool],
-    client: localOnly<MutationClient>(),
-    /** Whether to return the settings of a topic without its own. */
-    includeDefaultConfigs: localOnly<true>(),
+    client: localOnly,
+    includeDefaultConfigs: localOnly,
   },
   reply: {
-    /** In the order of the request. */
     topics: [1, repeatedMessage({ name: [1, string], result: outcome([2, createdTopic], 3) })],
-    /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: localOnly<number>(),
-    /** The settings of a topic without its own. Left out: not requested. */
-    defaultConfigs: localOnly<readonly ConfigDescription[]>(),
+    throttleMs: localOnly,
+    defaultConfigs: localOnly,
   },
   needs: ({ topics }, known) => onTopics('CREATE', topics, known),
   changes: ({ topics }) => ({
@@ -75,8 +121,6 @@ export const createTopics = change('CreateTopics', {
     items: topics.map(({ name, result }) => ({ name, failure: 'code' in result ? result : null })),
   }),
 });
-export type CreateTopicsCommand = CommandOf<typeof createTopics>;
-export type CreateTopicsReply = ReplyOf<typeof createTopics>;
 
 /** A topic by name or by id. */
 export type TopicSelector = { readonly name: string } | { readonly topicId: Uuid };
@@ -86,17 +130,39 @@ const topicSelector = oneofProperty<TopicSelector>(
   'a topic must be given by name or by id',
 );
 
-export const deleteTopics = change('DeleteTopics', {
+/** Deletes topics with their partitions and configs. */
+export interface DeleteTopicsCommand {
+  readonly kind: 'DeleteTopics';
+  readonly topics: readonly TopicSelector[];
+  /** The client whose quota applies. Only for requests in the Kafka protocol. */
+  readonly client?: MutationClient;
+}
+
+/** The reply to {@link DeleteTopicsCommand}. */
+export interface DeleteTopicsReply {
+  readonly kind: 'DeleteTopics';
+  /** In the order of the request. `failure` is null if the topic was deleted. An unknown name or id is null. */
+  readonly topics: readonly {
+    readonly name: string | null;
+    readonly topicId: Uuid | null;
+    readonly failure: Failure | null;
+  }[];
+  /**
+   * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka
+   * protocol.
+   */
+  readonly throttleMs?: number;
+}
+
+export const deleteTopics = change<DeleteTopicsCommand, DeleteTopicsReply>('DeleteTopics', {
   field: 3,
-  request: { topics: [1, repeated(topicSelector)], client: localOnly<MutationClient>() },
+  request: { topics: [1, repeated(topicSelector)], client: localOnly },
   reply: {
-    /** In the order of the request; null: deleted. */
     topics: [
       1,
       repeatedMessage({ name: [1, optional(string)], topicId: [2, optional(uuid)], failure: [3, optional(failed)] }),
     ],
-    /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: localOnly<number>(),
+    throttleMs: localOnly,
   },
   // A client that may see that there is no such topic is told so.
   needs: ({ topics }, known) =>
@@ -109,43 +175,77 @@ export const deleteTopics = change('DeleteTopics', {
     items: topics.map(({ name, topicId, failure }) => ({ name: name ?? topicId ?? '?', failure })),
   }),
 });
-export type DeleteTopicsCommand = CommandOf<typeof deleteTopics>;
-export type DeleteTopicsReply = ReplyOf<typeof deleteTopics>;
 
-const grownTopic = message({
-  name: [1, string],
+/** More partitions for one topic. */
+export interface NewPartitions {
+  /** The name of the topic. */
+  readonly name: string;
   /** The new total number of partitions. */
+  readonly count: number;
+  /** The broker ids for each new partition; null: the controller places the replicas. */
+  readonly assignments: readonly (readonly number[])[] | null;
+}
+
+const grownTopic = message<NewPartitions>({
+  name: [1, string],
   count: [2, int32],
-  /** One replica list for each new partition; null: the controller places them. */
   assignments: [3, optional(wrappedList(wrapped(repeated(int32))))],
 });
 
-export const createPartitions = change('CreatePartitions', {
+/** Adds partitions to topics. */
+export interface CreatePartitionsCommand {
+  readonly kind: 'CreatePartitions';
+  readonly topics: readonly NewPartitions[];
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+  /** The client whose quota applies. Only for requests in the Kafka protocol. */
+  readonly client?: MutationClient;
+}
+
+/** The reply to {@link CreatePartitionsCommand}. */
+export interface CreatePartitionsReply {
+  readonly kind: 'CreatePartitions';
+  /** `failure` is null if the partitions were added. */
+  readonly topics: readonly { readonly name: string; readonly failure: Failure | null }[];
+  /**
+   * How long the client must wait before its next request, if it has exceeded its quota. Only for requests in the Kafka
+   * protocol.
+   */
+  readonly throttleMs?: number;
+}
+
+export const createPartitions = change<CreatePartitionsCommand, CreatePartitionsReply>('CreatePartitions', {
   field: 4,
-  request: { topics: [1, repeated(grownTopic)], validateOnly: [2, bool], client: localOnly<MutationClient>() },
+  request: { topics: [1, repeated(grownTopic)], validateOnly: [2, bool], client: localOnly },
   reply: {
     topics: [1, repeatedMessage({ name: [1, string], failure: [2, optional(failed)] })],
-    /** How long the client must wait before its next request. Left out: not at all. */
-    throttleMs: localOnly<number>(),
+    throttleMs: localOnly,
   },
   needs: ({ topics }) => topics.map(({ name }) => ({ operation: 'ALTER', resourceType: 'TOPIC', resourceName: name })),
   changes: ({ topics }) => ({ event: 'partitions-created', items: topics }),
 });
-export type CreatePartitionsCommand = CommandOf<typeof createPartitions>;
-export type CreatePartitionsReply = ReplyOf<typeof createPartitions>;
 
-export const listTopics = query('ListTopics', {
+/** Lists all topics. */
+export interface ListTopicsCommand extends Query {
+  readonly kind: 'ListTopics';
+}
+
+/** The reply to {@link ListTopicsCommand}. */
+export interface ListTopicsReply extends QueryReply {
+  readonly kind: 'ListTopics';
+  /** In ascending order of name. `partitions` is the number of partitions. */
+  readonly topics: readonly { readonly name: string; readonly topicId: Uuid; readonly partitions: number }[];
+}
+
+export const listTopics = query<ListTopicsCommand, ListTopicsReply>('ListTopics', {
   field: 7,
   request: { consistency: [2, consistency] },
   reply: {
-    /** In ascending order of name. */
     topics: [1, repeatedMessage({ name: [1, string], topicId: [2, uuid], partitions: [3, int32] })],
     readFrom: [2, readFrom],
   },
   needs: () => [onTopic('DESCRIBE', null)],
 });
-export type ListTopicsCommand = CommandOf<typeof listTopics>;
-export type ListTopicsReply = ReplyOf<typeof listTopics>;
 
 /** Whether the leader is still recovering from an unclean election. */
 export const recovery = mapped<boolean, LeaderRecoveryState>(
@@ -154,7 +254,7 @@ export const recovery = mapped<boolean, LeaderRecoveryState>(
   (state) => state === 'RECOVERING',
 );
 
-const partitionDescription = message({
+const partitionDescription = message<PartitionDescription>({
   partition: [1, int32],
   leader: [2, absentAs(-1, int32)],
   leaderEpoch: [3, int32],
@@ -168,29 +268,46 @@ const partitionDescription = message({
   elr: [11, repeated(int32)],
   lastKnownElr: [12, repeated(int32)],
 });
-export interface PartitionDescription extends ValueOf<typeof partitionDescription> {}
 
-const topicDescription = message({
+/** A topic with its partitions and configs. */
+export interface TopicDescription {
+  readonly name: string;
+  readonly topicId: Uuid;
+  readonly partitions: readonly PartitionDescription[];
+  /** Only the configs that are set for this topic, without defaults. */
+  readonly configs: readonly { readonly name: string; readonly value: string }[];
+}
+
+const topicDescription = message<TopicDescription>({
   name: [1, string],
   topicId: [2, uuid],
   partitions: [3, repeated(partitionDescription)],
   configs: [4, repeatedMessage({ name: [1, string], value: [2, string] })],
 });
-export interface TopicDescription extends ValueOf<typeof topicDescription> {}
 
-export const describeTopics = query('DescribeTopics', {
+/** Describes topics. */
+export interface DescribeTopicsCommand extends Query {
+  readonly kind: 'DescribeTopics';
+  /** null: all topics. */
+  readonly topics: readonly TopicSelector[] | null;
+}
+
+/** The reply to {@link DescribeTopicsCommand}. */
+export interface DescribeTopicsReply extends QueryReply {
+  readonly kind: 'DescribeTopics';
+  /** In the order of the request; if all were requested, in ascending order of name. */
+  readonly topics: readonly (TopicDescription | (Failure & { readonly topic: TopicSelector }))[];
+}
+
+export const describeTopics = query<DescribeTopicsCommand, DescribeTopicsReply>('DescribeTopics', {
   field: 8,
   request: {
-    /** null: all topics. */
     topics: [1, optional(wrappedList(topicSelector))],
     consistency: [2, consistency],
   },
   reply: {
-    /** In the order of the request; if all were requested, in ascending order of name. */
     topics: [1, repeated(describedOrFailed(topicDescription, { topic: [1, topicSelector] }))],
     readFrom: [2, readFrom],
   },
   needs: ({ topics }, known) => (topics === null ? [onTopic('DESCRIBE', null)] : onTopics('DESCRIBE', topics, known)),
 });
-export type DescribeTopicsCommand = CommandOf<typeof describeTopics>;
-export type DescribeTopicsReply = ReplyOf<typeof describeTopics>;

@@ -1,4 +1,6 @@
 /** Commands for passwords of users, with Kafka's names and semantics. */
+
+import type { Failure } from '../../base/error.ts';
 import {
   SCRAM_MECHANISMS,
   type ScramCredential,
@@ -18,9 +20,9 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
-import { type CommandOf, change, query, type ReplyOf } from './declared.ts';
+import { change, query } from './declared.ts';
 import { onCluster } from './needs.ts';
-import { consistency, readFrom } from './query.ts';
+import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 const mechanism = enumOf<ScramMechanism>(SCRAM_MECHANISMS);
 
@@ -34,36 +36,74 @@ const credential = message<ScramCredential>({
 });
 
 /** Sets or removes passwords of users. */
-export const alterUserScramCredentials = change('AlterUserScramCredentials', {
-  field: 25,
-  request: {
-    deletions: [1, repeatedMessage({ name: [1, string], mechanism: [2, mechanism] })],
-    upsertions: [2, repeated(credential)],
+export interface AlterUserScramCredentialsCommand {
+  readonly kind: 'AlterUserScramCredentials';
+  /** The passwords to remove. */
+  readonly deletions: readonly { readonly name: string; readonly mechanism: ScramMechanism }[];
+  /** The passwords to set or replace. */
+  readonly upsertions: readonly ScramCredential[];
+}
+
+/** The reply to {@link AlterUserScramCredentialsCommand}. */
+export interface AlterUserScramCredentialsReply {
+  readonly kind: 'AlterUserScramCredentials';
+  /** Each user once; null: done. One invalid credential fails all changes of its user, but not of other users. */
+  readonly results: readonly { readonly user: string; readonly failure: Failure | null }[];
+}
+
+export const alterUserScramCredentials = change<AlterUserScramCredentialsCommand, AlterUserScramCredentialsReply>(
+  'AlterUserScramCredentials',
+  {
+    field: 25,
+    request: {
+      deletions: [1, repeatedMessage({ name: [1, string], mechanism: [2, mechanism] })],
+      upsertions: [2, repeated(credential)],
+    },
+    reply: {
+      results: [1, repeatedMessage({ user: [1, string], failure: [2, optional(failed)] })],
+    },
+    needs: () => [onCluster('ALTER')],
+    changes: ({ results }) => ({
+      event: 'users-altered',
+      items: results.map(({ user, failure }) => ({ name: user, failure })),
+    }),
   },
-  reply: {
-    /** Each user once; null: done. An invalid credential refuses all changes of its user, but no other. */
-    results: [1, repeatedMessage({ user: [1, string], failure: [2, optional(failed)] })],
-  },
-  needs: () => [onCluster('ALTER')],
-  changes: ({ results }) => ({
-    event: 'users-altered',
-    items: results.map(({ user, failure }) => ({ name: user, failure })),
-  }),
-});
-export type AlterUserScramCredentialsCommand = CommandOf<typeof alterUserScramCredentials>;
-export type AlterUserScramCredentialsReply = ReplyOf<typeof alterUserScramCredentials>;
+);
 
 const credentialWithoutKeys = message({ mechanism: [1, mechanism], iterations: [2, uint32] });
 
-export const describeUserScramCredentials = query('DescribeUserScramCredentials', {
+/** The passwords of one user, without their keys. */
+export interface DescribedUser {
+  readonly user: string;
+  readonly result:
+    | { readonly credentials: readonly { readonly mechanism: ScramMechanism; readonly iterations: number }[] }
+    | Failure;
+}
+
+/** Lists the mechanisms for which users have passwords. */
+export interface DescribeUserScramCredentialsCommand extends Query {
+  readonly kind: 'DescribeUserScramCredentials';
+  /** null: all users. */
+  readonly users: readonly string[] | null;
+}
+
+/** The reply to {@link DescribeUserScramCredentialsCommand}. */
+export interface DescribeUserScramCredentialsReply extends QueryReply {
+  readonly kind: 'DescribeUserScramCredentials';
+  /** In the order of the request; if all were requested, in ascending order of name. */
+  readonly users: readonly DescribedUser[];
+}
+
+export const describeUserScramCredentials = query<
+  DescribeUserScramCredentialsCommand,
+  DescribeUserScramCredentialsReply
+>('DescribeUserScramCredentials', {
   field: 26,
   request: {
-    /** null: all. */
     users: [1, optional(wrappedList(string))],
     consistency: [2, consistency],
   },
   reply: {
-    /** In the order of the request; if all were requested, in ascending order of name. */
     users: [
       1,
       repeatedMessage({
@@ -75,5 +115,3 @@ export const describeUserScramCredentials = query('DescribeUserScramCredentials'
   },
   needs: () => [onCluster('DESCRIBE')],
 });
-export type DescribeUserScramCredentialsCommand = CommandOf<typeof describeUserScramCredentials>;
-export type DescribeUserScramCredentialsReply = ReplyOf<typeof describeUserScramCredentials>;
