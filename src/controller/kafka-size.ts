@@ -60,7 +60,7 @@ export function kafkaBytes(record: MetadataRecord): number {
     case 'BrokerRegistrationChange':
       return FRAME + 40 + 16 * ((record.logDirs?.length ?? 0) + (record.cordonedLogDirs?.length ?? 0));
     default:
-      return FRAME + 64;
+      return FRAME + 64 + 3 * lengthOf(record);
   }
 }
 

@@ -5,6 +5,7 @@ import type { MapView } from './cow-map.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
+import type { TableName } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
 
 /** The result of {@link describeState}. It covers the same data as the image hash. */
@@ -35,19 +36,22 @@ export function describeState(view: StateView): StateDescription {
     ({ resourceType, resourceName, values }) => [`${resourceType} ${resourceName}`, objectOf(values)] as const,
   );
   const quotas = entriesOf(clientQuotas).map(([key, { values }]) => [key, objectOf(values)] as const);
-  return {
-    features: objectOf(view.features.all()),
-    brokers: view.brokers.all().map(({ registrationOffset: _, ...registration }) => registration),
-    topics: [...view.topics.all()]
-      .sort((a, b) => compareText(a.id, b.id))
-      .map((topic) => ({ id: topic.id, name: topic.name, partitions: partitionsOf(view, topic) })),
-    configs: objectOf(configs),
-    nextProducerId: view.producerIds.nextProducerId,
-    ...(clientQuotas.size === 0 ? {} : { quotas: objectOf(quotas) }),
-    ...(scramCredentials.size === 0 ? {} : { scram: objectOf(entriesOf(scramCredentials)) }),
-    ...(delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) }),
-    ...(acls.size === 0 ? {} : { acls: entriesOf(acls).map(([, acl]) => acl) }),
+  const tables: Readonly<Record<TableName, Partial<StateDescription>>> = {
+    features: { features: objectOf(view.features.all()) },
+    brokers: { brokers: view.brokers.all().map(({ registrationOffset: _, ...registration }) => registration) },
+    topics: {
+      topics: [...view.topics.all()]
+        .sort((a, b) => compareText(a.id, b.id))
+        .map((topic) => ({ id: topic.id, name: topic.name, partitions: partitionsOf(view, topic) })),
+    },
+    configs: { configs: objectOf(configs) },
+    producerIds: { nextProducerId: view.producerIds.nextProducerId },
+    clientQuotas: clientQuotas.size === 0 ? {} : { quotas: objectOf(quotas) },
+    scramCredentials: scramCredentials.size === 0 ? {} : { scram: objectOf(entriesOf(scramCredentials)) },
+    delegationTokens: delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) },
+    acls: acls.size === 0 ? {} : { acls: entriesOf(acls).map(([, acl]) => acl) },
   };
+  return Object.assign({}, ...Object.values(tables));
 }
 
 /** In ascending order of key. */

@@ -16,6 +16,7 @@ import {
   ACL_PERMISSION_TYPES,
   ACL_RESOURCE_TYPES,
 } from './security/security-records.ts';
+import type { TableName } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
 import type { Topic } from './topics.ts';
 
@@ -55,31 +56,58 @@ export function imageHash(view: StateView): ImageHash {
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
 
+/** Work that can pause after about a millisecond. */
+type Steps = Generator<void, void, undefined>;
+type AddTable = (sum: HashSum, view: StateView, ofTopic: (topic: Topic) => TopicHashes) => Iterable<void>;
+
+/** Adds each table to the hash. An empty table adds nothing, so a new table does not change the hashes of older states. */
+const HASH_STEPS: Readonly<Record<TableName, AddTable>> = {
+  features: addFeatures,
+  brokers: addBrokers,
+  topics: addTopics,
+  configs: addConfigs,
+  producerIds: addProducerIds,
+  acls: addAcls,
+  clientQuotas: addClientQuotas,
+  scramCredentials: addScramCredentials,
+  delegationTokens: addTokens,
+};
+
+/** The result for a table that is too small to need a pause. */
+const NO_PAUSE: Iterable<void> = [];
+
 /** The hash in steps of about a millisecond. If records are applied between the steps, the view must be frozen. */
 export function* imageHashSteps(
   view: StateView,
   ofTopic: (topic: Topic) => TopicHashes = computeHashes,
 ): Generator<void, ImageHash, undefined> {
   const sum = new HashSum();
-  for (const [name, level] of view.features.all()) {
+  for (const addTable of Object.values(HASH_STEPS)) yield* addTable(sum, view, ofTopic);
+  return sum.result();
+}
+
+function addFeatures(sum: HashSum, { features }: StateView): Iterable<void> {
+  for (const [name, level] of features.all()) {
     sum.begin(TAG.feature);
     sum.text(name);
     sum.word(level);
     sum.end();
   }
-  for (const broker of view.brokers.all()) sum.add(brokerHash(broker));
-  yield;
-  yield* addTopics(sum, view, ofTopic);
-  yield* addConfigs(sum, view);
-  if (view.producerIds.nextProducerId !== null) {
+  return NO_PAUSE;
+}
+
+function addProducerIds(sum: HashSum, { producerIds: { nextProducerId } }: StateView): Iterable<void> {
+  if (nextProducerId !== null) {
     sum.begin(TAG.producerIds);
-    sum.number(view.producerIds.nextProducerId);
+    sum.number(nextProducerId);
     sum.end();
   }
-  yield* addAcls(sum, view);
-  yield* addUsers(sum, view);
-  yield* addTokens(sum, view);
-  return sum.result();
+  return NO_PAUSE;
+}
+
+function* addBrokers(sum: HashSum, { brokers }: StateView): Steps {
+  for (const broker of brokers.all()) sum.add(brokerHash(broker));
+  yield;
 }
 
 /** Hashes can be cached, because registrations are replaced and never changed. */
@@ -128,7 +156,7 @@ function* addTopics(
   sum: HashSum,
   view: StateView,
   ofTopic: (topic: Topic) => TopicHashes,
-): Generator<void, void, undefined> {
+): Steps {
   const directoryHashes = DirectoryHashes.of(view.partitions.directories);
   let work = 0;
   for (let shard = 0; shard < view.topics.shardCount; shard++) {
@@ -202,7 +230,7 @@ function addPartitions(
   }
 }
 
-function* addConfigs(sum: HashSum, view: StateView): Generator<void, void, undefined> {
+function* addConfigs(sum: HashSum, view: StateView): Steps {
   let work = 0;
   for (let shard = 0; shard < view.configs.shardCount; shard++) {
     for (const resource of view.configs.shard(shard).values()) {
@@ -222,7 +250,7 @@ function* addConfigs(sum: HashSum, view: StateView): Generator<void, void, undef
   }
 }
 
-function* addAcls(sum: HashSum, { acls }: StateView): Generator<void, void, undefined> {
+function* addAcls(sum: HashSum, { acls }: StateView): Steps {
   let work = 0;
   for (let shard = 0; shard < acls.shardCount; shard++) {
     for (const acl of acls.shard(shard).values()) {
@@ -244,7 +272,7 @@ function* addAcls(sum: HashSum, { acls }: StateView): Generator<void, void, unde
   }
 }
 
-function* addUsers(sum: HashSum, { clientQuotas, scramCredentials }: StateView): Generator<void, void, undefined> {
+function* addClientQuotas(sum: HashSum, { clientQuotas }: StateView): Steps {
   for (let shard = 0; shard < clientQuotas.shardCount; shard++) {
     for (const [entity, { values }] of clientQuotas.shard(shard)) {
       for (const [key, value] of values) {
@@ -257,6 +285,9 @@ function* addUsers(sum: HashSum, { clientQuotas, scramCredentials }: StateView):
     }
     yield;
   }
+}
+
+function* addScramCredentials(sum: HashSum, { scramCredentials }: StateView): Steps {
   for (let shard = 0; shard < scramCredentials.shardCount; shard++) {
     for (const [key, { salt, storedKey, serverKey, iterations }] of scramCredentials.shard(shard)) {
       sum.begin(TAG.scram);
@@ -272,7 +303,7 @@ function* addUsers(sum: HashSum, { clientQuotas, scramCredentials }: StateView):
   }
 }
 
-function* addTokens(sum: HashSum, { delegationTokens }: StateView): Generator<void, void, undefined> {
+function* addTokens(sum: HashSum, { delegationTokens }: StateView): Steps {
   for (let shard = 0; shard < delegationTokens.shardCount; shard++) {
     for (const token of delegationTokens.shard(shard).values()) {
       sum.begin(TAG.token);

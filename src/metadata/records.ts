@@ -2,6 +2,7 @@
  * Metadata records, as the domain sees the log. Names and meaning are Kafka's. Two kinds have a bulk form: it contains n
  * records of one kind in columns, spans n offsets, and can be expanded without other data.
  */
+import { assertNever } from '../base/assert.ts';
 import type { Offset } from '../base/ids.ts';
 import type { ConfigResourceType, MetadataRecord, SecurityProtocol } from './record-types.ts';
 
@@ -200,7 +201,10 @@ export function totalOffsetSpan(records: readonly MetadataRecord[]): number {
   return span;
 }
 
-/** The length of the variable data in the record of an ACL, a quota, a credential or a token. */
+/**
+ * The length of the variable data in a record. It limits the size of batches in the log and in snapshots. It is 0 for records
+ * that are always small, and for those that `kafkaBytes` and the snapshot's `costOf` measure themselves.
+ */
 export function lengthOf(record: MetadataRecord): number {
   switch (record.kind) {
     case 'AccessControlEntry':
@@ -214,7 +218,28 @@ export function lengthOf(record: MetadataRecord): number {
         (sum, each) => sum + each.length + 1,
         record.owner.length + record.requester.length,
       );
-    default:
+    case 'RegisterBroker':
+    case 'UnregisterBroker':
+    case 'BrokerRegistrationChange':
+    case 'Topic':
+    case 'RemoveTopic':
+    case 'Partition':
+    case 'Partitions':
+    case 'PartitionChange':
+    case 'PartitionChanges':
+    case 'ClearElr':
+    case 'Config':
+    case 'FeatureLevel':
+    case 'ProducerIds':
+    case 'RemoveAccessControlEntry':
+    case 'RemoveUserScramCredential':
+    case 'RemoveDelegationToken':
+    case 'NoOp':
+    case 'BeginTransaction':
+    case 'EndTransaction':
+    case 'AbortTransaction':
       return 0;
+    default:
+      return assertNever(record);
   }
 }

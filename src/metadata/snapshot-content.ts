@@ -7,6 +7,7 @@ import { ColumnSpace } from './partitions/column-space.ts';
 import { partitionRun } from './partitions/snapshot-partitions.ts';
 import { CONFIG_RESOURCE_TYPES, lengthOf, type MetadataRecord, offsetSpan } from './records.ts';
 import { RunMerge } from './run-merge.ts';
+import type { TableName } from './state-parts.ts';
 import type { StateView } from './state-view.ts';
 import { rowOf, type Topic } from './topics.ts';
 
@@ -60,18 +61,37 @@ function costOf(record: MetadataRecord): number {
 /** One record at a time; null after a step of work without a record. */
 type Steps = Generator<MetadataRecord | null, void, undefined>;
 
+/** The records that restore each table, in the order of the snapshot. A record may only refer to tables above its own. */
+const SNAPSHOT_STEPS: Readonly<Record<TableName, (view: StateView, space: ColumnSpace) => Steps>> = {
+  features: featureSteps,
+  brokers: brokerSteps,
+  topics: topicSteps,
+  configs: configSteps,
+  producerIds: producerIdSteps,
+  acls: (view) => entitySteps(view.acls, (acl) => [{ kind: 'AccessControlEntry', ...acl }]),
+  clientQuotas: (view) =>
+    entitySteps(view.clientQuotas, ({ entity, values }) =>
+      sortedByKey(values).map(([key, value]) => ({ kind: 'ClientQuota', entity, key, value })),
+    ),
+  scramCredentials: (view) =>
+    entitySteps(view.scramCredentials, (credential) => [{ kind: 'UserScramCredential', ...credential }]),
+  delegationTokens: (view) => entitySteps(view.delegationTokens, (token) => [{ kind: 'DelegationToken', ...token }]),
+};
+
 function* snapshotSteps(view: StateView, space: ColumnSpace): Steps {
-  const version = view.features.levelOf(METADATA_VERSION);
+  for (const steps of Object.values(SNAPSHOT_STEPS)) yield* steps(view, space);
+}
+
+function* featureSteps({ features }: StateView): Steps {
+  const version = features.levelOf(METADATA_VERSION);
   if (version !== 0) yield { kind: 'FeatureLevel', name: METADATA_VERSION, level: version };
-  for (const [name, level] of view.features.all()) {
+  for (const [name, level] of features.all()) {
     if (name !== METADATA_VERSION) yield { kind: 'FeatureLevel', name, level };
   }
-  for (const { registrationOffset: _, ...broker } of view.brokers.all()) yield { kind: 'RegisterBroker', ...broker };
-  yield* topicSteps(view, space);
-  yield* configSteps(view);
-  const { nextProducerId } = view.producerIds;
-  if (nextProducerId !== null) yield { kind: 'ProducerIds', brokerId: -1, brokerEpoch: -1, nextProducerId };
-  yield* securitySteps(view);
+}
+
+function* brokerSteps({ brokers }: StateView): Steps {
+  for (const { registrationOffset: _, ...broker } of brokers.all()) yield { kind: 'RegisterBroker', ...broker };
 }
 
 function* topicSteps(view: StateView, space: ColumnSpace): Steps {
@@ -100,13 +120,8 @@ function* configSteps({ configs }: StateView): Steps {
   }
 }
 
-function* securitySteps({ acls, clientQuotas, scramCredentials, delegationTokens }: StateView): Steps {
-  yield* entitySteps(acls, (acl) => [{ kind: 'AccessControlEntry', ...acl }]);
-  yield* entitySteps(clientQuotas, ({ entity, values }) =>
-    sortedByKey(values).map(([key, value]) => ({ kind: 'ClientQuota', entity, key, value })),
-  );
-  yield* entitySteps(scramCredentials, (credential) => [{ kind: 'UserScramCredential', ...credential }]);
-  yield* entitySteps(delegationTokens, (token) => [{ kind: 'DelegationToken', ...token }]);
+function* producerIdSteps({ producerIds: { nextProducerId } }: StateView): Steps {
+  if (nextProducerId !== null) yield { kind: 'ProducerIds', brokerId: -1, brokerEpoch: -1, nextProducerId };
 }
 
 /** The records of a table's entities, in the order of their keys. */

@@ -22,6 +22,16 @@ export interface StateOptions {
   readonly chunkBits?: number;
 }
 
+/**
+ * The tables of the state. Every member of {@link StateParts} is one, unless it is excluded here. Each list of tables is typed by
+ * these names, so a new table does not compile until the view, the snapshot, the hash and the dumps have it. The rows in
+ * `partitions` belong to the table `topics`.
+ */
+export type TableName = Exclude<
+  keyof StateParts,
+  'partitions' | 'undo' | 'pendingRemovals' | 'openTransactionOffset' | 'onUndo' | 'recordsUndo'
+>;
+
 export class StateParts {
   readonly features = new FeatureTable();
   readonly brokers = new BrokerTable();

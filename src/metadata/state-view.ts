@@ -8,21 +8,25 @@ import type { FeaturesView } from './features.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
+import type { TableName } from './state-parts.ts';
 import type { TopicsView } from './topics.ts';
 
-export interface StateView {
-  /** The state contains every record below this offset. */
-  readonly appliedEndOffset: number;
+interface TableViews {
   readonly features: FeaturesView;
   readonly brokers: BrokersView;
   readonly topics: TopicsView;
-  readonly partitions: PartitionRows;
   readonly configs: ConfigsView;
   readonly producerIds: { readonly nextProducerId: number | null };
   readonly acls: MapView<StoredAcl>;
   readonly clientQuotas: MapView<EntityQuotas>;
   readonly scramCredentials: MapView<ScramCredential>;
   readonly delegationTokens: MapView<DelegationToken>;
+}
+
+export interface StateView extends Pick<TableViews, TableName> {
+  /** The state contains every record below this offset. */
+  readonly appliedEndOffset: number;
+  readonly partitions: PartitionRows;
 }
 
 /** A state that no longer changes. Release it when done: until then, writes to the live state copy chunks. */

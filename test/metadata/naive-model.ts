@@ -1,11 +1,12 @@
 /** The metadata state a second time, as plain objects with the rules written down as simply as they can be. */
 
+import { assertNever } from '../../src/base/assert.ts';
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
 import type { StateDescription } from '../../src/metadata/describe-state.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
-import type { MetadataRecord } from '../../src/metadata/records.ts';
+import type { MetadataRecord, SingleRecord } from '../../src/metadata/records.ts';
 import type { StoredAcl } from '../../src/metadata/security/acls.ts';
 import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
 
@@ -70,7 +71,7 @@ export class NaiveModel {
     });
   }
 
-  #applySingle(record: MetadataRecord): void {
+  #applySingle(record: SingleRecord): void {
     const state = this.state;
     switch (record.kind) {
       case 'RegisterBroker': {
@@ -185,8 +186,10 @@ export class NaiveModel {
         if (this.atBegin !== null) this.state = this.atBegin;
         this.atBegin = null;
         break;
-      default:
+      case 'NoOp':
         break;
+      default:
+        assertNever(record);
     }
   }
 }

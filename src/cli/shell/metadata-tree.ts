@@ -7,6 +7,7 @@ import type { Uuid } from '../../base/uuid.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
+import type { TableName } from '../../metadata/state-parts.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
@@ -49,18 +50,19 @@ export function metadataTree(metadata: ShownMetadata, version: string): TreeDire
 }
 
 function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
-  return directoryOf({
-    acls: () => directoryOf({ byId: () => aclsOf(state) }),
-    clientQuotas: () => quotasOf(state),
-    cluster: () => directoryOf({ brokers: () => brokersOf(state), controllers: () => controllersOf(voters) }),
-    configs: () => configsOf(state),
-    delegationToken: () => tokensOf(state),
-    features: () => featuresOf(state),
-    producerIds: () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) }),
-    provenance: () => provenanceOf(position),
-    scram: () => usersOf(state),
-    topics: () => directoryOf({ byId: () => topicsById(state), byName: () => topicsByName(state) }),
-  });
+  // The directories have the names that Kafka's shell uses.
+  const tables: Readonly<Record<TableName, readonly [name: string, open: () => TreeNode]>> = {
+    acls: ['acls', () => directoryOf({ byId: () => aclsOf(state) })],
+    brokers: ['cluster', () => directoryOf({ brokers: () => brokersOf(state), controllers: () => controllersOf(voters) })],
+    clientQuotas: ['clientQuotas', () => quotasOf(state)],
+    configs: ['configs', () => configsOf(state)],
+    delegationTokens: ['delegationToken', () => tokensOf(state)],
+    features: ['features', () => featuresOf(state)],
+    producerIds: ['producerIds', () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) })],
+    scramCredentials: ['scram', () => usersOf(state)],
+    topics: ['topics', () => directoryOf({ byId: () => topicsById(state), byName: () => topicsByName(state) })],
+  };
+  return directoryOf({ ...Object.fromEntries(Object.values(tables)), provenance: () => provenanceOf(position) });
 }
 
 function provenanceOf({ offset, epoch, appendTimeMs }: Omit<ShownMetadata, 'state' | 'voters'>): TreeFile {
