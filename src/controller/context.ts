@@ -36,6 +36,8 @@ export interface OtherController {
   readonly isVoter: boolean;
   /** The highest level that it can read; null: not heard from since this controller became active. */
   readonly newestMetadataVersion: number | null;
+  /** The same for quorate.version. */
+  readonly newestQuorateVersion: number | null;
 }
 
 /** The context of a question about the state of brokers and partitions. */

@@ -22,6 +22,12 @@ export const ELR_FEATURE = 'eligible.leader.replicas.version';
 /** The feature of consensus' own log. Its level is not in the metadata records, and always means voters with directories. */
 export const KRAFT_VERSION = 'kraft.version';
 
+/** The feature that enables the records which Kafka does not have. Kafka's brokers, tools and controllers never see it. */
+export const QUORATE_VERSION = 'quorate.version';
+
+/** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
+export const NEWEST_QUORATE_VERSION: number = 0;
+
 interface FeatureLevels {
   readonly min: number;
   readonly max: number;
@@ -29,12 +35,16 @@ interface FeatureLevels {
   readonly since: readonly number[];
 }
 
-/** The levels that these controllers can finalise. Except for metadata.version, the features concern only Kafka's brokers. */
-export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map([
+/**
+ * The levels that these controllers can finalise. Except for metadata.version and quorate.version, the features concern only
+ * Kafka's brokers. quorate.version is listed only if it has a level above 0.
+ */
+export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map<string, FeatureLevels>([
   [ELR_FEATURE, { min: 0, max: 1, since: [26] }],
   ['group.version', { min: 0, max: 1, since: [22] }],
   [KRAFT_VERSION, { min: 1, max: 1, since: [] }],
   [METADATA_VERSION, { min: OLDEST_METADATA_VERSION, max: NEWEST_METADATA_VERSION, since: [] }],
+  ...(NEWEST_QUORATE_VERSION > 0 ? [[QUORATE_VERSION, { min: 0, max: NEWEST_QUORATE_VERSION, since: [] }] as const] : []),
   ['share.version', { min: 0, max: 2, since: [28, 31] }],
   ['streams.version', { min: 0, max: 1, since: [29] }],
   ['transaction.version', { min: 0, max: 2, since: [24, 24] }],

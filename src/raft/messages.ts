@@ -89,6 +89,8 @@ export interface FetchRequest extends RequestHead {
   readonly committedVoters: readonly ReplicaKey[];
   /** Opaque to consensus: the highest metadata.version that the sender can read; 0: not sent. */
   readonly newestMetadataVersion: number;
+  /** Opaque to consensus: the highest quorate.version that the sender can read. */
+  readonly newestQuorateVersion: number;
 }
 
 /** The hash of a replica's state at an offset where every replica takes one. */

@@ -95,7 +95,8 @@ export class Script {
         world.otherControllers = words.plain.map((text) => {
           const [id, newest] = text.split(':');
           const newestMetadataVersion = newest === 'silent' ? null : Number(newest);
-          return { id: Number(id), directoryId: null, isVoter: !words.flag('observers'), newestMetadataVersion };
+          const levels = { newestMetadataVersion, newestQuorateVersion: newest === 'silent' ? null : 0 };
+          return { id: Number(id), directoryId: null, isVoter: !words.flag('observers'), ...levels };
         });
         return [];
       case 'activate':

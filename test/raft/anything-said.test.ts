@@ -51,6 +51,7 @@ const request: fc.Arbitrary<RaftRequest> = fc.oneof(
     stateHashes: fc.constant([]),
     committedVoters: fc.array(key, { maxLength: 3 }),
     newestMetadataVersion: fc.nat(40),
+    newestQuorateVersion: fc.nat(3),
     endpoints: place,
   }),
   fc.record({

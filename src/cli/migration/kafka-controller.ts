@@ -17,12 +17,13 @@ import {
 import { loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { splitLog } from '../../engine/storage/replayed-directory.ts';
+import { QUORATE_VERSION } from '../../metadata/features.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
 import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
-import { readBatchHeader } from '../../schema/bytes/batch.ts';
+import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
 import { stateError } from '../errors.ts';
 import { MISSED_ELECTIONS } from './kafka-adoption.ts';
@@ -30,6 +31,8 @@ import { batchesOf, votersOf } from './kafka-log.ts';
 
 /** Id of the snapshot that `kafka-storage format` writes if the voters are in the log. */
 const FORMATTED: OffsetAndEpoch = { offset: offset(0), epoch: epoch(0) };
+
+const OWN_METADATA = `the feature ${QUORATE_VERSION} and its records, which Kafka does not have`;
 
 export interface MetadataForKafka {
   /** Above every position that a broker can have. */
@@ -86,7 +89,7 @@ export function writeForKafka(
     { kind: 'flushDirectory', path: LOG_DIRECTORY },
     { kind: 'flushDirectory', path: '' },
   ]);
-  return conversion.leftOut;
+  return state.features.levelOf(QUORATE_VERSION) > 0 ? [...conversion.leftOut, OWN_METADATA] : conversion.leftOut;
 }
 
 /**
@@ -114,12 +117,19 @@ export function writeLogForKafka(
     // Control records become empty ones, because they name voters by other directory ids than Kafka's.
     const batch = convertWholeBatch(stored, readBatchHeader(stored).control);
     leftOut.push(...batch.leftOut);
+    if (!leftOut.includes(OWN_METADATA) && raisesQuorateVersion(stored)) leftOut.push(OWN_METADATA);
     disk.runSync([{ kind: 'write', path, position, chunks: [batch.bytes] }]);
     position += batch.bytes.length;
   }
   if (position > 0) disk.runSync([{ kind: 'flush', path }]);
   writeKafkaQuorumState(disk, firstKafkaEpochOf(from), current);
   return leftOut;
+}
+
+function raisesQuorateVersion(stored: Uint8Array): boolean {
+  const decoded = decodeBatch(stored);
+  if (decoded.kind === 'control') return false;
+  return decoded.batch.records.some((record) => record.kind === 'FeatureLevel' && record.name === QUORATE_VERSION);
 }
 
 /**

@@ -2,7 +2,7 @@
 import { type Failure, failure } from '../../base/error.ts';
 import { isFeatureLevel, MAX_FEATURE_LEVEL } from '../../base/feature-level.ts';
 import { type BrokerRegistration, NATIVE_BROKER_FEATURE } from '../../metadata/brokers.ts';
-import { KRAFT_VERSION, METADATA_VERSION } from '../../metadata/features.ts';
+import { KRAFT_VERSION, METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { FeatureRange } from '../../metadata/records.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
@@ -34,7 +34,10 @@ export function featureRangeProblem(brokerId: number, sent: readonly FeatureRang
 export function supportedRange({ features }: Pick<BrokerRegistration, 'features'>, name: string): FeatureRange | null {
   const named = features.find((feature) => feature.name === name);
   if (named !== undefined) return asItReads(features, named);
-  if (features.some((feature) => feature.name === NATIVE_BROKER_FEATURE)) return null;
+  const isNative = features.some((feature) => feature.name === NATIVE_BROKER_FEATURE);
+  // Only native brokers get the records that Kafka does not have, so only they must know them.
+  if (name === QUORATE_VERSION) return isNative ? { name, minVersion: 0, maxVersion: 0 } : null;
+  if (isNative) return null;
   const only = name === METADATA_VERSION ? 1 : 0;
   return { name, minVersion: only, maxVersion: only };
 }
@@ -47,7 +50,7 @@ function asItReads(features: readonly FeatureRange[], range: FeatureRange): Feat
 
 /**
  * Why the broker cannot join with the finalised levels, or null. As in KRaft, a Kafka broker does not have the features that
- * it does not send. A native broker reads our own record encoding, so only features that it names are checked.
+ * it does not send. A native broker reads our own record encoding, so only quorate.version and the features that it names are checked.
  */
 export function featureProblem(
   state: MetadataState,
@@ -64,6 +67,9 @@ export function featureProblem(
     for (const [name, level] of finalised) {
       if (level !== 0 && !ranges.has(name)) ranges.set(name, { name, minVersion: 0, maxVersion: 0 });
     }
+    ranges.delete(QUORATE_VERSION);
+  } else if (!ranges.has(QUORATE_VERSION)) {
+    ranges.set(QUORATE_VERSION, { name: QUORATE_VERSION, minVersion: 0, maxVersion: 0 });
   }
   for (const range of ranges.values()) {
     if (range.name === NATIVE_BROKER_FEATURE) continue;

@@ -1,5 +1,5 @@
 /** Finds brokers and controllers that do not support a feature level, and what to do about each. */
-import { METADATA_VERSION } from '../../metadata/features.ts';
+import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import type { ControllerContext, OtherController } from '../context.ts';
 import { supportedRange } from './broker-features.ts';
 
@@ -23,17 +23,18 @@ export function blockersOf(
     if (lacking.length > 0) blockers.push(`broker ${id} supports ${lacking.join(', ')} (${remedy})`);
   }
   // The other features concern only brokers.
-  const metadataVersion = levels.get(METADATA_VERSION);
-  for (const controller of metadataVersion === undefined ? [] : otherControllers()) {
-    const problem = controllerProblem(controller, metadataVersion ?? 0);
-    if (problem !== null) blockers.push(problem);
+  const ofControllers = [...levels].filter(([feature]) => feature === METADATA_VERSION || feature === QUORATE_VERSION);
+  for (const controller of ofControllers.length === 0 ? [] : otherControllers()) {
+    const [problem] = ofControllers.flatMap(([feature, level]) => controllerProblem(controller, feature, level) ?? []);
+    if (problem !== undefined) blockers.push(problem);
   }
   if (blockers.length <= MAX_NAMED) return blockers;
   return [...blockers.slice(0, MAX_NAMED), `and ${blockers.length - MAX_NAMED} more`];
 }
 
-function controllerProblem(controller: OtherController, level: number): string | null {
-  const { id, directoryId, isVoter, newestMetadataVersion: newest } = controller;
+function controllerProblem(controller: OtherController, feature: string, level: number): string | null {
+  const { id, directoryId, isVoter } = controller;
+  const newest = feature === METADATA_VERSION ? controller.newestMetadataVersion : controller.newestQuorateVersion;
   if (newest !== null && newest >= level) return null;
   // An observer is forgotten after a while.
   if (newest === null && !isVoter) return null;
@@ -42,5 +43,5 @@ function controllerProblem(controller: OtherController, level: number): string |
     ? `, or, if it is gone, run: quorate quorum remove-controller --controller-id ${id}${directory}`
     : '';
   if (newest === null) return `controller ${id} has not been heard of (start it${gone})`;
-  return `controller ${id} supports metadata.version up to ${newest} (upgrade it${gone})`;
+  return `controller ${id} supports ${feature} up to ${newest} (upgrade it${gone})`;
 }

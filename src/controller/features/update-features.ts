@@ -15,6 +15,7 @@ import {
   ELR_FEATURE,
   KRAFT_VERSION,
   METADATA_VERSION,
+  QUORATE_VERSION,
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
@@ -107,6 +108,8 @@ function updateProblem(
 ): Failure | null {
   const refuse = (why: string): Failure =>
     failure('INVALID_UPDATE_VERSION', `${feature} cannot be set to level ${level}: ${why}`);
+  if (feature === QUORATE_VERSION && level < decision.state.features.levelOf(feature))
+    return refuse('it cannot be lowered, because the log and the snapshots may have records of the higher level');
   const range = SUPPORTED_FEATURES.get(feature);
   if (range === undefined) return refuse(`the controllers know ${[...SUPPORTED_FEATURES.keys()].join(', ')}`);
   if (!(Number.isInteger(level) && level >= range.min && level <= range.max)) {

@@ -16,6 +16,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerCore } from '../../controller/controller.ts';
 import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { requiredLevelProblem } from '../../metadata/record-levels.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
 import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
 import { because } from '../../raft/role-change-reason.ts';
@@ -455,6 +456,8 @@ export class ActiveController {
     if (records.length === 0) return null;
     const { raft, clock, limiters, runEffects } = this.#context;
     const state = this.#state;
+    const unsupported = requiredLevelProblem(state.features, records);
+    if (unsupported !== null) return unsupported;
     const startOffset = state.openTransactionOffset ?? baseOffset;
     // An aborted transaction was rolled back, or never applied. The marker is only for readers of the log.
     const applies = records[0]?.kind !== 'AbortTransaction';

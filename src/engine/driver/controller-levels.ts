@@ -1,9 +1,9 @@
 /**
- * Which metadata.version the other controllers support. Their fetches tell the leader, which raises the level only if
+ * The levels of metadata.version and quorate.version that the other controllers support. Their fetches tell the leader, which raises a level only if
  * all of them can follow. Values from an earlier epoch are dropped, since a controller may run another release by now.
  */
 import type { OtherController } from '../../controller/context.ts';
-import { NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
+import { NEWEST_METADATA_VERSION, NEWEST_QUORATE_VERSION } from '../../metadata/features.ts';
 import { matches } from '../../raft/membership/voters.ts';
 import type { FetchRequest, RaftRequest } from '../../raft/messages.ts';
 import type { DriverContext } from './context.ts';
@@ -12,30 +12,33 @@ import type { ComparedMember } from './hashes/state-comparison.ts';
 /** The version that a release supports which does not say. */
 const UNSAID = 21;
 
+type Levels = Pick<FetchRequest, 'newestMetadataVersion' | 'newestQuorateVersion'>;
+
 export class ControllerLevels {
   readonly #context: DriverContext;
   /** Levels by node id: only members, and only what they said in this epoch. */
-  #levels = new Map<number, number>();
+  #levels = new Map<number, Levels>();
   #epoch = 0;
 
   constructor(context: DriverContext) {
     this.#context = context;
   }
 
-  /** Adds this release's newest version to a fetch of this node; leaves other requests as they are. */
+  /** Adds this release's newest levels to a fetch of this node; leaves other requests as they are. */
   withLevels(request: RaftRequest): RaftRequest {
-    return request.kind === 'Fetch' ? { ...request, newestMetadataVersion: NEWEST_METADATA_VERSION } : request;
+    return request.kind === 'Fetch' ? { ...request, newestMetadataVersion: NEWEST_METADATA_VERSION, newestQuorateVersion: NEWEST_QUORATE_VERSION } : request;
   }
 
   /** Notes the level in a request that consensus has processed. */
   heard(request: RaftRequest): void {
     if (!isFetchOfOwnEpoch(this.#context, request)) return;
-    const { epoch, replica } = request;
+    const { epoch, replica, newestQuorateVersion } = request;
     if (this.#epoch !== epoch) this.#levels = new Map();
     this.#epoch = epoch;
-    const newest = request.newestMetadataVersion || UNSAID;
-    if (this.#levels.get(replica.id) === newest) return;
-    if (this.others().some((member) => matches(member, replica))) this.#levels.set(replica.id, newest);
+    const newestMetadataVersion = request.newestMetadataVersion || UNSAID;
+    const known = this.#levels.get(replica.id);
+    if (known?.newestMetadataVersion === newestMetadataVersion && known.newestQuorateVersion === newestQuorateVersion) return;
+    if (this.others().some((member) => matches(member, replica))) this.#levels.set(replica.id, { newestMetadataVersion, newestQuorateVersion });
   }
 
   /** All members except this node, as the leader knows them. */
@@ -44,7 +47,10 @@ export class ControllerLevels {
     const isCurrent = this.#epoch === raft.ledEpoch;
     return membersOf(this.#context)
       .filter(({ id }) => id !== raftOptions.self.id)
-      .map((member) => ({ ...member, newestMetadataVersion: (isCurrent && this.#levels.get(member.id)) || null }));
+      .map((member) => {
+        const levels = isCurrent ? this.#levels.get(member.id) : undefined;
+        return { ...member, newestMetadataVersion: null, newestQuorateVersion: null, ...levels };
+      });
   }
 }
 

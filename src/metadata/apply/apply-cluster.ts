@@ -1,9 +1,15 @@
 /** Applies configs, feature levels, blocks of producer ids and empty records. */
 import { isFeatureLevel } from '../../base/feature-level.ts';
-import { METADATA_VERSION, NEWEST_METADATA_VERSION } from '../features.ts';
+import { METADATA_VERSION, NEWEST_METADATA_VERSION, NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../features.ts';
 import type { ConfigRecord, RecordOf } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
 import { ReplayError } from './replay-error.ts';
+
+/** The features that decide which records the log may contain, with the newest level that this release can read. */
+const NEWEST_READABLE: ReadonlyMap<string, number> = new Map([
+  [METADATA_VERSION, NEWEST_METADATA_VERSION],
+  [QUORATE_VERSION, NEWEST_QUORATE_VERSION],
+]);
 
 export function applyConfig(state: StateParts, record: ConfigRecord, offset: number): void {
   const { resourceType, resourceName, name, value } = record;
@@ -20,8 +26,9 @@ export function applyFeatureLevel(state: StateParts, record: RecordOf<'FeatureLe
   if (!isFeatureLevel(level) || (level === 0 && name === METADATA_VERSION)) {
     throw new ReplayError(record.kind, offset, `${level} is no level of ${name}`);
   }
-  if (name === METADATA_VERSION && level > NEWEST_METADATA_VERSION) {
-    const what = `metadata.version ${level} is later than ${NEWEST_METADATA_VERSION}, the newest that this release reads`;
+  const newest = NEWEST_READABLE.get(name);
+  if (newest !== undefined && level > newest) {
+    const what = `${name} ${level} is later than ${newest}, the newest that this release reads`;
     throw new ReplayError(record.kind, offset, `${what}: run the release that wrote it, or a later one`);
   }
   const previous = state.features.levelOf(name);

@@ -107,6 +107,7 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
           stateHashes: [9, repeated(stateHash, MAX_STATE_HASHES)],
           committedVoters: [10, repeated(replicaKey)],
           newestMetadataVersion: [11, uint32],
+          newestQuorateVersion: [12, uint32],
         }),
       ],
       FetchSnapshot: [

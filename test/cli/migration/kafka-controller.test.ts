@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { newKafkaDirectory, writeForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
+import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
+import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
@@ -15,6 +17,9 @@ describe("metadata for Kafka's controllers", () => {
     for (let seed = 0; seed < 20; seed++) {
       const state = new MetadataState();
       const source = new RecordSource(seed);
+      for (const { record, offset: at } of source.take(100)) {
+        if (record.kind === 'Partitions' || record.kind === 'PartitionChanges' || isKafkaKind(record.kind)) state.apply(record, at);
+      }
       for (const { record, offset: at } of source.take(100)) state.apply(record, at);
       // Lower levels cannot represent all of this state.
       state.apply({ kind: 'FeatureLevel', name: 'metadata.version', level: 33 }, source.nextOffset);
@@ -25,6 +30,16 @@ describe("metadata for Kafka's controllers", () => {
       expect(found).toMatchObject({ end: ID, lastAppendMs: 12_345 });
       expect(imageHash(found.state)).toEqual(imageHash(state));
     }
+  });
+
+  test('leaves quorate.version out, and says so', () => {
+    const state = new MetadataState();
+    state.features.set('metadata.version', 33);
+    state.features.set(QUORATE_VERSION, 1);
+    const disk = formattedOnly();
+    const leftOut = writeForKafka(disk, { id: ID, state, lastContainedLogTimestampMs: 0 });
+    expect(leftOut).toEqual(['the feature quorate.version and its records, which Kafka does not have']);
+    expect(readKafkaMetadata(disk).state.features.all()).toEqual([['metadata.version', 33]]);
   });
 
   test('rejects a target directory that is unformatted or that a controller has used', () => {

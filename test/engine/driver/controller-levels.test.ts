@@ -41,13 +41,14 @@ test("trusts only members' feature ranges from the current epoch, and assumes le
   });
   const levels = new ControllerLevels(contextOf({ raftOptions, raft: told, clock }));
   const newest = (): unknown => levels.others().map(({ id, newestMetadataVersion }) => [id, newestMetadataVersion]);
-  levels.heard(fetchRequest(2, { newestMetadataVersion: 33 }));
+  levels.heard(fetchRequest(2, { newestMetadataVersion: 33, newestQuorateVersion: 1 }));
   levels.heard(fetchRequest(3));
   levels.heard(fetchRequest(4, { newestMetadataVersion: 33 }));
   expect(newest()).toEqual([
     [2, 33],
     [3, 21],
   ]);
+  expect(levels.others().map(({ newestQuorateVersion }) => newestQuorateVersion)).toEqual([1, 0]);
   told.ledEpoch++;
   expect(newest()).toEqual([
     [2, null],

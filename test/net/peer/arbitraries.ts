@@ -76,6 +76,7 @@ export const aRaftRequest: fc.Arbitrary<RaftRequest> = fc.oneof(
     joins: fc.boolean(),
     committedVoters: few(replicaKey),
     newestMetadataVersion: fc.nat(40),
+    newestQuorateVersion: fc.nat(3),
     stateHashes: fc.array(fc.record({ offset: anOffset, version: fc.nat(), hash: fc.string({ maxLength: 20 }) }), {
       maxLength: 3,
     }),

@@ -14,7 +14,7 @@ export function withoutNews<R extends RaftRequest>(request: R): R {
   const told = { ...request, incarnationId: null };
   if (told.kind === 'Vote') return { ...told, endpoints: [] };
   return told.kind === 'Fetch'
-    ? { ...told, joins: false, stateHashes: [], committedVoters: [], newestMetadataVersion: 0 }
+    ? { ...told, joins: false, stateHashes: [], committedVoters: [], newestMetadataVersion: 0, newestQuorateVersion: 0 }
     : told;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Converts metadata records to Kafka's and back. Kafka has a record for each kind, such as `TopicRecord` for Topic. Kinds
+ * Converts metadata records to Kafka's and back. Kafka has a record for each `KafkaKind`, such as `TopicRecord` for Topic. Kinds
  * whose fields have the same names and types there need no entry in the table; the compiler demands one for all others.
  */
 
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import type { KafkaKind } from '../../../metadata/record-levels.ts';
 import {
   CONFIG_RESOURCE_TYPES,
   type RecordOf,
   SECURITY_PROTOCOLS,
-  type SingleKind,
   type SingleRecord,
 } from '../../../metadata/records.ts';
 import {
@@ -24,11 +24,11 @@ import type { KafkaRecord, RecordFields } from '../wire/records.ts';
 import { nameOfNumber } from '../wire/schema.ts';
 import { WireError } from '../wire/wire-error.ts';
 
-type ToWrite<Kind extends SingleKind> = RecordFields<`${Kind}Record`>;
-type Read<Kind extends SingleKind> = Extract<KafkaRecord, { readonly name: `${Kind}Record` }>['fields'];
-type Own<Kind extends SingleKind> = Omit<RecordOf<Kind>, 'kind'>;
+type ToWrite<Kind extends KafkaKind> = RecordFields<`${Kind}Record`>;
+type Read<Kind extends KafkaKind> = Extract<KafkaRecord, { readonly name: `${Kind}Record` }>['fields'];
+type Own<Kind extends KafkaKind> = Omit<RecordOf<Kind>, 'kind'>;
 
-interface Conversion<Kind extends SingleKind> {
+interface Conversion<Kind extends KafkaKind> {
   readonly to: (record: RecordOf<Kind>) => ToWrite<Kind>;
   /** Throws a WireError for unknown numbers. */
   readonly from: (fields: Read<Kind>) => Own<Kind>;
@@ -36,8 +36,8 @@ interface Conversion<Kind extends SingleKind> {
 
 /** The kinds that cannot be written and read as they are. */
 type Different = {
-  [Kind in SingleKind]: [RecordOf<Kind>, Read<Kind>] extends [ToWrite<Kind>, Own<Kind>] ? never : Kind;
-}[SingleKind];
+  [Kind in KafkaKind]: [RecordOf<Kind>, Read<Kind>] extends [ToWrite<Kind>, Own<Kind>] ? never : Kind;
+}[KafkaKind];
 
 const RECOVERY_STATES = { RECOVERED: 0, RECOVERING: 1 } as const;
 const NO_LEADER_CHANGE = -2;
@@ -217,7 +217,7 @@ interface AnyConversion {
 const BY_KIND: { readonly [kind: string]: AnyConversion | undefined } = CONVERSIONS;
 
 /** Returns the function that makes the fields of Kafka's record from such a record. */
-export function toKafka(kind: SingleKind): (record: SingleRecord) => object {
+export function toKafka(kind: KafkaKind): (record: SingleRecord) => object {
   const { to } = BY_KIND[kind] ?? { to: (record: SingleRecord) => record };
   return to as (record: SingleRecord) => object;
 }

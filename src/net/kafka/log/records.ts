@@ -1,9 +1,12 @@
 /**
  * Writes metadata records as the values of Kafka's records, in the versions that belong to a metadata.version. A Kafka broker
- * that reads another version crashes, and cannot start again. From level 17 on, Kafka has every kind of record that this log has.
+ * that reads another version crashes, and cannot start again. A record that Kafka does not have becomes a no-op, so that
+ * no offset is missing.
  */
 
 import { must } from '../../../base/assert.ts';
+import { QUORATE_VERSION } from '../../../metadata/features.ts';
+import { isKafkaKind } from '../../../metadata/record-levels.ts';
 import {
   type BrokerRegistrationChangeRecord,
   RECORDS,
@@ -21,7 +24,7 @@ export type RecordEncoder = (writer: WireWriter, record: SingleRecord) => void;
 
 /** For each kind, the functions that write Kafka's record in version 0, 1, … */
 const ENCODERS: ReadonlyMap<string, readonly RecordEncoder[]> = new Map(
-  (Object.keys(RECORDS) as SingleKind[]).map((kind) => {
+  (Object.keys(RECORDS) as SingleKind[]).filter(isKafkaKind).map((kind) => {
     const name = `${kind}Record` as const;
     const to = toKafka(kind);
     const encoders = Array.from({ length: METADATA_RECORDS[name].versions[1] + 1 }, (_, version): RecordEncoder => {
@@ -34,10 +37,18 @@ const ENCODERS: ReadonlyMap<string, readonly RecordEncoder[]> = new Map(
 
 /** The encoder for records of this metadata.version. */
 export function recordEncoder(metadataVersion: number): RecordEncoder {
-  return (writer, record) => {
+  return (writer, given) => {
+    const record = isForKafka(given) ? given : NO_OP;
     const encode = ENCODERS.get(record.kind)?.[versionOf(record, metadataVersion)];
-    must(encode, 'Kafka has every kind of record')(writer, record);
+    must(encode, "each of Kafka's records has an encoder")(writer, record);
   };
+}
+
+const NO_OP: SingleRecord = { kind: 'NoOp' };
+
+/** The level of quorate.version is left out too: Kafka's controllers would reject every broker that does not support it. */
+function isForKafka(record: SingleRecord): boolean {
+  return record.kind === 'FeatureLevel' ? record.name !== QUORATE_VERSION : isKafkaKind(record.kind);
 }
 
 /** Levels of metadata.version that add fields to records. */
@@ -75,7 +86,7 @@ export function addRecord(batch: BatchWriter, record: SingleRecord, encode: Reco
     return null;
   } catch (thrown) {
     if (!(thrown instanceof FieldError)) throw thrown;
-    batch.add((writer) => encode(writer, { kind: 'NoOp' }));
+    batch.add((writer) => encode(writer, NO_OP));
     return thrown.in(`${record.kind} record`).message;
   }
 }

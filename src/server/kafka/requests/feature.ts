@@ -1,7 +1,7 @@
 /** Features: the levels that the controllers support, the finalized levels, and changes of these. */
 
 import { type Failure, failure } from '../../../base/error.ts';
-import { KRAFT_VERSION, METADATA_VERSION, SUPPORTED_FEATURES } from '../../../metadata/features.ts';
+import { KRAFT_VERSION, METADATA_VERSION, QUORATE_VERSION, SUPPORTED_FEATURES } from '../../../metadata/features.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { FeatureUpgradeType } from '../../../schema/commands/features.ts';
 import { problemOf } from '../errors.ts';
@@ -34,11 +34,12 @@ export function reportedFeatures({ service }: Context, apiVersion: number): Part
   const kraft = SUPPORTED_FEATURES.get(KRAFT_VERSION)?.max ?? 0;
   return {
     supportedFeatures: [...SUPPORTED_FEATURES]
+      .filter(([name]) => name !== QUORATE_VERSION)
       // Up to version 3, clients treat 0 as an error.
       .filter(([, { min }]) => apiVersion > 3 || min > 0)
       .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max })),
     finalizedFeaturesEpoch: endOffset,
-    finalizedFeatures: [...levels, [KRAFT_VERSION, kraft] as const].map(([name, level]) => ({
+    finalizedFeatures: [...levels.filter(([name]) => name !== QUORATE_VERSION), [KRAFT_VERSION, kraft] as const].map(([name, level]) => ({
       name,
       minVersionLevel: level,
       maxVersionLevel: level,

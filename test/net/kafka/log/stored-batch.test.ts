@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
 import { expandRecord } from '../../../../src/metadata/expand-record.ts';
+import { QUORATE_VERSION } from '../../../../src/metadata/features.ts';
+import { isKafkaKind } from '../../../../src/metadata/record-levels.ts';
 import type { MetadataRecord, PartitionsRecord, SingleRecord } from '../../../../src/metadata/records.ts';
 import { QUOTA_ENTITY_TYPES } from '../../../../src/metadata/security/security-records.ts';
 import { metadataRecordOf } from '../../../../src/net/kafka/log/convert-records.ts';
@@ -28,6 +30,7 @@ function partitions(count: number): PartitionsRecord {
  * of a quota's entity are read in one order, and directories that are missing as unknown ones.
  */
 function asKafkaHasIt(record: SingleRecord, metadataVersion: number): SingleRecord {
+  if (!isKafkaKind(record.kind)) return { kind: 'NoOp' };
   const [hasElr, hasCordoned] = [metadataVersion >= 23, metadataVersion >= 30];
   if (record.kind === 'RegisterBroker' && !hasCordoned) return { ...record, cordonedLogDirs: [] };
   if (record.kind === 'BrokerRegistrationChange') {
@@ -133,4 +136,12 @@ it('replaces a record whose string is too long for Kafka with a no-op, and repor
   expect(leftOut).toEqual([
     'offset 5000000001: Config record, field value: a text has 32768 bytes, at most 32767 are allowed',
   ]);
+});
+
+it('sends a no-op in place of a level of quorate.version, without a warning', () => {
+  const other = { kind: 'FeatureLevel', name: 'group.version', level: 1 } as const;
+  const converted = convertWholeBatch(sealedRecords([{ ...other, name: QUORATE_VERSION }, other]));
+  const records = readBatches(converted.bytes).flatMap((batch) => (batch.control ? [] : batch.records));
+  expect(records.map(metadataRecordOf)).toEqual([{ kind: 'NoOp' }, other]);
+  expect(converted.leftOut).toEqual([]);
 });
