@@ -250,6 +250,11 @@ export function failure(code: ErrorCode, message: string): Failure {
   return { code, message };
 }
 
+/** Whether a result is a failure. A successful result must therefore never have a field named `code`. */
+export function isFailure(result: object): result is Failure {
+  return 'code' in result;
+}
+
 /** The failure as an error to throw. */
 export function errorOf({ code, message }: Failure): QuorateError {
   return new QuorateError(code, message);
@@ -257,7 +262,7 @@ export function errorOf({ code, message }: Failure): QuorateError {
 
 /** Returns a result, or throws its failure. */
 export function succeeded<T extends object>(result: T): Exclude<T, Failure> {
-  if ('code' in result) throw errorOf(result as unknown as Failure);
+  if (isFailure(result)) throw errorOf(result);
   return result as Exclude<T, Failure>;
 }
 

@@ -48,7 +48,8 @@ export function describeState(view: StateView): StateDescription {
     producerIds: { nextProducerId: view.producerIds.nextProducerId },
     clientQuotas: clientQuotas.size === 0 ? {} : { quotas: objectOf(quotas) },
     scramCredentials: scramCredentials.size === 0 ? {} : { scram: objectOf(entriesOf(scramCredentials)) },
-    delegationTokens: delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) },
+    delegationTokens:
+      delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) },
     acls: acls.size === 0 ? {} : { acls: entriesOf(acls).map(([, acl]) => acl) },
   };
   return Object.assign({}, ...Object.values(tables));

@@ -44,7 +44,9 @@ export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map<st
   ['group.version', { min: 0, max: 1, since: [22] }],
   [KRAFT_VERSION, { min: 1, max: 1, since: [] }],
   [METADATA_VERSION, { min: OLDEST_METADATA_VERSION, max: NEWEST_METADATA_VERSION, since: [] }],
-  ...(NEWEST_QUORATE_VERSION > 0 ? [[QUORATE_VERSION, { min: 0, max: NEWEST_QUORATE_VERSION, since: [] }] as const] : []),
+  ...(NEWEST_QUORATE_VERSION > 0
+    ? [[QUORATE_VERSION, { min: 0, max: NEWEST_QUORATE_VERSION, since: [] }] as const]
+    : []),
   ['share.version', { min: 0, max: 2, since: [28, 31] }],
   ['streams.version', { min: 0, max: 1, since: [29] }],
   ['transaction.version', { min: 0, max: 2, since: [24, 24] }],

@@ -152,11 +152,7 @@ function addBroker(sum: HashSum, broker: BrokerRegistration): void {
   sum.end();
 }
 
-function* addTopics(
-  sum: HashSum,
-  view: StateView,
-  ofTopic: (topic: Topic) => TopicHashes,
-): Steps {
+function* addTopics(sum: HashSum, view: StateView, ofTopic: (topic: Topic) => TopicHashes): Steps {
   const directoryHashes = DirectoryHashes.of(view.partitions.directories);
   let work = 0;
   for (let shard = 0; shard < view.topics.shardCount; shard++) {

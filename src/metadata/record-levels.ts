@@ -30,8 +30,7 @@ type BaseKind =
   | 'RemoveUserScramCredential'
   | 'Topic'
   | 'UnregisterBroker'
-  | 'UserScramCredential'
-;
+  | 'UserScramCredential';
 
 export interface RequiredLevel {
   /** metadata.version for a record that Kafka has, quorate.version for one that Kafka does not have. */

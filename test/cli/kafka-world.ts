@@ -21,6 +21,7 @@ export class KafkaWorld {
     this.world = activeWorld(options);
     const features = [
       { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
+      { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
       { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
     ];
     for (const id of [1, 2, 3])

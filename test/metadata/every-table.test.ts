@@ -37,7 +37,8 @@ function loadSnapshotOf(state: MetadataState): MetadataState {
   const loaded = new MetadataState();
   for (const slice of snapshotContent(state.freeze())) {
     if (slice.length === 0) continue;
-    for (const record of decodeRecords(encodeRecords(slice))) loaded.applySnapshotRecord(record, state.appliedEndOffset);
+    for (const record of decodeRecords(encodeRecords(slice)))
+      loaded.applySnapshotRecord(record, state.appliedEndOffset);
   }
   return loaded;
 }

@@ -1,6 +1,5 @@
 /** `quorate features …`: shows and changes feature levels, with the flags and text of Kafka's tool. */
 
-import { throwFailure } from '../../base/error.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
 import type { FeatureDescription, FeatureUpgradeType } from '../../schema/commands/features.ts';
@@ -8,10 +7,12 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import type { Admin } from '../connection/admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { gather, MAX_INT32, option, wholeNumber } from '../options.ts';
+import { type CommonMinimum, findCommonMinimum, setCommonMinimum } from './common-minimum.ts';
 import { readFeatures, readRelease } from './feature-levels.ts';
 
 const LEVELS = [
@@ -23,9 +24,10 @@ const UPGRADE = [
   ...LEVELS,
   option(
     '--min-insync-replicas <n>',
-    `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE}`,
+    `min.insync.replicas for all brokers, when this turns on ${ELR_FEATURE} (default: the value that they use)`,
     wholeNumber(1, MAX_INT32),
   ),
+  BROKER_COMMAND_CONFIG,
 ] as const;
 const DOWNGRADE = [...LEVELS, YES, option('--unsafe', 'delete metadata that the lower level cannot hold')] as const;
 type ChangeOptions = OptionsOf<typeof UPGRADE> & OptionsOf<typeof DOWNGRADE>;
@@ -75,13 +77,15 @@ async function update(
     throw usageError(`--min-insync-replicas only works together with turning on ${ELR_FEATURE}`);
   const minimum = await withAdmin(io, options, async (admin) => {
     const command = { kind: 'UpdateFeatures', updates } as const;
-    const common = mayTurnOnElr ? await commonMinimum(admin, asked) : null;
-    if (common !== null && asked !== null) {
+    let common: CommonMinimum | null = null;
+    if (mayTurnOnElr && !(await isElrOn(admin)))
+      common = asked === null ? await findCommonMinimum(io, admin, options) : { value: asked, mustBeSet: true };
+    if (common?.mustBeSet === true) {
       await admin.execute({ ...command, validateOnly: true });
-      await setMinimum(admin, asked, validateOnly);
+      await setCommonMinimum(admin, common.value, validateOnly);
     }
     await admin.execute({ ...command, validateOnly });
-    return common;
+    return common?.value ?? null;
   });
   const data = {
     features: Object.fromEntries(levels),
@@ -112,23 +116,7 @@ function wantedLevels(options: ChangeOptions, type: FeatureUpgradeType): Readonl
   return new Map([[METADATA_VERSION, metadataVersion], ...others]);
 }
 
-const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
-const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
-
-/** The value that all brokers get when eligible leader replicas are turned on; null: they are on already. */
-async function commonMinimum(admin: Admin, asked: number | null): Promise<number | null> {
+async function isElrOn(admin: Admin): Promise<boolean> {
   const { features } = await admin.execute({ kind: 'DescribeFeatures' });
-  if ((features.find(({ name }) => name === ELR_FEATURE)?.level ?? 0) > 0) return null;
-  if (asked !== null) return asked;
-  const resources = [{ ...ALL_BROKERS, names: [MIN_INSYNC_REPLICAS] }];
-  const [described] = (await admin.execute({ kind: 'DescribeConfigs', resources })).resources;
-  if (described === undefined || 'code' in described.result) return null;
-  return Number(described.result.configs[0]?.value ?? 1);
-}
-
-async function setMinimum(admin: Admin, minimum: number, validateOnly: boolean): Promise<void> {
-  const configs = [{ name: MIN_INSYNC_REPLICAS, operation: 'SET', value: String(minimum) }] as const;
-  const resources = [{ ...ALL_BROKERS, configs }];
-  const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
-  throwFailure(reply.resources[0]?.failure);
+  return features.some(({ name, level }) => name === ELR_FEATURE && level > 0);
 }

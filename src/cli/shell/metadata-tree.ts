@@ -7,11 +7,11 @@ import type { Uuid } from '../../base/uuid.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
-import type { TableName } from '../../metadata/state-parts.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
+import type { TableName } from '../../metadata/state-parts.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
@@ -53,12 +53,18 @@ function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
   // The directories have the names that Kafka's shell uses.
   const tables: Readonly<Record<TableName, readonly [name: string, open: () => TreeNode]>> = {
     acls: ['acls', () => directoryOf({ byId: () => aclsOf(state) })],
-    brokers: ['cluster', () => directoryOf({ brokers: () => brokersOf(state), controllers: () => controllersOf(voters) })],
+    brokers: [
+      'cluster',
+      () => directoryOf({ brokers: () => brokersOf(state), controllers: () => controllersOf(voters) }),
+    ],
     clientQuotas: ['clientQuotas', () => quotasOf(state)],
     configs: ['configs', () => configsOf(state)],
     delegationTokens: ['delegationToken', () => tokensOf(state)],
     features: ['features', () => featuresOf(state)],
-    producerIds: ['producerIds', () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) })],
+    producerIds: [
+      'producerIds',
+      () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) }),
+    ],
     scramCredentials: ['scram', () => usersOf(state)],
     topics: ['topics', () => directoryOf({ byId: () => topicsById(state), byName: () => topicsByName(state) })],
   };

@@ -2,7 +2,13 @@
 import { QuorateError } from '../../base/error.ts';
 import { isReservedDirectoryId, type Uuid } from '../../base/uuid.ts';
 import { NATIVE_BROKER_FEATURE } from '../../metadata/brokers.ts';
-import { KRAFT_VERSION, METADATA_VERSION, NEWEST_METADATA_VERSION, NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
+import {
+  KRAFT_VERSION,
+  METADATA_VERSION,
+  NEWEST_METADATA_VERSION,
+  NEWEST_QUORATE_VERSION,
+  QUORATE_VERSION,
+} from '../../metadata/features.ts';
 import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
 import { parseBootstrap } from './address.ts';
 
@@ -102,7 +108,8 @@ export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrok
 function withOwnFeatures(given: readonly FeatureRange[]): FeatureRange[] {
   const own = [{ name: NATIVE_BROKER_FEATURE, minVersion: 1, maxVersion: 1 }, METADATA_VERSIONS, KRAFT_VERSIONS];
   // A broker that does not name quorate.version supports level 0.
-  if (NEWEST_QUORATE_VERSION > 0) own.push({ name: QUORATE_VERSION, minVersion: 0, maxVersion: NEWEST_QUORATE_VERSION });
+  if (NEWEST_QUORATE_VERSION > 0)
+    own.push({ name: QUORATE_VERSION, minVersion: 0, maxVersion: NEWEST_QUORATE_VERSION });
   const names = new Set(given.map(({ name }) => name));
   return [...given, ...own.filter(({ name }) => !names.has(name))];
 }

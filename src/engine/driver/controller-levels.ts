@@ -26,7 +26,9 @@ export class ControllerLevels {
 
   /** Adds this release's newest levels to a fetch of this node; leaves other requests as they are. */
   withLevels(request: RaftRequest): RaftRequest {
-    return request.kind === 'Fetch' ? { ...request, newestMetadataVersion: NEWEST_METADATA_VERSION, newestQuorateVersion: NEWEST_QUORATE_VERSION } : request;
+    return request.kind === 'Fetch'
+      ? { ...request, newestMetadataVersion: NEWEST_METADATA_VERSION, newestQuorateVersion: NEWEST_QUORATE_VERSION }
+      : request;
   }
 
   /** Notes the level in a request that consensus has processed. */
@@ -37,8 +39,10 @@ export class ControllerLevels {
     this.#epoch = epoch;
     const newestMetadataVersion = request.newestMetadataVersion || UNSAID;
     const known = this.#levels.get(replica.id);
-    if (known?.newestMetadataVersion === newestMetadataVersion && known.newestQuorateVersion === newestQuorateVersion) return;
-    if (this.others().some((member) => matches(member, replica))) this.#levels.set(replica.id, { newestMetadataVersion, newestQuorateVersion });
+    if (known?.newestMetadataVersion === newestMetadataVersion && known.newestQuorateVersion === newestQuorateVersion)
+      return;
+    if (this.others().some((member) => matches(member, replica)))
+      this.#levels.set(replica.id, { newestMetadataVersion, newestQuorateVersion });
   }
 
   /** All members except this node, as the leader knows them. */

@@ -55,6 +55,7 @@ export function fetchRequest(core: Core, maxWaitMs: number): FetchRequest {
     joins: core.options.autoJoin && !core.isVoter,
     stateHashes: [],
     committedVoters: maxWaitMs === 0 ? committedVoters(core) : [],
-    newestMetadataVersion: 0, newestQuorateVersion: 0,
+    newestMetadataVersion: 0,
+    newestQuorateVersion: 0,
   };
 }

@@ -3,9 +3,9 @@ import { epoch, offset } from '../../../src/base/ids.ts';
 import { newKafkaDirectory, writeForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
-import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { RecordSource } from '../../metadata/random-records.ts';
 import { formattedOnly } from './kafka-files.ts';
@@ -18,7 +18,8 @@ describe("metadata for Kafka's controllers", () => {
       const state = new MetadataState();
       const source = new RecordSource(seed);
       for (const { record, offset: at } of source.take(100)) {
-        if (record.kind === 'Partitions' || record.kind === 'PartitionChanges' || isKafkaKind(record.kind)) state.apply(record, at);
+        if (record.kind === 'Partitions' || record.kind === 'PartitionChanges' || isKafkaKind(record.kind))
+          state.apply(record, at);
       }
       for (const { record, offset: at } of source.take(100)) state.apply(record, at);
       // Lower levels cannot represent all of this state.

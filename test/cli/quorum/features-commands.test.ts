@@ -27,6 +27,7 @@ const upgraded = async (isOn: boolean, ...args: string[]) => {
       kind: 'IncrementalAlterConfigs',
       resources: resources.map((resource) => ({ ...resource, failure: null })),
     }),
+    DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [] }),
     UpdateFeatures: () => ({ kind: 'UpdateFeatures' }),
   });
   const { out } = await runOn(admin, 'features upgrade --feature eligible.leader.replicas.version=1', ...args);

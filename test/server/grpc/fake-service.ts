@@ -265,7 +265,8 @@ export const FETCH: FetchRequest = {
   joins: false,
   stateHashes: [],
   committedVoters: [],
-  newestMetadataVersion: 0, newestQuorateVersion: 0,
+  newestMetadataVersion: 0,
+  newestQuorateVersion: 0,
   endpoints: [],
 };
 

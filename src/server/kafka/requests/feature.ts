@@ -39,11 +39,13 @@ export function reportedFeatures({ service }: Context, apiVersion: number): Part
       .filter(([, { min }]) => apiVersion > 3 || min > 0)
       .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max })),
     finalizedFeaturesEpoch: endOffset,
-    finalizedFeatures: [...levels.filter(([name]) => name !== QUORATE_VERSION), [KRAFT_VERSION, kraft] as const].map(([name, level]) => ({
-      name,
-      minVersionLevel: level,
-      maxVersionLevel: level,
-    })),
+    finalizedFeatures: [...levels.filter(([name]) => name !== QUORATE_VERSION), [KRAFT_VERSION, kraft] as const].map(
+      ([name, level]) => ({
+        name,
+        minVersionLevel: level,
+        maxVersionLevel: level,
+      }),
+    ),
   };
 }
 
