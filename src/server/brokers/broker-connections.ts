@@ -2,8 +2,13 @@
  * Connections to Kafka's brokers, for one question. Requests are sent to the brokers directly: the client library's own search for
  * leaders fails if any partition is offline.
  */
+
 import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
-import type { BrokerAddress } from './broker-queries.ts';
+import type { Address } from '../../config/address.ts';
+
+export interface BrokerAddress extends Address {
+  readonly id: number;
+}
 
 const CLIENT_ID = 'quorate';
 const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };

@@ -2,25 +2,13 @@
  * Questions that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the thread that asks
  * them (`broker-worker.ts`). Types only.
  */
+
 import type { SecureContextOptions } from 'node:tls';
 import type { SaslUser } from '../../base/sasl.ts';
-import type { Uuid } from '../../base/uuid.ts';
-import type { Address } from '../../config/address.ts';
 import type { BrokerReader } from '../console/kafka/broker-reader.ts';
+import type { BrokerAddress } from './broker-connections.ts';
 import type { ConfigReader } from './config-reader.ts';
 import type { ReplicaReader } from './replica-reader.ts';
-
-export interface BrokerAddress extends Address {
-  readonly id: number;
-}
-
-/** A replica on a broker's disks. */
-export interface HostedReplica {
-  readonly topic: string;
-  /** null: the broker does not tell it. */
-  readonly topicId: Uuid | null;
-  readonly partition: number;
-}
 
 /** How to connect to the brokers. */
 export interface BrokerLogin {

@@ -13,8 +13,15 @@ import {
 import { type Uuid, uuidFromBytes, uuidToBytes } from '../../base/uuid.ts';
 import type { LogEndFailure, LogEndResult, RequestedPartition } from '../../controller/partitions/log-end-reports.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import type { HostedReplica } from './broker-queries.ts';
 import { epochProbe } from './epoch-probe.ts';
+
+/** A replica on a broker's disks. */
+export interface HostedReplica {
+  readonly topic: string;
+  /** null: the broker does not tell it. */
+  readonly topicId: Uuid | null;
+  readonly partition: number;
+}
 
 /** With this replica id, ListOffsets returns the end of the log from any replica. */
 const DEBUGGING_REPLICA = -2;

@@ -7,6 +7,7 @@
  * 2. While partitions have no leader, a broker that starts gets no metadata from before its registration, which lists
  *    it as a replica of the restored partitions.
  */
+
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
@@ -14,7 +15,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { rowOf } from '../../metadata/topics.ts';
 import type { FetchAdmission } from '../kafka/serving.ts';
-import type { HostedReplica } from './broker-queries.ts';
+import type { HostedReplica } from './replica-reader.ts';
 import { requestFailure } from './request-log-ends.ts';
 
 const RETRY_MS = 1_000;

@@ -7,6 +7,7 @@ import type { RequestBody, RequestFields, ResponseBody, ResponseFields } from '.
 import { API_NAMES, APIS, type ApiName, isFlexible, NOT_SERVED } from './apis.ts';
 import { type Coder, EncodedList } from './coder.ts';
 import { WireReader } from './reader.ts';
+import type { RequestHeader } from './request-header.ts';
 import { coderOf, elementCoder } from './struct-coder.ts';
 import { naming, WireError } from './wire-error.ts';
 import { WireWriter } from './writer.ts';
@@ -16,13 +17,6 @@ import { WireWriter } from './writer.ts';
  * fewer. A frame full of empty names would block the controller for seconds.
  */
 const MAX_ELEMENTS = 500_000;
-
-export interface RequestHeader {
-  readonly apiKey: number;
-  readonly apiVersion: number;
-  /** Chosen by the client; the answer repeats it. */
-  readonly correlationId: number;
-}
 
 /** A request of one API. */
 export interface RequestOf<A extends ApiName> extends RequestHeader {

@@ -1,5 +1,5 @@
 import { QuorateError } from '../../../base/error.ts';
-import type { RequestHeader } from './frames.ts';
+import type { RequestHeader } from './request-header.ts';
 
 /**
  * Bytes that are not a valid message, or a message that cannot be encoded. The text names message, field and position.

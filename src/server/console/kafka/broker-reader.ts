@@ -1,4 +1,5 @@
 /** Asks Kafka's brokers about groups, sizes and messages. */
+
 import {
   apiVersionsV3,
   describeGroupsV5,
@@ -13,8 +14,7 @@ import {
 } from '@platformatic/kafka';
 import { QuorateError } from '../../../base/error.ts';
 import { naturalOrder } from '../../../base/natural-order.ts';
-import type { BrokerConnections } from '../../brokers/broker-connections.ts';
-import type { BrokerAddress } from '../../brokers/broker-queries.ts';
+import type { BrokerAddress, BrokerConnections } from '../../brokers/broker-connections.ts';
 import type { WithCommandLine } from '../api.ts';
 import { classicMembers, consumerGroupDescribe } from './group-members.ts';
 import type {

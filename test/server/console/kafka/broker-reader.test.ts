@@ -1,4 +1,5 @@
 /** The console's answers about groups and sizes, from two brokers that are mocks. */
+
 import {
   describeGroupsV5,
   describeLogDirsV4,
@@ -10,8 +11,8 @@ import {
   offsetFetchV9,
 } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
+import type { BrokerAddress } from '../../../../src/server/brokers/broker-connections.ts';
 import { BrokerConnections } from '../../../../src/server/brokers/broker-connections.ts';
-import type { BrokerAddress } from '../../../../src/server/brokers/broker-queries.ts';
 import { BrokerReader } from '../../../../src/server/console/kafka/broker-reader.ts';
 import { consumerGroupDescribe } from '../../../../src/server/console/kafka/group-members.ts';
 
