@@ -20,6 +20,7 @@ import { stampDurableEnd } from '../../../schema/bytes/batch.ts';
 import type { Disk, DiskError, DiskOp } from '../disk.ts';
 import { CLEAN_MARKER, FLUSH_LOG_DIRECTORY, segmentPath } from '../layout.ts';
 import type { ResolvedLogOptions } from './log-options.ts';
+import { LogSpace, type SpaceJob } from './log-space.ts';
 import { Segment } from './segment.ts';
 import type { CachedBatch } from './tail-cache.ts';
 
@@ -57,6 +58,18 @@ interface Group {
   validEnd: Offset;
 }
 
+/** The jobs that were requested and have not begun, in the order in which they run. */
+interface DueJobs {
+  /** Files to remove, in this order. */
+  removals: string[];
+  /** The last segment must be shortened on disk. */
+  truncation: boolean;
+  /** The generation has changed, so the durable end must be reported for the new one. */
+  report: boolean;
+  /** The pending batches must be written and flushed. */
+  flush: boolean;
+}
+
 /** Writes batches to the disk, in groups. */
 export class LogWriter {
   readonly segments: Segment[];
@@ -65,25 +78,14 @@ export class LogWriter {
   readonly #events: LogEvents;
   #pending: CachedBatch[] = [];
   #group: Group | null = null;
-  #busy = false;
-  #stopped = false;
-  #flushWanted = false;
+  /** `busy`: a job is running. `stopped`: the log is closed, or the disk has failed. */
+  #state: 'idle' | 'busy' | 'stopped' = 'idle';
   #generation = 0;
   #durableEnd: Offset;
-  #hasSpace = true;
-  /** One more attempt to reserve space is allowed although the last one failed. */
-  #spaceRetry = false;
-  /** A write ran out of space although it was reserved. Cleared once the pending batches are written. */
-  #groupRefused = false;
-  /** There was no space even for removing or cutting files. Nothing else is done before that. */
-  #filesRefused = false;
+  readonly #space = new LogSpace();
+  readonly #due: DueJobs = { removals: [], truncation: false, report: false, flush: false };
+  /** The directory contains the marker of a clean stop. */
   #cleanMarker: boolean;
-  /** Files to remove, in this order. */
-  #toDelete: string[] = [];
-  /** The last segment must be shortened on disk. */
-  #cutWanted = false;
-  /** The generation has changed: the durable end must be reported for the new one. */
-  #reportWanted = false;
   /** The segment that is being created. `wanted`: false if it is no longer needed. */
   #rolling: { readonly baseOffset: Offset; wanted: boolean } | null = null;
   #closing: (() => void) | null = null;
@@ -103,7 +105,7 @@ export class LogWriter {
   }
 
   get hasSpace(): boolean {
-    return this.#hasSpace;
+    return this.#space.isAvailable;
   }
 
   /** The end of what was passed to the disk. */
@@ -119,16 +121,15 @@ export class LogWriter {
 
   /** Starts a group with all waiting batches. If a group is being written, the next one starts by itself. */
   flush(): void {
-    this.#flushWanted = this.#pending.length > 0;
+    this.#due.flush = this.#pending.length > 0;
     this.#advance();
   }
 
   /** Tries again after a lack of space. */
   retrySpace(): void {
-    if (this.#hasSpace) return;
-    this.#spaceRetry = true;
-    this.#filesRefused = false;
-    this.#flushWanted = this.#pending.length > 0;
+    if (this.#space.isAvailable) return;
+    this.#space.retry();
+    this.#due.flush = this.#pending.length > 0;
     this.#advance();
   }
 
@@ -140,15 +141,15 @@ export class LogWriter {
     if (this.#group !== null) this.#group.validEnd = lower(this.#group.validEnd, endOffset);
     if (this.#rolling !== null && this.#rolling.baseOffset > endOffset) this.#rolling.wanted = false;
     this.#durableEnd = lower(this.#durableEnd, endOffset);
-    this.#reportWanted = true;
+    this.#due.report = true;
   }
 
   /** Cuts the files to `endOffset`, which is at `position` of the segment with that index. A report follows at the end. */
   cutDisk(endOffset: Offset, segmentIndex: number, position: number): void {
-    for (const segment of this.segments.splice(segmentIndex + 1).reverse()) this.#toDelete.push(segment.path);
+    for (const segment of this.segments.splice(segmentIndex + 1).reverse()) this.#due.removals.push(segment.path);
     this.segments[segmentIndex]?.cut(endOffset, position);
-    if (this.#toDelete.length > 0) sometimes('storage: cut removes a segment');
-    this.#cutWanted = true;
+    if (this.#due.removals.length > 0) sometimes('storage: cut removes a segment');
+    this.#due.truncation = true;
   }
 
   /** Starts what {@link cutPending} and {@link cutDisk} have requested. */
@@ -158,7 +159,7 @@ export class LogWriter {
 
   /** Removes the first `count` segments. */
   removeOldest(count: number): void {
-    for (const segment of this.segments.splice(0, count)) this.#toDelete.push(segment.path);
+    for (const segment of this.segments.splice(0, count)) this.#due.removals.push(segment.path);
     this.#advance();
   }
 
@@ -166,8 +167,8 @@ export class LogWriter {
   restartAt(offset: Offset, generation: number): void {
     this.cutPending(0 as Offset, generation);
     if (this.#rolling !== null) this.#rolling.wanted = false;
-    for (const segment of this.segments.splice(0).reverse()) this.#toDelete.push(segment.path);
-    this.#cutWanted = false;
+    for (const segment of this.segments.splice(0).reverse()) this.#due.removals.push(segment.path);
+    this.#due.truncation = false;
     this.#durableEnd = offset;
     this.#advance();
   }
@@ -176,20 +177,20 @@ export class LogWriter {
   close(done: () => void): void {
     assert(this.#closing === null, 'a log is closed once');
     this.#closing = done;
-    this.#flushWanted = this.#pending.length > 0;
+    this.#due.flush = this.#pending.length > 0;
     this.#advance();
   }
 
   /** Begins the next job, if there is one and none is running (log-writer 1). */
   #advance(): void {
-    if (this.#busy || this.#stopped) return;
-    const files = this.#toDelete.length > 0 || this.#cutWanted;
-    const write = this.#flushWanted && this.#pending.length > 0;
-    if (this.#filesRefused) {
+    if (this.#state !== 'idle') return;
+    const files = this.#due.removals.length > 0 || this.#due.truncation;
+    const write = this.#due.flush && this.#pending.length > 0;
+    if (this.#space.isBlocked) {
       if (this.#closing !== null) this.#finish(this.#closing);
     } else if (this.#cleanMarker && (files || write)) this.#removeCleanMarker();
     else if (files) this.#changeFiles();
-    else if (this.#reportWanted) this.#report();
+    else if (this.#due.report) this.#report();
     else if (write && this.#writeNext()) return;
     else if (this.#closing !== null) this.#finish(this.#closing);
     else if (!this.#cleanMarker) this.#reserveAhead();
@@ -199,45 +200,42 @@ export class LogWriter {
     const removed = (): void => {
       this.#cleanMarker = false;
     };
-    this.#run([{ kind: 'remove', path: CLEAN_MARKER }, FLUSH_LOG_DIRECTORY], removed, () => this.#refuseFiles());
+    this.#run([{ kind: 'remove', path: CLEAN_MARKER }, FLUSH_LOG_DIRECTORY], removed, () =>
+      this.#noSpace('change-files'),
+    );
   }
 
   /** Removes and cuts files. Each removal is durable before the next, so that no crash leaves a gap between segments. */
   #changeFiles(): void {
     const ops: DiskOp[] = [];
-    for (const path of this.#toDelete) ops.push({ kind: 'remove', path }, FLUSH_LOG_DIRECTORY);
+    for (const path of this.#due.removals) ops.push({ kind: 'remove', path }, FLUSH_LOG_DIRECTORY);
     const segment = this.segments.at(-1);
     const { size } = segment ?? { size: 0 };
-    if (this.#cutWanted && segment !== undefined) {
+    if (this.#due.truncation && segment !== undefined) {
       ops.push({ kind: 'truncate', path: segment.path, size }, { kind: 'flush', path: segment.path });
       segment.allocated = size;
     }
-    const toDelete = this.#toDelete;
-    this.#toDelete = [];
-    this.#cutWanted = false;
+    const { removals } = this.#due;
+    this.#due.removals = [];
+    this.#due.truncation = false;
     this.#run(
       ops,
       () => {},
       () => {
-        this.#toDelete = [...toDelete, ...this.#toDelete];
-        this.#cutWanted = true;
-        this.#refuseFiles();
+        this.#due.removals = [...removals, ...this.#due.removals];
+        this.#due.truncation = true;
+        this.#noSpace('change-files');
       },
     );
-  }
-
-  #refuseFiles(): void {
-    this.#filesRefused = true;
-    this.#noSpace();
   }
 
   /** Reports a truncation: later, like everything else. */
   #report(): void {
     const written = (): void => {
-      this.#reportWanted = false;
+      this.#due.report = false;
       this.#events.onPersisted(this.#generation, this.#durableEnd);
     };
-    this.#run([], written, () => this.#noSpace());
+    this.#run([], written, () => this.#noSpace('reserve'));
   }
 
   /** Writes a group, or first reserves space for one; false: there is no space. */
@@ -248,7 +246,7 @@ export class LogWriter {
     const { length } = first.bytes;
     const { segmentBytes, preallocateBytes } = this.#options;
     const isFull = segment === undefined || (segment.size > 0 && segment.size + length > segmentBytes);
-    const mayReserve = this.#hasSpace || this.#spaceRetry;
+    const { mayReserve } = this.#space;
     if (isFull) return mayReserve && this.#roll(first);
     const fits = segment.size + length <= segment.allocated;
     const wanted = Math.max(
@@ -285,8 +283,8 @@ export class LogWriter {
       this.#group = null;
       // A truncation below the durable end has already lowered both that end and validEnd.
       this.#durableEnd = Math.max(this.#durableEnd, Math.min(group.validEnd, group.endOffset)) as Offset;
-      this.#flushWanted = this.#pending.length > 0;
-      if (this.#groupRefused) this.#spaceFound(true);
+      this.#due.flush = this.#pending.length > 0;
+      this.#space.written();
       this.#events.onPersisted(group.generation, group.endOffset);
     };
     const ops: DiskOp[] = [
@@ -301,13 +299,12 @@ export class LogWriter {
     sometimes('storage: no space where it was reserved');
     this.#group = null;
     this.#pending = [...batches.filter((batch) => batch.endOffset <= validEnd), ...this.#pending];
-    this.#flushWanted = this.#pending.length > 0;
+    this.#due.flush = this.#pending.length > 0;
     if (segment === this.segments.at(-1)) {
       if (segment.size > position) segment.cut(startOffset, position);
-      this.#cutWanted = true;
+      this.#due.truncation = true;
     }
-    this.#groupRefused = true;
-    this.#noSpace();
+    this.#noSpace('write');
   }
 
   /** Creates the segment that begins with `first`. */
@@ -321,18 +318,18 @@ export class LogWriter {
     const ops: DiskOp[] = [{ kind: 'preallocate', path, from: 0, to }, { kind: 'flush', path }, FLUSH_LOG_DIRECTORY];
     const created = (): void => {
       this.#rolling = null;
-      this.#spaceFound();
+      this.#spaceReserved();
       if (rolling.wanted) this.segments.push(new Segment(baseOffset, to, this.#options.indexIntervalBytes));
       else {
         sometimes('storage: new segment no longer wanted');
-        this.#toDelete.unshift(path);
+        this.#due.removals.unshift(path);
       }
     };
     const failed = (): void => {
       this.#rolling = null;
       // An incomplete segment must be removed: after a later truncation, its name could be wrong.
-      this.#toDelete.unshift(path);
-      this.#noSpace();
+      this.#due.removals.unshift(path);
+      this.#noSpace('reserve');
     };
     this.#run(ops, created, failed);
     return true;
@@ -344,39 +341,35 @@ export class LogWriter {
     const to = this.#roundedUp(needed);
     const reserved = (): void => {
       segment.allocated = to;
-      this.#spaceFound();
+      this.#spaceReserved();
     };
-    this.#run([{ kind: 'preallocate', path, from: allocated, to }], reserved, () => this.#noSpace());
+    this.#run([{ kind: 'preallocate', path, from: allocated, to }], reserved, () => this.#noSpace('reserve'));
     return true;
   }
 
   /** Keeps half a step of space in reserve, so that a lack of space shows early. */
   #reserveAhead(): void {
     const segment = this.segments.at(-1);
-    if (segment === undefined || (!this.#hasSpace && !this.#spaceRetry)) return;
+    if (segment === undefined || !this.#space.mayReserve) return;
     const { segmentBytes, preallocateBytes } = this.#options;
     const wanted = Math.min(segment.size + Math.ceil(preallocateBytes / 2), segmentBytes);
     if (segment.allocated < wanted) this.#reserve(segment, wanted);
-    else this.#spaceFound();
+    else this.#spaceReserved();
   }
 
-  #spaceFound(isWritten = false): void {
-    if (this.#groupRefused && !isWritten && this.#pending.length > 0) return;
-    this.#groupRefused = false;
-    this.#hasSpace = true;
-    this.#spaceRetry = false;
+  #spaceReserved(): void {
+    this.#space.reserved(this.#pending.length > 0);
   }
 
-  #noSpace(): void {
+  #noSpace(job: SpaceJob): void {
     sometimes('storage: no space for the log');
-    this.#hasSpace = false;
-    this.#spaceRetry = false;
+    this.#space.failed(job);
     this.#events.onNoSpace();
   }
 
   #finish(done: () => void): void {
     this.#closing = null;
-    this.#stopped = true;
+    this.#state = 'stopped';
     const last = this.segments.at(-1);
     const text = new TextEncoder().encode(`${JSON.stringify({ endOffset: last?.endOffset ?? this.#durableEnd })}\n`);
     const ops: DiskOp[] = [
@@ -385,20 +378,20 @@ export class LogWriter {
       FLUSH_LOG_DIRECTORY,
     ];
     // If files could not be cut, a marker would be wrong.
-    this.#disk.run('log', this.#cleanMarker || this.#filesRefused ? [] : ops, (error) => {
+    this.#disk.run('log', this.#cleanMarker || this.#space.isBlocked ? [] : ops, (error) => {
       if (error !== null && error.code !== 'NO_SPACE') this.#events.onError(error);
       else done();
     });
   }
 
   #run(ops: readonly DiskOp[], then: () => void, noSpace: () => void): void {
-    this.#busy = true;
+    this.#state = 'busy';
     this.#disk.run('log', ops, (error) => {
-      this.#busy = false;
+      this.#state = 'idle';
       if (error === null) then();
       else if (error.code === 'NO_SPACE') noSpace();
       else {
-        this.#stopped = true;
+        this.#state = 'stopped';
         this.#events.onError(error);
         return;
       }
