@@ -6,17 +6,15 @@
  * 2. A refusal is logged once for the same caller and reason, whatever the number of attempts. The memory for that is
  *    limited.
  */
+
 import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
-import type { Role } from '../../base/roles.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
-import { COMMANDS, type Command } from '../../schema/commands/commands.ts';
-import type { Need } from '../../schema/commands/needs.ts';
 import type { AclAuthorizer } from './acl-authorizer.ts';
-import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
+import type { Caller } from './caller.ts';
+import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, type Principal, Principals } from './principals.ts';
-import { managesOwnTokens } from './requester.ts';
 
 /** The client of a connection. */
 export interface Connected {
@@ -32,37 +30,8 @@ export interface Connected {
   readonly isCurrent?: () => boolean;
 }
 
-/** The rights of a client. */
-export interface Caller {
-  /** `User:name`; null: the client has not authenticated, or no rule names it. */
-  readonly name: string | null;
-  /** The client has authenticated, by a trusted certificate or a password. */
-  readonly isKnown: boolean;
-  /** Not authenticated; `name` is the one that all such clients share. */
-  readonly isAnonymous: boolean;
-  /** The client may do more than read, and so gets the secrets in the metadata too. */
-  readonly canReadSecrets: boolean;
-  /** One of the super users. */
-  readonly isSuper: boolean;
-  /** Why a command is refused; null: it is allowed. `orRole`: a role that is sufficient too. */
-  refusal(command: Command, orRole?: Role | undefined): Failure | null;
-  /** The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources are refused one by one. */
-  allowed(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
-  /**
-   * Why a request that is not a command is refused; `what` names it in the message. `need`: what ACLs must allow; null:
-   * nothing; left out: the need that corresponds to the role.
-   */
-  refusalOf(what: string, role: Role, need?: Need | null): Failure | null;
-  /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
-  isAllowed(need: Need): boolean;
-  /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
-  onBehalfOf(name: string, host: string): Caller;
-}
-
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
 type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
-
-const ROLES_THAT_READ_SECRETS: readonly Role[] = ['controller', 'broker', 'admin'];
 
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
@@ -77,7 +46,6 @@ export interface AuthorizerOptions {
   readonly wanted?: string;
 }
 
-const OUTDATED = 'the user of this connection was removed, or has another password now; log in again';
 const CERTIFICATE = 'Show one of an authority of this listener (caFile in security.listeners of the controllers)';
 
 export class Authorizer {
@@ -125,55 +93,15 @@ export class Authorizer {
   }
 
   #known(connection: Connection, host: string, principal: Principal, isAnonymous = false): Caller {
-    const { peer, isCurrent } = connection;
-    const { aclAuthorizer, anonymous } = this.#options;
-    const refused = (what: string, why: string | null): Failure | null =>
-      why === null ? null : this.#refuse(peer, principal, what, why);
-    const whyNot = (command: Command, orRole: Role | undefined, by = aclAuthorizer): string | null =>
-      (by === null ? missingRoleFor(principal, command, orRole) : by.refusal(principal, host, command, orRole)) ??
-      wrongBroker(principal, command);
-    const refusal: Caller['refusal'] = (command, orRole) =>
-      refused(command.kind, isCurrent() ? whyNot(command, orRole) : OUTDATED);
-    return {
-      name: principal.name,
-      isKnown: true,
+    return new PrincipalCaller(principal, {
+      host,
       isAnonymous,
-      get canReadSecrets() {
-        return (
-          aclAuthorizer?.takesPart(principal, host) ?? ROLES_THAT_READ_SECRETS.some((role) => principal.roles.has(role))
-        );
-      },
-      isSuper: principal.isSuper,
-      refusal,
-      allowed: (command, orRole) => {
-        if (!isCurrent()) return this.#refuse(peer, principal, command.kind, OUTDATED);
-        const whole = refused(command.kind, whyNot(command, orRole));
-        if (aclAuthorizer === null) return whole ?? wholeOf(command);
-        const currentAcls = aclAuthorizer.now();
-        const parts = divided(command);
-        if (whole === null) {
-          const maySee = parts === null ? currentAcls.visibleTopics(principal, host) : null;
-          if (maySee === null) return wholeOf(command);
-          return { command, completion: () => (reply) => withoutHidden(reply, maySee) };
-        }
-        if (parts === null || whyNot(parts.rest, orRole, currentAcls) !== null) return whole;
-        const items = parts.items();
-        const verdicts = items.map((item) => {
-          const message = whyNot(item, orRole, currentAcls);
-          return message === null ? null : failure(codeOf(item), message);
-        });
-        return allowedPart(command, items, verdicts);
-      },
-      refusalOf: (what, role, need) => {
-        if (!isCurrent()) return refused(what, OUTDATED);
-        if (aclAuthorizer === null) return refused(what, missingRole(principal, what, role));
-        if (role !== 'controller') return refused(what, aclAuthorizer.refusalOf(principal, host, what, role, need));
-        // ACLs need a quorum, so they cannot decide who joins it. If clients need not authenticate, every controller may.
-        return anonymous === null ? refused(what, missingRole(principal, what, role)) : null;
-      },
-      isAllowed: (need) => aclAuthorizer === null || aclAuthorizer.allows(principal, host, need),
+      isCurrent: connection.isCurrent,
+      aclAuthorizer: this.#options.aclAuthorizer,
+      allowsAnonymous: this.#options.anonymous !== null,
+      refuse: (what, message) => this.#refuse(connection.peer, principal, what, message),
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
-    };
+    });
   }
 
   /** Logs a refusal, once for each client and `what`, and returns it. */
@@ -192,34 +120,4 @@ export class Authorizer {
 /** The host of `address:port`. */
 function hostOf(peer: string): string {
   return peer.slice(0, peer.lastIndexOf(':'));
-}
-
-/** Why the roles of a principal do not allow a command; null: they do. */
-function missingRoleFor(principal: Principal, command: Command, orRole: Role | undefined): string | null {
-  return managesOwnTokens(command) ? null : missingRole(principal, command.kind, COMMANDS[command.kind].role, orRole);
-}
-
-/** Why a principal may not do `what`, which requires `role` or else `orRole`; null: it may. */
-function missingRole({ name, subject, roles }: Principal, what: string, role: Role, orRole?: Role): string | null {
-  const fits = (one: Role): boolean => roles.has(one) || (one === 'readOnly' && roles.size > 0);
-  if (fits(role) || (orRole !== undefined && fits(orRole))) return null;
-  const whose = subject === '' ? 'a certificate without a subject' : `the certificate of ${subject}`;
-  const who = name === null ? `${whose}, which no principal rule names,` : name;
-  const has = roles.size === 0 ? 'has no role' : `has the role ${[...roles].join(', ')}`;
-  return `${who} ${has}, and ${what} needs ${role} (security.roles of the controllers)`;
-}
-
-/** Why a broker's certificate does not match the broker in a command. */
-function wrongBroker({ name, brokerId: boundId }: Principal, command: Command): string | null {
-  switch (command.kind) {
-    case 'RegisterBroker':
-    case 'BrokerHeartbeat':
-    case 'AlterPartition':
-    case 'AllocateProducerIds':
-    case 'AssignReplicasToDirs':
-      if (boundId === null || boundId === command.brokerId) return null;
-      return `${name} speaks for broker ${boundId}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
-    default:
-      return null;
-  }
 }

@@ -1,7 +1,8 @@
 /** Adds the requester to commands that depend on it. It is known from the connection and not part of the message. */
+
 import type { Command } from '../../schema/commands/commands.ts';
 import { ANONYMOUS } from '../../schema/commands/tokens.ts';
-import type { Caller } from './authorizer.ts';
+import type { Caller } from './caller.ts';
 
 export type CallerIdentity = Pick<Caller, 'name' | 'isAnonymous' | 'isSuper'>;
 

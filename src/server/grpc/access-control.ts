@@ -10,7 +10,8 @@ import type { Failure } from '../../base/error.ts';
 import type { BytesMethod } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
-import type { Authorizer, Caller } from '../access/authorizer.ts';
+import type { Authorizer } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 
 type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext'>;
 

@@ -32,7 +32,7 @@ import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { askedBy } from '../access/requester.ts';
 import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';

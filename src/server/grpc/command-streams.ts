@@ -7,7 +7,7 @@ import type { Account } from '../../net/budget/connection-budget.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import type { CommandStreamName } from '../../schema/command-frames.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import { type CommandCall, CommandStream } from './command-stream.ts';
 
 export class CommandStreams {

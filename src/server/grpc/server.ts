@@ -36,7 +36,8 @@ import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-stream
 import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import type { Authorizer, Caller } from '../access/authorizer.ts';
+import type { Authorizer } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import { AccessControl } from './access-control.ts';
 import { CommandStreams } from './command-streams.ts';
 import { serveFollow } from './follow-stream.ts';

@@ -15,7 +15,7 @@ import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import type { HttpEvents, HttpRequest, HttpResponse, Route } from './http-route.ts';
 import { parametersOf, REST } from './http-route.ts';
 import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';

@@ -12,7 +12,7 @@ import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Account, accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
 import { KafkaConnection } from './connection.ts';

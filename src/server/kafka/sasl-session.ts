@@ -11,7 +11,7 @@
 import { isSaslMechanism, type SaslMechanism } from '../../base/sasl.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { Identity, SaslExchange } from '../../net/sasl/exchange.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import type { Handler } from './serving.ts';
 import type { Turns } from './turns.ts';
 

@@ -12,7 +12,7 @@ import { type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
 import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import type { BrokerFollower } from './broker-follower.ts';
 import type { BrokerPositions } from './broker-positions.ts';
 import { kafkaError } from './errors.ts';

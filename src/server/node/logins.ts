@@ -1,4 +1,5 @@
 /** Password logins: the users of a port, and the check of user and password in HTTP requests (Basic authentication). */
+
 import { setTimeout as after } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
@@ -6,7 +7,8 @@ import { authenticate } from '../../net/sasl/client-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
-import type { Authorizer, Caller } from '../access/authorizer.ts';
+import type { Authorizer } from '../access/authorizer.ts';
+import type { Caller } from '../access/caller.ts';
 import type { LoginOptions } from '../kafka/sasl-session.ts';
 
 /**

@@ -6,7 +6,8 @@ import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type { Command, NewTopic, Reply } from '../../../src/schema/commands/commands.ts';
 import { AclAuthorizer, type AclSource } from '../../../src/server/access/acl-authorizer.ts';
-import { Authorizer, type Caller } from '../../../src/server/access/authorizer.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
+import type { Caller } from '../../../src/server/access/caller.ts';
 import { askedBy } from '../../../src/server/access/requester.ts';
 import { heartbeatCommand } from '../../fixtures/records.ts';
 

@@ -1,4 +1,5 @@
 /** Who may do what by Kafka's protocol on a port with mtls. */
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
@@ -10,7 +11,8 @@ import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frame
 import { encodePrincipal } from '../../../src/net/kafka/wire/principal.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
 import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
-import { Authorizer, type Caller } from '../../../src/server/access/authorizer.ts';
+import { Authorizer } from '../../../src/server/access/authorizer.ts';
+import type { Caller } from '../../../src/server/access/caller.ts';
 import { BrokerFollower } from '../../../src/server/kafka/broker-follower.ts';
 import { BrokerPositions } from '../../../src/server/kafka/broker-positions.ts';
 import { serveFrame } from '../../../src/server/kafka/dispatch.ts';
