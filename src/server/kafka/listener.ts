@@ -4,20 +4,18 @@
  */
 
 import type { Socket } from 'node:net';
-import { messageOf, QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
-import { type Account, accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
-import { APIS } from '../../net/kafka/wire/apis.ts';
+import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import type { Caller } from '../access/caller.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
 import { KafkaConnection } from './connection.ts';
-import { serveFrame } from './dispatch.ts';
 import { EncodedBatches } from './encoded-batches.ts';
+import { type ClientLog, FrameHandler } from './frame-handler.ts';
 import type { OwnNode } from './own-node.ts';
 import { RefusalLog } from './refusal-log.ts';
 import { type LoginOptions, SaslSession, type UserInGrpc } from './sasl-session.ts';
@@ -49,20 +47,12 @@ export interface SaslArrival {
 type OfConnection = Pick<Context, 'sasl' | 'listenerName' | 'refused' | 'isSecure'>;
 
 const MAX_CONNECTIONS = 10_000;
-/** The largest request of a client that has not authenticated: enough to get an error message. */
-const UNAUTHENTICATED_REQUEST_BYTES = 4096;
 /** A leader that reports new ISRs of 100,000 partitions needs less. Decoding a request takes many times its size. */
 const MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 const TIMEOUT_MS = 30_000;
 /** Size of the newest part of the log in Kafka's format, cached for all brokers. */
 const CACHE_BYTES = 32 * 1024 * 1024;
 const READERS_CACHE_BYTES = 1024 * 1024;
-
-/** Whether the request is a heartbeat or a fetch of the metadata, from a client that has authenticated if it must. */
-function isOfBroker(frame: Uint8Array, caller: Caller | null): boolean {
-  const key = ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
-  return (key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key) && caller?.isKnown !== false;
-}
 
 export class KafkaListener {
   readonly #options: KafkaListenerOptions;
@@ -91,72 +81,56 @@ export class KafkaListener {
    * determines which controller addresses it gets.
    */
   take(socket: Socket, caller: Caller | null, sasl?: SaslArrival, via?: string): void {
-    const { remoteAddress: address = 'unknown', remotePort } = socket;
-    const peer = `${address}:${remotePort}`;
-    const refuse = (kind: string, message: string): void => this.#refusals.note(address, peer, kind, message);
-    if (!this.#limiter.admits(this.#connections.size)) {
-      refuse('connections', `${this.#limiter.limit} connections are served already`);
-      mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
-    }
-    // Messages that differ only in numbers are of the same kind.
-    const refused = (message: string): void => refuse(message.replaceAll(/\d+/g, '#'), message);
-    const failed = (message: string): void => this.#failures.note(address, peer, message, message);
-    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, failed) : null;
+    const log = this.#clientLog(socket);
+    this.#enforceConnectionLimit(log);
+    const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, log.loginFailed) : null;
     if (session !== null) this.#sessions.add(socket, () => session.isCurrent);
-    const listenerName = via ?? this.#options.listenerName;
-    const context = this.#contextOf(peer, caller, {
+    const context = this.#contextOf(log.peer, caller, {
       sasl: session,
-      listenerName,
-      refused,
+      listenerName: via ?? this.#options.listenerName,
+      refused: log.refused,
       isSecure: 'encrypted' in socket,
     });
-    const account: Account = accountOf(socket);
-    const maxBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
+    const maxRequestBytes = Math.min(MAX_REQUEST_BYTES, this.#options.maxRequestBytes);
+    const handler = new FrameHandler(context, accountOf(socket), maxRequestBytes, log);
     const timeoutMs = this.#options.timeoutMs ?? TIMEOUT_MS;
-    const stopWaiting = PROCESS_TURNS.after(timeoutMs, () => {
+    const cancelLoginTimeout = PROCESS_TURNS.after(timeoutMs, () => {
       if (session === null || session.caller.isKnown) return;
-      failed('a client took too long to log in');
+      log.loginFailed('a client took too long to log in');
       connection.close();
     });
     const connection = new KafkaConnection(socket, {
       timeoutMs,
-      serve: (frame, respond) => {
-        const onResponse = (bytes: Uint8Array | null): void => {
-          if (bytes !== null && isOfBroker(frame, context.caller)) account.noteRequest('member');
-          respond(bytes, session?.isOver === true);
-        };
-        try {
-          if (session?.takesBareMessages === true) session.takeBare(frame, onResponse);
-          else serveFrame(frame, context, onResponse);
-        } catch (thrown) {
-          refuse(thrown instanceof QuorateError ? thrown.code : 'other', messageOf(thrown));
-          onResponse(null);
-        }
-      },
-      admits: (bytes) => {
-        const maxRequestBytes = context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : maxBytes;
-        if (bytes <= 0 || bytes > maxRequestBytes) {
-          refuse('size', `a request of ${bytes} bytes; from 1 to ${maxRequestBytes} are allowed`);
-          return false;
-        }
-        return true;
-      },
-      tooSlow: (what) => refuse(what, `a client that has not ${what} in time`),
-      leave: (left) => {
-        const user = session?.userInGrpc ?? null;
-        if (user !== null) sasl?.inGrpc(left, user);
-        else
-          refused('a client that goes on in gRPC has shown no password that counts there; a delegation token is none');
-        return user !== null;
-      },
+      serve: (frame, respond) => handler.serve(frame, respond),
+      admits: (bytes) => handler.checkSize(bytes),
+      tooSlow: (what) => log.refuse(what, `a client that has not ${what} in time`),
+      leave: (left) => handler.switchToGrpc((user) => sasl?.inGrpc(left, user)),
       closed: () => {
-        stopWaiting();
+        cancelLoginTimeout();
         session?.close();
         context.close();
         this.#connections.delete(connection);
       },
     });
     this.#connections.add(connection);
+  }
+
+  #clientLog({ remoteAddress: address = 'unknown', remotePort }: Socket): ClientLog {
+    const peer = `${address}:${remotePort}`;
+    const refuse = (kind: string, message: string): void => this.#refusals.note(address, peer, kind, message);
+    return {
+      peer,
+      refuse,
+      refused: (message) => refuse(message.replaceAll(/\d+/g, '#'), message),
+      loginFailed: (message) => this.#failures.note(address, peer, message, message),
+    };
+  }
+
+  /** At the limit, closes an idle connection in favour of the new one. */
+  #enforceConnectionLimit(log: ClientLog): void {
+    if (this.#limiter.admits(this.#connections.size)) return;
+    log.refuse('connections', `${this.#limiter.limit} connections are served already`);
+    mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
   }
 
   /** The context for all requests of a connection. `caller`: the client's rights before it logs in. */

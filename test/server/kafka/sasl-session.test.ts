@@ -223,7 +223,7 @@ test('a client with a delegation token or an expired session cannot switch to gR
   };
   byToken = true;
   await goOn();
-  expect(lines).toEqual([expect.stringContaining('a delegation token is none')]);
+  expect(lines).toEqual([expect.stringContaining('delegation tokens are not accepted')]);
   [byToken, maxSessionMs] = [false, 1];
   await goOn();
 });

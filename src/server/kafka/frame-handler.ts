@@ -1,0 +1,76 @@
+/** Handles the frames of one connection: checks their size, and passes each to the login or to its request handler. */
+import { messageOf, QuorateError } from '../../base/error.ts';
+import type { Account } from '../../net/budget/connection-budget.ts';
+import { APIS } from '../../net/kafka/wire/apis.ts';
+import type { Caller } from '../access/caller.ts';
+import type { SendResponse } from './connection.ts';
+import { serveFrame } from './dispatch.ts';
+import type { UserInGrpc } from './sasl-session.ts';
+import type { Context } from './serving.ts';
+
+/** Logs the errors of one client. */
+export interface ClientLog {
+  /** `address:port` */
+  readonly peer: string;
+  /** Logs a rejected request, once for each address and `kind`. */
+  readonly refuse: (kind: string, message: string) => void;
+  /** Like `refuse`. Messages that differ only in numbers are of the same kind. */
+  readonly refused: (message: string) => void;
+  readonly loginFailed: (message: string) => void;
+}
+
+/** The largest request of a client that has not authenticated: enough to get an error message. */
+const UNAUTHENTICATED_REQUEST_BYTES = 4096;
+
+export class FrameHandler {
+  readonly #context: Context;
+  readonly #account: Account;
+  readonly #maxRequestBytes: number;
+  readonly #log: ClientLog;
+
+  constructor(context: Context, account: Account, maxRequestBytes: number, log: ClientLog) {
+    this.#context = context;
+    this.#account = account;
+    this.#maxRequestBytes = maxRequestBytes;
+    this.#log = log;
+  }
+
+  /** Returns whether the client may send a frame of this size, and logs it if not. */
+  checkSize(bytes: number): boolean {
+    const limit = this.#context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : this.#maxRequestBytes;
+    if (bytes > 0 && bytes <= limit) return true;
+    this.#log.refuse('size', `a request of ${bytes} bytes; from 1 to ${limit} are allowed`);
+    return false;
+  }
+
+  /** Calls `respond` once. A frame that cannot be served gets null, which ends the connection. */
+  serve(frame: Uint8Array, respond: SendResponse): void {
+    const context = this.#context;
+    const { sasl } = context;
+    const done = (bytes: Uint8Array | null): void => {
+      if (bytes !== null && isOfBroker(frame, context.caller)) this.#account.noteRequest('member');
+      respond(bytes, sasl?.isOver === true);
+    };
+    try {
+      if (sasl?.takesBareMessages === true) sasl.takeBare(frame, done);
+      else serveFrame(frame, context, done);
+    } catch (thrown) {
+      this.#log.refuse(thrown instanceof QuorateError ? thrown.code : 'other', messageOf(thrown));
+      done(null);
+    }
+  }
+
+  /** Calls `handOver` if the client's login is valid for gRPC too. Returns whether it is. */
+  switchToGrpc(handOver: (user: UserInGrpc) => void): boolean {
+    const user = this.#context.sasl?.userInGrpc ?? null;
+    if (user !== null) handOver(user);
+    else this.#log.refused('a gRPC client must log in with a password; delegation tokens are not accepted');
+    return user !== null;
+  }
+}
+
+/** Whether the request is a heartbeat or a fetch of the metadata, from a client that has authenticated if it must. */
+function isOfBroker(frame: Uint8Array, caller: Caller | null): boolean {
+  const key = ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
+  return (key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key) && caller?.isKnown !== false;
+}
