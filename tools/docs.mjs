@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ERROR_NUMBERS } from '../dist/base/error.js';
+import { LOG_EVENTS } from '../dist/base/log-events.js';
 import { exitCodeOf } from '../dist/cli/exit-codes.js';
 import { SETTINGS } from '../dist/config/settings.js';
 import { OWN_BROKER_CONFIGS } from '../dist/controller/configs/broker-config-definitions.js';
@@ -14,7 +15,6 @@ import { METHOD_ROLES } from '../dist/net/channel/service-definitions.js';
 import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
 import { STRIMZI_METRICS } from '../dist/server/metrics/strimzi-metrics.js';
-import { LOG_EVENTS } from '../dist/server/node/events.js';
 import { LIMIT_DESCRIPTIONS } from '../dist/server/node/limit-descriptions.js';
 import { membersOf } from './declared-members.mjs';
 

@@ -1,7 +1,7 @@
 /** The interface between commands and the system. Tests replace it, to run any command in their own process and see its output. */
+import type { LogLevel } from '../base/log.ts';
 import type { Random } from '../base/random.ts';
 import type { ServingProbe } from '../client/is-serving.ts';
-import type { LogLevel } from '../config/config.ts';
 import type { BrokerThread } from '../server/brokers/broker-thread.ts';
 import type { Logger } from '../server/node/logger.ts';
 import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';

@@ -1,5 +1,7 @@
 /** The checked configuration: frozen, complete, with all defaults. */
+
 import type { NodeId } from '../base/ids.ts';
+import type { LogLevel } from '../base/log.ts';
 import type { Role } from '../base/roles.ts';
 import type { NamedPassword, SaslMechanism, SaslUser } from '../base/sasl.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
@@ -78,9 +80,6 @@ export interface MetricsConfig {
   /** `strimzi`: add metrics with the names of Kafka's controllers, for Strimzi's dashboards and alerts. */
   readonly compat: (typeof METRICS_COMPAT)[number];
 }
-
-export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
-export type LogLevel = (typeof LOG_LEVELS)[number];
 
 /**
  * The listener that other controllers, native brokers and the command line use. Every controller has an endpoint with this name. The names

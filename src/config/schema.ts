@@ -2,8 +2,10 @@
  * The schema of cluster.yaml. The error text of each value says what is allowed; `shapeProblems` puts the problem in front of it. Checks
  * that involve several values are in `check-config.ts`.
  */
+
 import { z } from 'zod';
 import { didYouMean } from '../base/closest-name.ts';
+import { LOG_LEVELS } from '../base/log.ts';
 import type { Role } from '../base/roles.ts';
 import { SASL_MECHANISMS } from '../base/sasl.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
@@ -11,7 +13,6 @@ import {
   AUTHORIZERS,
   LETTER_CASES,
   LISTENER_PROTOCOLS,
-  LOG_LEVELS,
   METRICS_COMPAT,
   QUORATE,
   SECRET_KEYS,

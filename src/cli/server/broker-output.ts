@@ -1,5 +1,5 @@
 /** Reads the output of one Kafka process: the level of each line, and the reason why it failed. */
-import type { LogLevel } from '../../config/config.ts';
+import type { LogLevel } from '../../base/log.ts';
 
 /** Kafka's log lines have their level within this many characters, after a date or the name of a thread. */
 const LEVEL_WITHIN = 100;

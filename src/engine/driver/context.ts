@@ -3,6 +3,7 @@
 import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
 import type { Limiter } from '../../base/limiter.ts';
+import type { Log } from '../../base/log.ts';
 import type { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -10,7 +11,7 @@ import type { Raft } from '../../raft/raft.ts';
 import type { RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { Machine } from './machine.ts';
-import type { DriverObserver, DriverOptions, DriverPorts } from './options.ts';
+import type { DriverOptions, DriverPorts } from './options.ts';
 import type { RecoveredNode } from './recover-node.ts';
 
 export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, RecoveredNode {
@@ -25,7 +26,7 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
   /** The evidence about brokers' processes, which outlives the state. */
   readonly crashes: CrashDetector;
   /** Writes a log line. */
-  readonly report: DriverObserver['log'];
+  readonly report: Log;
   readonly now: () => Now;
   readonly machine: () => Machine;
   /** Replaces the state by that of a snapshot. */

@@ -2,7 +2,9 @@
  * Logs what the active controller did to brokers and leaders, whatever caused it: one line for each decision, once it
  * is committed. Decisions that are undone before that are not logged.
  */
+
 import type { Offset } from '../../base/ids.ts';
+import type { Log } from '../../base/log.ts';
 import type { FencingDecision } from '../../controller/brokers/broker-sessions.ts';
 import {
   type BrokerRegistrationChangeRecord,
@@ -10,7 +12,6 @@ import {
   NO_LEADER,
   NO_LEADER_CHANGE,
 } from '../../metadata/records.ts';
-import type { DriverObserver } from './options.ts';
 
 /** Logs what a decision did to a broker, and how many leaders it changed. */
 type Line = (leaders: Readonly<Record<string, number>>) => void;
@@ -26,7 +27,7 @@ interface Decision {
 }
 
 export class DecisionLog {
-  readonly #log: DriverObserver['log'];
+  readonly #log: Log;
   readonly #whyFenced: (brokerId: number) => FencingDecision | null;
   readonly #nowMs: () => number;
   /** The decision of a transaction that has not ended. */
@@ -34,11 +35,7 @@ export class DecisionLog {
   #waiting: { readonly endOffset: Offset; readonly decision: Decision }[] = [];
 
   /** `whyFenced` is called when the record is written. */
-  constructor(
-    log: DriverObserver['log'],
-    whyFenced: (brokerId: number) => FencingDecision | null,
-    nowMs: () => number,
-  ) {
+  constructor(log: Log, whyFenced: (brokerId: number) => FencingDecision | null, nowMs: () => number) {
     this.#nowMs = nowMs;
     this.#log = log;
     this.#whyFenced = whyFenced;

@@ -25,7 +25,7 @@ import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts
 import type { RaftStatus } from '../../raft/status.ts';
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
-import type { Log } from '../storage/log/log.ts';
+import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
 import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
@@ -62,7 +62,7 @@ export class Driver implements ControllerService {
   readonly #ports: DriverPorts;
   readonly #context: DriverContext;
   readonly #raft: Raft;
-  readonly #log: Log;
+  readonly #log: MetadataLog;
   #machine: Machine;
   readonly #held: HeldCommands;
   readonly #logEnds: LogEndRequests;

@@ -3,7 +3,7 @@ import { type Offset, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftLoad, RaftStatus } from '../../raft/status.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
-import type { Log } from '../storage/log/log.ts';
+import type { MetadataLog } from '../storage/log/log.ts';
 import type { DriverContext } from './context.ts';
 import type { SnapshotFile } from './snapshots/snapshot-store.ts';
 
@@ -11,7 +11,7 @@ import type { SnapshotFile } from './snapshots/snapshot-store.ts';
 export interface DriverInspection {
   readonly raft: RaftStatus;
   readonly state: MetadataState;
-  readonly log: Log;
+  readonly log: MetadataLog;
   readonly stableOffset: Offset;
   readonly active: boolean;
   /** 0: this node leads; null: it has not heard of a leader since it started. */

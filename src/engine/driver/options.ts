@@ -1,6 +1,8 @@
 /** The ports and options of a driver. */
+
 import type { Clock } from '../../base/clock.ts';
 import type { NodeId } from '../../base/ids.ts';
+import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { ControllerOptions, TokenOptions } from '../../controller/options.ts';
@@ -26,8 +28,7 @@ export type Measured = 'commit' | 'queue';
 
 /** What the driver reports to its host: for logs, metrics and the simulator. These functions must not call the driver. */
 export interface DriverObserver {
-  /** Something worth a log line. `event` is a stable name, `detail` plain data. */
-  log(level: 'debug' | 'info' | 'warn' | 'error', event: string, detail: Readonly<Record<string, unknown>>): void;
+  readonly log: Log;
   /** The role, the epoch or the known leader changed. Repetitions within an epoch are left out. */
   roleChanged(change: RoleChange): void;
   /** How long something took, for metrics. Called for every command. */

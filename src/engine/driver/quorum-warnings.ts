@@ -1,6 +1,6 @@
 /** Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most MAX_LOGGED of them. */
+import type { Log } from '../../base/log.ts';
 import type { RaftEffect } from '../../raft/events.ts';
-import type { DriverObserver } from './options.ts';
 
 /** Number of different problems that are logged. */
 const MAX_LOGGED = 1000;
@@ -15,9 +15,9 @@ const FETCH_SIZE_CAUSES = {
 export class QuorumWarnings {
   readonly #fetchSizeLoggedMs = new Map<string, number>();
   readonly #logged = new Set<string>();
-  readonly #report: DriverObserver['log'];
+  readonly #report: Log;
 
-  constructor(report: DriverObserver['log']) {
+  constructor(report: Log) {
     this.#report = report;
   }
 

@@ -10,7 +10,7 @@ import type { RestoredLog } from '../../raft/raft.ts';
 import type { Disk } from '../storage/disk.ts';
 import { readFormatted } from '../storage/format.ts';
 import { snapshotPath } from '../storage/layout.ts';
-import { Log } from '../storage/log/log.ts';
+import { MetadataLog } from '../storage/log/log.ts';
 import type { LogEvents } from '../storage/log/log-writer.ts';
 import {
   loadQuorumState,
@@ -39,7 +39,7 @@ export interface RecoveredNode {
   readonly directoryId: Uuid;
   /** See {@link readFormatted}. */
   readonly adoptedEpoch: Epoch;
-  readonly log: Log;
+  readonly log: MetadataLog;
   readonly quorumState: QuorumStateFile;
   readonly restored: RestoredLog;
   readonly raftOptions: RaftOptions;
@@ -67,7 +67,7 @@ export function recoverNode(
       `the directory belongs to node ${nodeId} (meta.properties), but this is to be node ${options.nodeId}: start it with the other id or give it its own directory`,
     );
   }
-  const { log, report } = Log.recover(disk, { ...options.log, ...events });
+  const { log, report } = MetadataLog.recover(disk, { ...options.log, ...events });
   observer.log('info', 'log-recovered', { ...report });
   const { recovered } = log;
   const { latestSnapshotId } = recovered;

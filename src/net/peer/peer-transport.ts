@@ -2,9 +2,11 @@
  * The driver's Transport. Requests are sent over one {@link PeerLink} for each other controller. Requests of others
  * arrive through {@link GrpcTransport.incoming}, which the server serves.
  */
+
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { Log } from '../../base/log.ts';
 import type { RaftInbox, Transport } from '../../engine/driver/ports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
@@ -12,10 +14,10 @@ import type { RaftRequest, RaftResponse } from '../../raft/messages.ts';
 import { ChannelTls } from '../channel/channel-tls.ts';
 import { type PeerOptions, resolvePeerOptions } from '../channel/options.ts';
 import { PeerLink } from './peer-link.ts';
-import { type GrpcLog, RaftStreams } from './raft-streams.ts';
+import { RaftStreams } from './raft-streams.ts';
 
 export interface GrpcTransportOptions extends Partial<PeerOptions> {
-  readonly log: GrpcLog;
+  readonly log: Log;
   /** How to connect to other controllers. Default: in plain text. */
   readonly tls?: ChannelTls;
   /** How long the leader took to answer a fetch; for metrics. */
@@ -34,7 +36,7 @@ export class GrpcTransport implements Transport {
   /** The raft requests of other controllers, for {@link startGrpcServer}. */
   readonly incoming: RaftStreams;
   readonly #options: PeerOptions;
-  readonly #log: GrpcLog;
+  readonly #log: Log;
   readonly #tls: ChannelTls;
   readonly #requests: Limiter;
   readonly #links = new Map<NodeId, PeerLink>();

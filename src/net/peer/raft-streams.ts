@@ -6,12 +6,13 @@
  * 2. When a stream ends, each of its unanswered requests is cancelled, once; later responses to them are dropped.
  * 3. A controller that sends requests but does not read is limited: a request counts until its response was read.
  */
+
 import { Metadata } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { Log } from '../../base/log.ts';
 import { LogRate } from '../../base/log-rate.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { RaftInbox } from '../../engine/driver/ports.ts';
 import type { ReplyTo } from '../../raft/events.ts';
 import type { RaftRequest, RaftResponse, RequestHead } from '../../raft/messages.ts';
@@ -27,9 +28,6 @@ import {
   type Numbered,
   type RaftStreamName,
 } from './raft-messages.ts';
-
-/** Writes log lines. */
-export type GrpcLog = DriverObserver['log'];
 
 /** The limits of a listener. */
 export interface RaftStreamLimiters {
@@ -82,7 +80,7 @@ const CUT_OFF = failure('UNREACHABLE', 'this controller is cut off from the othe
 
 /** All streams on which other controllers send requests to this one. */
 export class RaftStreams {
-  readonly #log: GrpcLog;
+  readonly #log: Log;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
   readonly #logRate = new LogRate();
   #inbox: RaftInbox | null = null;
@@ -91,7 +89,7 @@ export class RaftStreams {
   readonly #open = new Set<Stream>();
   #isCutOff = false;
 
-  constructor(log: GrpcLog) {
+  constructor(log: Log) {
     this.#log = log;
   }
 

@@ -1,18 +1,19 @@
 /** Logs clients whose TLS handshake fails: each address and reason once, with an explanation. */
+
 import type { Socket } from 'node:net';
 import { messageOf } from '../../base/error.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import { BoundedMap } from '../bounded-map.ts';
 
 /** Number of logged failures that are remembered. */
 const MAX_LOGGED = 1000;
 
 export class FailedHandshakes {
-  readonly #log: DriverObserver['log'];
+  readonly #log: Log;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
   #closed = false;
 
-  constructor(log: DriverObserver['log']) {
+  constructor(log: Log) {
     this.#log = log;
   }
 

@@ -10,7 +10,7 @@
 import { lookup } from 'node:dns/promises';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { detectProtocol } from './detect-protocol.ts';
@@ -46,7 +46,7 @@ export interface PortOptions {
   readonly handlers: ConnectionHandlers;
   /** Limits the connections of all ports together. If left out, there is no limit. */
   readonly budget?: ConnectionBudget;
-  readonly log: DriverObserver['log'];
+  readonly log: Log;
   /** Timeout for the handshake, and then for the first bytes (default 10,000). */
   readonly timeoutMs?: number;
 }

@@ -9,7 +9,7 @@
 
 import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
 import type { AclAuthorizer } from './acl-authorizer.ts';
 import type { Caller } from './caller.ts';
@@ -50,15 +50,11 @@ const CERTIFICATE = 'Show one of an authority of this listener (caFile in securi
 
 export class Authorizer {
   readonly #principals: Principals;
-  readonly #log: DriverObserver['log'];
+  readonly #log: Log;
   readonly #options: AuthorizerOptions;
   readonly #logged = new BoundedMap<string, true>(MAX_LOGGED);
 
-  constructor(
-    rules: AccessRules,
-    log: DriverObserver['log'],
-    options: AuthorizerOptions = { aclAuthorizer: null, anonymous: null },
-  ) {
+  constructor(rules: AccessRules, log: Log, options: AuthorizerOptions = { aclAuthorizer: null, anonymous: null }) {
     this.#principals = new Principals(rules);
     this.#log = log;
     this.#options = options;

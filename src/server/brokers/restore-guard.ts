@@ -9,7 +9,7 @@
  */
 
 import type { OffsetAndEpoch } from '../../base/ids.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -29,7 +29,7 @@ export interface RestoreGuardOptions {
   readonly state: () => MetadataState;
   readonly hostedReplicas: (broker: BrokerRegistration) => Promise<readonly HostedReplica[]>;
   readonly nowMs: () => number;
-  readonly log: DriverObserver['log'];
+  readonly log: Log;
 }
 
 /** The comparison of a running broker's replicas with the metadata. */

@@ -1,7 +1,7 @@
 /** Reads a log backwards in whole batches. The log itself can only be read forwards. */
 import { QuorateError } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
-import type { Log } from '../../engine/storage/log/log.ts';
+import type { MetadataLog } from '../../engine/storage/log/log.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 
 const READ_BYTES = 256 * 1024;
@@ -9,7 +9,7 @@ const READ_BYTES = 256 * 1024;
 const FIRST_SPAN = 64;
 const MAX_SPAN = 4_096;
 
-type ReadLog = Pick<Log, 'read' | 'startOffset' | 'endOffset'>;
+type ReadLog = Pick<MetadataLog, 'read' | 'startOffset' | 'endOffset'>;
 
 export class BackwardReader {
   readonly #log: ReadLog;

@@ -1,7 +1,7 @@
 /** The parts of its controller that the console may use. */
+import type { Log } from '../../base/log.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import type { ControllerDescription } from '../../schema/descriptions.ts';
@@ -15,7 +15,7 @@ export interface ConsoleNode {
   readonly service: ControllerService;
   readonly history: Pick<ElectionHistory, 'changes' | 'count' | 'watch'>;
   readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
-  readonly log: DriverObserver['log'];
+  readonly log: Log;
   describe(): ControllerDescription;
   /** Settles when the controller has stopped. The console asks nothing after that. */
   readonly stopped: Promise<unknown>;

@@ -12,7 +12,7 @@ import type { Socket } from 'node:net';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
@@ -26,7 +26,7 @@ export interface HttpListenerOptions {
   readonly routes: readonly Route[];
   /** Host names of this machine, in lower case. */
   readonly names: ReadonlySet<string>;
-  readonly log: DriverObserver['log'];
+  readonly log: Log;
   /** How long a correct password is remembered on a connection before it is checked again (default 60,000). */
   readonly passwordMemoryMs?: number;
 }

@@ -1,6 +1,7 @@
 /** JSON answers, and the HTTP status for each error. */
+
 import { type ErrorCode, messageOf, QuorateError } from '../../base/error.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import type { HttpResponse } from './http-route.ts';
 
 const JSON_TYPE = 'application/json; charset=utf-8';
@@ -42,7 +43,7 @@ export function failureResponse(thrown: unknown): HttpResponse | null {
 }
 
 /** Logs a bug in the code that serves `path`. */
-export function logFault(log: DriverObserver['log'], path: string | undefined, thrown: unknown): void {
+export function logFault(log: Log, path: string | undefined, thrown: unknown): void {
   log('error', 'http-failed', {
     path,
     reason: messageOf(thrown),

@@ -5,9 +5,9 @@
 
 import type { Socket } from 'node:net';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
+import type { Log } from '../../base/log.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import type { Caller } from '../access/caller.ts';
@@ -29,7 +29,7 @@ export interface KafkaListenerOptions {
   /** The listener name under which Kafka's brokers look up controllers. */
   readonly listenerName: string;
   readonly maxRequestBytes: number;
-  readonly log: DriverObserver['log'];
+  readonly log: Log;
   readonly admitFetch?: Context['admitFetch'];
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;

@@ -1,5 +1,8 @@
 /** Counts events as they happen, because they cannot be read later. */
+
 import type { Clock } from '../../base/clock.ts';
+import type { LogDetail } from '../../base/log.ts';
+import type { LogEventName } from '../../base/log-events.ts';
 import type { Series } from './exposition.ts';
 import { Histogram } from './histogram.ts';
 
@@ -52,8 +55,8 @@ export class Measures {
     this.#leaderlessSinceMs = clock.monotonicMs();
   }
 
-  /** Receives the node's log events, by their stable names (`LOG_EVENTS`). */
-  logged(event: string, detail: Readonly<Record<string, unknown>>): void {
+  /** Receives the node's log events. */
+  logged(event: LogEventName, detail: LogDetail): void {
     if (event === 'role-changed') this.#roleChanged(detail.to, detail.leaderId);
     else if (event === 'broker-fenced') this.#brokerFenced(String(detail.cause), Number(detail.tookMs ?? 0));
     else if (event === 'client-held-back') this.heldBack.count(String(detail.user), String(detail.clientId));

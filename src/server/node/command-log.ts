@@ -2,9 +2,11 @@
  * Wraps the service of a controller to log changes: what was changed, by whom and from which address. Rejected changes are logged, too. The
  * first change of a kind is logged right after its reply. Further ones within a second share one line.
  */
+
 import type { Failure } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import type { LogEventName } from '../../base/log-events.ts';
 import { LogRate } from '../../base/log-rate.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { type Command, declarationOf, type Reply } from '../../schema/commands/commands.ts';
 import type { Change, Changes } from '../../schema/commands/declared.ts';
@@ -18,8 +20,6 @@ const NO_CLIENT: Origin = { principal: null, address: null };
 
 /** Errors that are not logged: clients retry after them, or nothing had to be done. Missing rights are logged where they are checked. */
 const PASSING: ReadonlySet<string> = new Set(['NOT_CONTROLLER', 'OVERLOADED', 'SHUTTING_DOWN', 'ELECTION_NOT_NEEDED']);
-
-type Log = DriverObserver['log'];
 
 export interface LoggedService extends ControllerService {
   /** Writes the lines that are still collecting changes. */
@@ -90,7 +90,7 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
 }
 
 interface ChangeLine {
-  readonly event: string;
+  readonly event: LogEventName;
   readonly detail: Readonly<Record<string, unknown>>;
   readonly isCounted: boolean;
   names: string[];

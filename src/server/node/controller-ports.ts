@@ -7,10 +7,10 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
+import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
@@ -26,8 +26,6 @@ import type { KafkaListener } from '../kafka/listener.ts';
 import { RefusalLog } from '../kafka/refusal-log.ts';
 import type { UserInGrpc } from '../kafka/sasl-session.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
-
-type Log = DriverObserver['log'];
 
 /** A port of the configuration, and how it is protected. */
 interface Listener {

@@ -6,9 +6,10 @@
  * 2. Only one write runs at a time; the next one contains what was added meanwhile. Nothing is flushed. After a power loss the end may be
  *    missing, or the file may be unreadable. Then it is renamed.
  */
+
 import { messageOf } from '../../base/error.ts';
 import { type Epoch, ZERO_EPOCH } from '../../base/ids.ts';
-import type { DriverObserver } from '../../engine/driver/options.ts';
+import type { Log } from '../../base/log.ts';
 import type { Disk, DiskOp } from '../../engine/storage/disk.ts';
 import { CORRUPT_SUFFIX, ELECTION_HISTORY, TEMPORARY_SUFFIX } from '../../engine/storage/layout.ts';
 import type { RoleChange } from '../../schema/descriptions.ts';
@@ -21,7 +22,7 @@ const MAX_FILE_BYTES = 1024 * 1024;
 
 export class ElectionHistory {
   readonly #disk: Disk;
-  readonly #log: DriverObserver['log'];
+  readonly #log: Log;
   readonly #watchers = new Set<() => void>();
   #changes: readonly RoleChange[];
   #count = 0;
@@ -30,7 +31,7 @@ export class ElectionHistory {
   #hasFailed = false;
 
   /** Loads the changes of earlier runs. Blocks while it reads: use it only at the start of a process. */
-  constructor(disk: Disk, log: DriverObserver['log']) {
+  constructor(disk: Disk, log: Log) {
     this.#disk = disk;
     this.#log = log;
     this.#changes = this.#load();

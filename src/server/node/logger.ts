@@ -2,8 +2,11 @@
  * Log lines in JSON, one event per line, each with a stable event name, the node's id and its epoch. On a terminal the same lines are
  * formatted for people. Secrets are never logged.
  */
+
 import { type DestinationStream, type Logger as PinoLogger, pino, stdTimeFunctions } from 'pino';
-import { type LogLevel, SECRET_KEYS } from '../../config/config.ts';
+import type { LogDetail, LogLevel } from '../../base/log.ts';
+import type { LogEventName } from '../../base/log-events.ts';
+import { SECRET_KEYS } from '../../config/config.ts';
 import { NonBlockingOutput } from './non-blocking-output.ts';
 import { prettyLine } from './pretty-line.ts';
 import { standardStream } from './standard-stream.ts';
@@ -19,12 +22,8 @@ export interface LoggerOptions {
   readonly pretty: boolean;
 }
 
-/** Details of an event, as plain data. */
-export type LogDetail = Readonly<Record<string, unknown>>;
-
 export interface Logger {
-  /** `event` is a stable name (see `events.ts`). */
-  log(level: LogLevel, event: string, detail?: LogDetail): void;
+  log(level: LogLevel, event: LogEventName, detail?: LogDetail): void;
   /** Lines below this level are dropped. Optional: without it, the level can neither be read nor changed at run time. */
   level?: LogLevel;
   /** Adds the epoch that `epoch` returns to all further lines; null: not known yet. */

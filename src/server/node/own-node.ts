@@ -1,5 +1,6 @@
 /** What this controller reports to Kafka's tools: its configuration with Kafka's names, and its log level. */
-import { LOG_LEVELS, type NodeConfig } from '../../config/config.ts';
+import { LOG_LEVELS } from '../../base/log.ts';
+import type { NodeConfig } from '../../config/config.ts';
 import { KAFKA_SYNONYMS } from '../../config/settings.ts';
 import type { OwnConfig, OwnNode } from '../kafka/own-node.ts';
 import type { Logger } from './logger.ts';

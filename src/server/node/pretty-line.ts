@@ -1,5 +1,5 @@
 /** Formats a log line for a terminal: time, level, node and event, and the details below. */
-import type { LogLevel } from '../../config/config.ts';
+import type { LogLevel } from '../../base/log.ts';
 
 const COLORS: Readonly<Record<LogLevel, number>> = { debug: 34, info: 32, warn: 33, error: 31 };
 const CYAN = 36;

@@ -5,10 +5,12 @@
  * in use sends and writes nothing. If the disk is full, the start waits for space.
  * Stop: health turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and the lock is released.
  */
+
 import { randomBytes } from 'node:crypto';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
+import type { Log } from '../../base/log.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -57,8 +59,6 @@ const LIMIT_CHECK_MS = 1_000;
 const SILENT_AFTER_TIMEOUTS = 2;
 /** How often to check whether the node can serve. */
 const READINESS_CHECK_MS = 200;
-
-type Log = DriverObserver['log'];
 
 /** A controller that runs in this process. */
 export interface RunningController {

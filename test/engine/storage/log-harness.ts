@@ -2,7 +2,7 @@
 import type { Epoch, Offset } from '../../../src/base/ids.ts';
 import type { DiskError } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
-import { Log } from '../../../src/engine/storage/log/log.ts';
+import { MetadataLog } from '../../../src/engine/storage/log/log.ts';
 import type { LogOptions } from '../../../src/engine/storage/log/log-options.ts';
 import type { RecoveryReport } from '../../../src/engine/storage/log/recovery.ts';
 import type { BatchToAppend } from '../../../src/raft/events.ts';
@@ -31,14 +31,14 @@ export function newDisk(): MemoryDisk {
 }
 
 export class LogHarness {
-  readonly log: Log;
+  readonly log: MetadataLog;
   readonly report: RecoveryReport;
   readonly persisted: { generation: number; endOffset: number }[] = [];
   readonly errors: DiskError[] = [];
   noSpace = 0;
 
   constructor(disk: MemoryDisk, options: LogOptions = SMALL) {
-    const { log, report } = Log.recover(disk, {
+    const { log, report } = MetadataLog.recover(disk, {
       ...options,
       onPersisted: (generation, endOffset) => this.persisted.push({ generation, endOffset }),
       onError: (error) => this.errors.push(error),
@@ -67,7 +67,7 @@ export function draft(baseOffset: number, span = 1, epoch = 1, name = ''): Batch
 }
 
 /** All stored batches, without their local header part, read through the log. */
-export function contentOf(log: Log, disk: MemoryDisk, maxBytes = 200): string[] {
+export function contentOf(log: MetadataLog, disk: MemoryDisk, maxBytes = 200): string[] {
   const found: string[] = [];
   for (let from: number = log.startOffset; from < log.endOffset; ) {
     let next = from;

@@ -19,7 +19,7 @@ import { holderOf, lockDirectory } from '../../../src/engine/storage/directory-l
 import type { DiskError, DiskOp } from '../../../src/engine/storage/disk.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
-import { Log } from '../../../src/engine/storage/log/log.ts';
+import { MetadataLog } from '../../../src/engine/storage/log/log.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { until } from '../../e2e/until.ts';
 import { format } from '../../fixtures/stored.ts';
@@ -134,12 +134,12 @@ describe('the file system adapter', () => {
 
   it('a log on real files can be written, rolled, truncated, closed and reopened', async () => {
     disk.runSync([{ kind: 'makeDirectory', path: LOG_DIRECTORY }]);
-    const open = (): Log => {
+    const open = (): MetadataLog => {
       const ignore = (): void => {};
       const onError = (error: DiskError): never => {
         throw new Error(error.message);
       };
-      return Log.recover(disk, { ...SMALL, onPersisted: ignore, onNoSpace: ignore, onError }).log;
+      return MetadataLog.recover(disk, { ...SMALL, onPersisted: ignore, onNoSpace: ignore, onError }).log;
     };
     const log = open();
     const content: string[] = [];

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Log } from '../../../src/engine/storage/log/log.ts';
+import type { MetadataLog } from '../../../src/engine/storage/log/log.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { BackwardReader } from '../../../src/server/console/backward-reader.ts';
 import { common, contentOf, LogHarness, newDisk, SMALL } from '../../engine/storage/log-harness.ts';
 
 /** A log of small segments, most of it no longer in memory, whose disk answers at once. */
 function filled(batches: number): {
-  readonly log: Pick<Log, 'read' | 'startOffset' | 'endOffset'>;
+  readonly log: Pick<MetadataLog, 'read' | 'startOffset' | 'endOffset'>;
   readonly content: string[];
 } {
   const disk = newDisk();
@@ -17,7 +17,7 @@ function filled(batches: number): {
     log.flush();
     disk.pump();
   }
-  const read: Log['read'] = (from, end, maxBytes, done) => {
+  const read: MetadataLog['read'] = (from, end, maxBytes, done) => {
     log.read(from, end, maxBytes, done);
     disk.pump();
   };

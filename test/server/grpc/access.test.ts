@@ -4,6 +4,7 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect, type TLSSocket } from 'node:tls';
 import { Client, credentials, type ServiceError, status as Status } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { Log } from '../../../src/base/log.ts';
 import { AdminConnection } from '../../../src/client/admin-connection.ts';
 import { channelSecurity } from '../../../src/net/channel/channel-credentials.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
@@ -17,7 +18,7 @@ import {
 } from '../../../src/net/channel/service-definitions.ts';
 import { callFailureOf } from '../../../src/net/channel/status.ts';
 import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
-import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
+import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
 import { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
@@ -76,7 +77,7 @@ describe('a listener with mTLS', () => {
 
   beforeEach(async () => {
     lines = [];
-    const log: GrpcLog = (_level, event, detail) => lines.push({ event, detail: detail ?? {} });
+    const log: Log = (_level, event, detail) => lines.push({ event, detail: detail ?? {} });
     service = new FakeService();
     service.answer = ({ kind }) =>
       kind === 'BrokerHeartbeat'

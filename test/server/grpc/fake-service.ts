@@ -2,10 +2,11 @@
 
 import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
+import type { Log } from '../../../src/base/log.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
-import { type GrpcLog, RaftStreams } from '../../../src/net/peer/raft-streams.ts';
+import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
 import type { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
@@ -205,7 +206,7 @@ export interface Listener extends GrpcServer {
 }
 
 export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'authorizer'> {
-  readonly log?: GrpcLog;
+  readonly log?: Log;
   readonly port?: number;
   /** Default: 127.0.0.1. */
   readonly host?: string;

@@ -33,7 +33,7 @@ export interface LogEvents {
   onPersisted(generation: number, endOffset: Offset): void;
   /** The disk failed: the log does nothing more, and the node must stop. */
   onError(error: DiskError): void;
-  /** The disk is full: batches that are appended from now on may wait forever. See `Log.retrySpace`. */
+  /** The disk is full: batches that are appended from now on may wait forever. See `MetadataLog.retrySpace`. */
   onNoSpace(): void;
 }
 

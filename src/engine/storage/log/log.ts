@@ -37,7 +37,7 @@ export type { ReadResult } from './log-reader.ts';
 type LogState = Omit<RestoredLog, 'quorumState' | 'committedOffset'>;
 
 /** The log of one node. */
-export class Log {
+export class MetadataLog {
   /** The result of recovery, for the start of consensus. It is not updated afterwards. */
   readonly recovered: LogState;
   readonly #pool = new ArrayPool();
@@ -70,10 +70,13 @@ export class Log {
   }
 
   /** Reads the log from its disk, cuts off an incomplete end, and opens it. Throws CORRUPT with file and position. */
-  static recover(disk: Disk, options: LogOptions & LogEvents): { readonly log: Log; readonly report: RecoveryReport } {
+  static recover(
+    disk: Disk,
+    options: LogOptions & LogEvents,
+  ): { readonly log: MetadataLog; readonly report: RecoveryReport } {
     const resolved = resolveLogOptions(options);
     const found = recoverLog(disk, resolved);
-    return { log: new Log(disk, resolved, options, found), report: found.report };
+    return { log: new MetadataLog(disk, resolved, options, found), report: found.report };
   }
 
   get startOffset(): Offset {

@@ -1,6 +1,7 @@
 /**
  * The names of log events: the `event` field of each line. They are stable, because dashboards and alerts use them. The
- * release notes say if a name is removed or changes its meaning. A test compares this list with the code.
+ * release notes say if a name is removed or changes its meaning. The compiler rejects an event that is not listed here,
+ * and a test rejects one that is listed but never logged.
  */
 export const LOG_EVENTS = {
   'access-refused':
@@ -117,3 +118,5 @@ export const LOG_EVENTS = {
   'users-altered': "Users' passwords were set or removed: whose, by whom, and from where.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;
+
+export type LogEventName = keyof typeof LOG_EVENTS;

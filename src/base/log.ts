@@ -1,0 +1,11 @@
+/** The function through which all code writes log lines. `src/server/node/logger.ts` formats them. */
+import type { LogEventName } from './log-events.ts';
+
+export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
+export type LogLevel = (typeof LOG_LEVELS)[number];
+
+/** The fields of a log line, as plain data. */
+export type LogDetail = Readonly<Record<string, unknown>>;
+
+/** Writes one log line. A new event needs an entry in `log-events.ts`. */
+export type Log = (level: LogLevel, event: LogEventName, detail: LogDetail) => void;
