@@ -19,6 +19,7 @@ import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { requiredLevelProblem } from '../../metadata/record-levels.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
 import { transactionMarkOf } from '../../metadata/transaction-filter.ts';
+import type { Raft } from '../../raft/raft.ts';
 import { because } from '../../raft/role-change-reason.ts';
 import { encodeRecords } from '../../schema/bytes/records.ts';
 import { type Command, isRead, type ReadCommand, type Reply } from '../../schema/commands/commands.ts';
@@ -33,6 +34,14 @@ import type { ReplyParts } from './ports.ts';
 import { LongQueries } from './reads/long-queries.ts';
 import { RunningQuery, runShortQuery } from './reads/running-query.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
+
+export interface ActiveControllerDependencies
+  extends Pick<
+    DriverContext,
+    'limiters' | 'clock' | 'now' | 'observer' | 'options' | 'report' | 'resign' | 'runEffects'
+  > {
+  readonly raft: Pick<Raft, 'append' | 'beginRead' | 'logEndOffset'>;
+}
 
 interface RunningTransaction {
   readonly name: string;
@@ -63,7 +72,7 @@ interface Caller {
 const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL', 'NOT_CONTROLLER']);
 
 export class ActiveController {
-  readonly #context: DriverContext;
+  readonly #context: ActiveControllerDependencies;
   readonly #state: MetadataState;
   readonly #controller: ControllerCore;
   readonly #hashes: StateHashes;
@@ -86,7 +95,12 @@ export class ActiveController {
   #resigned = false;
   #stableOffset: Offset;
 
-  constructor(context: DriverContext, state: MetadataState, controller: ControllerCore, hashes: StateHashes) {
+  constructor(
+    context: ActiveControllerDependencies,
+    state: MetadataState,
+    controller: ControllerCore,
+    hashes: StateHashes,
+  ) {
     this.#context = context;
     this.#state = state;
     this.#controller = controller;

@@ -1,4 +1,7 @@
-/** What the parts of a driver share: its ports and options, the log, consensus, and the ways to call back into the driver. */
+/**
+ * What the driver offers to its parts: its ports and options, the log, and the ways to call back into it. No part takes
+ * all of it. Each declares its dependencies: the members that it uses, and the methods of raft and the machine that it calls.
+ */
 
 import type { Failure } from '../../base/error.ts';
 import type { Offset } from '../../base/ids.ts';
@@ -7,16 +10,13 @@ import type { Log } from '../../base/log.ts';
 import type { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import type { Now } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { Raft } from '../../raft/raft.ts';
 import type { RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
-import type { Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import type { RecoveredNode } from './recover-node.ts';
 
 export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, RecoveredNode {
   readonly options: DriverOptions;
-  readonly raft: Raft;
   /**
    * The limits of the active controller, which is recreated with the state while the count of refusals goes on. Heartbeats
    * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
@@ -25,10 +25,8 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
   readonly limiters: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Limiter>>;
   /** The evidence about brokers' processes, which outlives the state. */
   readonly crashes: CrashDetector;
-  /** Writes a log line. */
   readonly report: Log;
   readonly now: () => Now;
-  readonly machine: () => Machine;
   /** Replaces the state by that of a snapshot. */
   readonly replaceState: (state: MetadataState) => void;
   /** The end of the committed records outside of an open transaction. */

@@ -2,12 +2,18 @@
  * The levels of metadata.version and quorate.version that the other controllers support. Their fetches tell the leader, which raises a level only if
  * all of them can follow. Values from an earlier epoch are dropped, since a controller may run another release by now.
  */
+
 import type { OtherController } from '../../controller/context.ts';
 import { NEWEST_METADATA_VERSION, NEWEST_QUORATE_VERSION } from '../../metadata/features.ts';
 import { matches } from '../../raft/membership/voters.ts';
 import type { FetchRequest, RaftRequest } from '../../raft/messages.ts';
+import type { Raft } from '../../raft/raft.ts';
 import type { DriverContext } from './context.ts';
 import type { ComparedMember } from './hashes/state-comparison.ts';
+
+export interface MembershipDependencies extends Pick<DriverContext, 'clock' | 'raftOptions'> {
+  readonly raft: Pick<Raft, 'describe' | 'ledEpoch'>;
+}
 
 /** The version that a release supports which does not say. */
 const UNSAID = 21;
@@ -15,12 +21,12 @@ const UNSAID = 21;
 type Levels = Pick<FetchRequest, 'newestMetadataVersion' | 'newestQuorateVersion'>;
 
 export class ControllerLevels {
-  readonly #context: DriverContext;
+  readonly #context: MembershipDependencies;
   /** Levels by node id: only members, and only what they said in this epoch. */
   #levels = new Map<number, Levels>();
   #epoch = 0;
 
-  constructor(context: DriverContext) {
+  constructor(context: MembershipDependencies) {
     this.#context = context;
   }
 
@@ -59,12 +65,15 @@ export class ControllerLevels {
 }
 
 /** Whether a request is a fetch from this cluster, in the epoch that this node leads. */
-export function isFetchOfOwnEpoch({ raft, raftOptions }: DriverContext, request: RaftRequest): request is FetchRequest {
+export function isFetchOfOwnEpoch(
+  { raft, raftOptions }: MembershipDependencies,
+  request: RaftRequest,
+): request is FetchRequest {
   return request.kind === 'Fetch' && request.epoch === raft.ledEpoch && request.clusterId === raftOptions.clusterId;
 }
 
 /** The voters and observers, as the leader knows them. */
-export function membersOf({ raft, clock }: DriverContext): ComparedMember[] {
+export function membersOf({ raft, clock }: MembershipDependencies): ComparedMember[] {
   const { voters, observers } = raft.describe(clock.monotonicMs());
   return [
     ...voters.map(({ id, directoryId }) => ({ id, directoryId, isVoter: true })),

@@ -2,19 +2,25 @@
  * Notices a disk that is full or slow, logs it once, and gives up leadership. Pending writes are done when that is
  * possible again; the node itself goes on.
  */
+
 import { sometimes } from '../../base/coverage.ts';
+import type { Raft } from '../../raft/raft.ts';
 import { because } from '../../raft/role-change-reason.ts';
 import type { DriverContext } from './context.ts';
+
+interface Dependencies extends Pick<DriverContext, 'clock' | 'log' | 'options' | 'quorumState' | 'report' | 'resign'> {
+  readonly raft: Pick<Raft, 'ledEpoch' | 'status'>;
+}
 
 /** How often to check whether there is space again. */
 const SPACE_RETRY_MS = 1000;
 
 export class DiskHealth {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   readonly #flushes: FlushWatch;
   #spaceRetryMs = Number.POSITIVE_INFINITY;
 
-  constructor(context: DriverContext) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.#flushes = new FlushWatch(context.options.timers.flushBoundMs);
   }

@@ -58,9 +58,15 @@ import { Snapshots } from './snapshots/snapshots.ts';
 const STEP_MS = 3;
 const STOPPING: Failure = failure('SHUTTING_DOWN', 'this controller is stopping');
 
+/** Satisfies the dependencies of every part. */
+interface Wiring extends DriverContext {
+  readonly raft: Raft;
+  readonly machine: () => Machine;
+}
+
 export class Driver implements ControllerService {
   readonly #ports: DriverPorts;
-  readonly #context: DriverContext;
+  readonly #context: Wiring;
   readonly #raft: Raft;
   readonly #log: MetadataLog;
   #machine: Machine;
@@ -119,7 +125,7 @@ export class Driver implements ControllerService {
     const { maxWaitingCommands, maxUncommittedBytes } = options.limits;
     this.#log = node.log;
     this.#raft = new Raft(node.raftOptions, node.restored, random, clock.monotonicMs());
-    const context: DriverContext = {
+    const context: Wiring = {
       ...node,
       disk,
       transport,

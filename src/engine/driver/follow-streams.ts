@@ -15,11 +15,13 @@ import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { ReadResult } from '../storage/log/log.ts';
+import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import type { DriverContext } from './context.ts';
 import { FOLLOW_MESSAGE_BYTES } from './options.ts';
 import type { FollowHandle, FollowSink, LocalFollowRequest } from './ports.ts';
-import type { SnapshotFile } from './snapshots/snapshot-store.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
+
+type Dependencies = Pick<DriverContext, 'fatal' | 'leader' | 'log' | 'options' | 'stableOffset'>;
 
 interface Stream {
   readonly sink: FollowSink;
@@ -36,14 +38,14 @@ interface Stream {
 }
 
 export class FollowStreams {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   readonly #snapshots: Snapshots;
   readonly #messageBytes: number;
   readonly #limiter: Limiter;
   readonly #streams = new Set<Stream>();
   #stableOffset: Offset | null = null;
 
-  constructor(context: DriverContext, snapshots: Snapshots) {
+  constructor(context: Dependencies, snapshots: Snapshots) {
     const { followMessageBytes = FOLLOW_MESSAGE_BYTES, maxFollowStreams } = context.options.limits;
     this.#context = context;
     this.#snapshots = snapshots;

@@ -1,11 +1,20 @@
 /** What a driver shows to operators, the simulator's checks, tests and metrics. */
+
 import { type Offset, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { Raft } from '../../raft/raft.ts';
 import type { RaftLoad, RaftStatus } from '../../raft/status.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { MetadataLog } from '../storage/log/log.ts';
+import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import type { DriverContext } from './context.ts';
-import type { SnapshotFile } from './snapshots/snapshot-store.ts';
+import type { Machine } from './machine.ts';
+
+interface Dependencies
+  extends Pick<DriverContext, 'clusterId' | 'directoryId' | 'leader' | 'options' | 'stableOffset'> {
+  readonly raft: Pick<Raft, 'status'>;
+  readonly machine: () => Pick<Machine, 'active' | 'state'>;
+}
 
 /** For the simulator's checks and tests. */
 export interface DriverInspection {
@@ -30,7 +39,7 @@ export interface DriverLoad extends RaftLoad {
   readonly undoEntries: number;
 }
 
-export function nodeStatus(context: DriverContext, diskIsFull: boolean): NodeStatus {
+export function nodeStatus(context: Dependencies, diskIsFull: boolean): NodeStatus {
   const { clusterId, directoryId, options, raft, machine, leader, stableOffset } = context;
   const { role, epoch, highWatermark, logEndOffset } = raft.status();
   const { active, state } = machine();

@@ -1,9 +1,13 @@
 /** Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded. */
+
 import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { DriverContext } from './context.ts';
+import type { Machine } from './machine.ts';
 
-type Dependencies = Pick<DriverContext, 'clock' | 'guard' | 'machine' | 'options' | 'replicaLogs' | 'wake'>;
+interface Dependencies extends Pick<DriverContext, 'clock' | 'guard' | 'options' | 'replicaLogs' | 'wake'> {
+  readonly machine: () => Pick<Machine, 'active' | 'controller'>;
+}
 
 interface HeldElection {
   readonly isReady: () => boolean;

@@ -2,12 +2,19 @@
  * The parts of a node that depend on its metadata state: the state itself, the controller, and the active and the standby way
  * to apply records. All of them are recreated when a snapshot from another node replaces the state.
  */
+
 import { ControllerCore } from '../../controller/controller.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ActiveControllerDependencies } from './active-controller.ts';
 import { ActiveController } from './active-controller.ts';
 import type { DriverContext } from './context.ts';
 import type { StateWatch } from './hashes/state-watch.ts';
+import type { StandbyDependencies } from './standby.ts';
 import { Standby } from './standby.ts';
+
+type Dependencies = ActiveControllerDependencies &
+  StandbyDependencies &
+  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'options' | 'random'>;
 
 export interface Machine {
   readonly state: MetadataState;
@@ -17,7 +24,7 @@ export interface Machine {
 }
 
 /** Builds these parts for `state`, and goes on from the last record that it has applied. */
-export function buildMachine(context: DriverContext, state: MetadataState, { hashes, levels }: StateWatch): Machine {
+export function buildMachine(context: Dependencies, state: MetadataState, { hashes, levels }: StateWatch): Machine {
   const { options, controllerOptions, random } = context;
   const isController = (id: number): boolean =>
     id === options.nodeId || levels.others().some((other) => other.id === id);

@@ -7,9 +7,11 @@
  *   Q2  success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the log
  *   Q3  a description, a dry run's result and a rejection are confirmed like reads, unless the client asks for `local`
  */
+
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
 import type { NodeId, Offset } from '../../base/ids.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
+import type { Raft } from '../../raft/raft.ts';
 import type { ReplicaDescription as RaftReplica } from '../../raft/status.ts';
 import type { Consistency } from '../../schema/commands/commands.ts';
 import type { FailureHere, LeaderAddress, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
@@ -17,7 +19,13 @@ import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import type { StateWatch } from './hashes/state-watch.ts';
 import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
+import type { ConfirmedReadsDependencies } from './reads/confirmed-reads.ts';
 import { ConfirmedReads } from './reads/confirmed-reads.ts';
+
+type Dependencies = ConfirmedReadsDependencies &
+  Pick<DriverContext, 'clock' | 'clusterId' | 'leader' | 'options' | 'runEffects' | 'wake' | 'withinTurn'> & {
+    readonly raft: Pick<Raft, 'changeVoters' | 'describe' | 'ledEpoch' | 'transferLeadership'>;
+  };
 
 /** A change of the voters that is in the log, but not committed. */
 interface Waiting {
@@ -30,12 +38,12 @@ interface Waiting {
 const RETRIABLE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_CONTROLLER', 'SHUTTING_DOWN', 'REQUEST_TIMED_OUT']);
 
 export class QuorumService {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   readonly #stateWatch: StateWatch;
   readonly #reads: ConfirmedReads;
   #waiting: Waiting[] = [];
 
-  constructor(context: DriverContext, stateWatch: StateWatch) {
+  constructor(context: Dependencies, stateWatch: StateWatch) {
     this.#context = context;
     this.#stateWatch = stateWatch;
     this.#reads = new ConfirmedReads(context);

@@ -13,6 +13,8 @@ import type {
 import type { DriverContext } from './context.ts';
 import type { SnapshotStore } from './snapshots/snapshot-store.ts';
 
+type Dependencies = Pick<DriverContext, 'fatal' | 'isStopped' | 'log' | 'transport'>;
+
 /**
  * The approximate size limit of one response, whatever the other node accepts: the receiver checks, copies and appends
  * it in one go, and does nothing else meanwhile. There is always at least one batch.
@@ -22,12 +24,12 @@ const CHUNK_BYTES = 1024 * 1024;
 const MAX_SNAPSHOT_PIECES = 64;
 
 export class RaftResponses {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   readonly #store: SnapshotStore;
   readonly #pieces = new Limiter('snapshot_pieces', MAX_SNAPSHOT_PIECES);
   #piecesInUse = 0;
 
-  constructor(context: DriverContext, store: SnapshotStore) {
+  constructor(context: Dependencies, store: SnapshotStore) {
     this.#context = context;
     this.#store = store;
   }

@@ -1,4 +1,5 @@
 /** Opens a node's directory at its start: reads the node's identity, its vote, the end of its log and its newest snapshot. */
+
 import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -18,9 +19,9 @@ import {
   QuorumStateFile,
   quorumStateProblem,
 } from '../storage/quorum-state-file.ts';
+import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import { listSnapshots } from '../storage/snapshot-files.ts';
 import { type DriverOptions, type DriverPorts, MIN_DISCONNECT_TIMEOUT_MS } from './options.ts';
-import type { SnapshotFile } from './snapshots/snapshot-store.ts';
 import { loadState } from './snapshots/state-loading.ts';
 
 /**

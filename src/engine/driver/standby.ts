@@ -19,13 +19,15 @@ import { transactionMark } from '../../schema/bytes/transaction-mark.ts';
 import type { DriverContext } from './context.ts';
 import type { StateHashes } from './hashes/state-hashes.ts';
 
+export type StandbyDependencies = Pick<DriverContext, 'clock' | 'fatal' | 'log' | 'wake'>;
+
 /** Number of bytes in one read of the log. */
 const READ_BYTES = 1024 * 1024;
 /** Number of batches that are decoded ahead of being applied; an open transaction may hold more. */
 const MAX_READY = 1024;
 
 export class Standby {
-  readonly #context: DriverContext;
+  readonly #context: StandbyDependencies;
   readonly #state: MetadataState;
   readonly #hashes: StateHashes;
   #filter: TransactionFilter<Uint8Array>;
@@ -38,7 +40,7 @@ export class Standby {
   /** The node is the active controller, whose state runs ahead of the committed log. */
   #paused = false;
 
-  constructor(context: DriverContext, state: MetadataState, hashes: StateHashes) {
+  constructor(context: StandbyDependencies, state: MetadataState, hashes: StateHashes) {
     const startOffset = offset(state.appliedEndOffset);
     this.#context = context;
     this.#state = state;

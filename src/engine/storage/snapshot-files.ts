@@ -28,6 +28,12 @@ import {
   TEMPORARY_SUFFIX,
 } from './layout.ts';
 
+/** A complete snapshot on disk. */
+export interface SnapshotFile {
+  readonly id: OffsetAndEpoch;
+  readonly sizeBytes: number;
+}
+
 /** Number of bytes that are written or read at once. */
 const PIECE_BYTES = 1024 * 1024;
 

@@ -2,14 +2,15 @@
  * The metrics of a running controller. Values that need no counting are read on request. Owns the partition counts and the samples of the
  * last minutes, which the console shows, too.
  */
+
 import { stat, statfs } from 'node:fs';
 import { join } from 'node:path';
 import type { Clock } from '../../base/clock.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
-import type { SnapshotFile } from '../../engine/driver/snapshots/snapshot-store.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
+import type { SnapshotFile } from '../../engine/storage/snapshot-files.ts';
 import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import type { Samples } from '../console/api.ts';
 import { CONTROLLER_METRICS } from '../metrics/controller-metrics.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ControllerLevels } from '../../../src/engine/driver/controller-levels.ts';
 import { resolveRaftOptions } from '../../../src/raft/options.ts';
 import { directoryOf, fetchRequest, raftOf, restored } from '../../raft/one-raft.ts';
-import { contextOf } from './context.ts';
+import { defaultDependencies } from './context.ts';
 import { SmallCluster } from './small-cluster.ts';
 
 const RAISE = {
@@ -39,7 +39,7 @@ test("trusts only members' feature ranges from the current epoch, and assumes le
     clusterId: 'c',
     endpoints: [],
   });
-  const levels = new ControllerLevels(contextOf({ raftOptions, raft: told, clock }));
+  const levels = new ControllerLevels({ ...defaultDependencies(), raftOptions, raft: told, clock });
   const newest = (): unknown => levels.others().map(({ id, newestMetadataVersion }) => [id, newestMetadataVersion]);
   levels.heard(fetchRequest(2, { newestMetadataVersion: 33, newestQuorateVersion: 1 }));
   levels.heard(fetchRequest(3));

@@ -10,7 +10,7 @@ import type { ReplyTo } from '../../../src/raft/events.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';
 import { LogHarness, newDisk, SMALL } from '../storage/log-harness.ts';
 import type { MemoryDisk } from '../storage/memory-disk.ts';
-import { contextOf } from './context.ts';
+import { defaultDependencies } from './context.ts';
 import { SingleNode } from './single-node.ts';
 
 const FIRST_SEGMENT = '__cluster_metadata-0/00000000000000000000.log';
@@ -72,14 +72,15 @@ describe('corruption in the log of a running node', () => {
     let answers = 0;
     const errors: Error[] = [];
     const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-    const context = contextOf({
+    const context = {
+      ...defaultDependencies(),
       disk,
       log,
       clock,
       transport: { request: () => {}, respond: () => answers++ },
       isStopped: () => false,
       fatal: (error) => errors.push(error),
-    });
+    };
     const answering = new RaftResponses(context, new SnapshotStore(context, []));
     answering.respond(
       1 as ReplyTo,

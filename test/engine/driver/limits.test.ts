@@ -10,7 +10,7 @@ import type { ReplyTo } from '../../../src/raft/events.ts';
 import type { FetchSnapshotResponse, RaftResponse } from '../../../src/raft/messages.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { LogHarness, newDisk } from '../storage/log-harness.ts';
-import { contextOf } from './context.ts';
+import { defaultDependencies } from './context.ts';
 import { codeOf, nodeWithBroker, SingleNode } from './single-node.ts';
 
 function create(name: string): Command {
@@ -138,17 +138,18 @@ test('rejects and counts snapshot chunk requests beyond the limit until earlier 
   const disk = newDisk();
   const { log } = new LogHarness(disk);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const store = new SnapshotStore(contextOf({ disk, log, clock }), []);
+  const store = new SnapshotStore({ ...defaultDependencies(), disk, log, clock }, []);
   const snapshotId = { offset: offset(7), epoch: 1 as Epoch };
   disk.runSync([{ kind: 'write', path: snapshotPath(snapshotId), position: 0, chunks: [Uint8Array.of(1, 2, 3)] }]);
   store.add({ id: snapshotId, sizeBytes: 3 });
   const errors: string[] = [];
-  const context = contextOf({
+  const context = {
+    ...defaultDependencies(),
     transport: { request: () => {}, respond: (_to, response: RaftResponse) => errors.push(response.error) },
     log,
     isStopped: () => false,
     fatal: (error) => expect.unreachable(error.message),
-  });
+  };
   const answers = new RaftResponses(context, store);
   const { limit } = answers.limitUse();
   const response: FetchSnapshotResponse = {

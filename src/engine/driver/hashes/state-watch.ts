@@ -6,20 +6,28 @@
  *   W1  a follower sends each leader all its hashes once, and again until such a fetch was answered
  *   W2  the leader counts only hashes from members of its own quorum, in its own epoch
  */
+
 import type { Offset } from '../../../base/ids.ts';
 import type { CorrelationId, RaftEffect } from '../../../raft/events.ts';
 import { matches } from '../../../raft/membership/voters.ts';
 import type { RaftRequest, RaftResponse } from '../../../raft/messages.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import { type StateAlarm, stateAlarmText } from '../../../schema/state-alarm.ts';
 import type { DriverContext } from '../context.ts';
+import type { MembershipDependencies } from '../controller-levels.ts';
 import { ControllerLevels, isFetchOfOwnEpoch, membersOf } from '../controller-levels.ts';
 import { STATE_HASH_INTERVAL } from '../options.ts';
 import type { RaftInbox } from '../ports.ts';
 import { StateComparison } from './state-comparison.ts';
 import { StateHashes } from './state-hashes.ts';
 
+type Dependencies = MembershipDependencies &
+  Pick<DriverContext, 'clock' | 'options' | 'raftOptions' | 'report' | 'transport'> & {
+    readonly raft: Pick<Raft, 'ledEpoch'>;
+  };
+
 export class StateWatch {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   readonly hashes: StateHashes;
   readonly #comparison = new StateComparison();
   /** The hashes that the last answered fetch had sent, and in which epoch. */
@@ -34,7 +42,7 @@ export class StateWatch {
   /** Which metadata.version the other controllers support. */
   readonly levels: ControllerLevels;
 
-  constructor(context: DriverContext) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.levels = new ControllerLevels(context);
     this.hashes = new StateHashes(context.clock, context.options.log.stateHashIntervalRecords ?? STATE_HASH_INTERVAL);

@@ -7,11 +7,15 @@
  *    after the read.
  * 2. Each read is called back exactly once.
  */
+
 import { type Failure, failure } from '../../../base/error.ts';
 import { Queue } from '../../../base/queue.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import type { DriverContext } from '../context.ts';
 
-type Dependencies = Pick<DriverContext, 'clock' | 'options' | 'raft' | 'runEffects' | 'wake'>;
+export interface ConfirmedReadsDependencies extends Pick<DriverContext, 'clock' | 'options' | 'runEffects' | 'wake'> {
+  readonly raft: Pick<Raft, 'beginRead' | 'status'>;
+}
 
 /** `problem` is null if the read is confirmed. */
 type Confirmed = (problem: Failure | null) => void;
@@ -23,11 +27,11 @@ interface WaitingRead {
 }
 
 export class ConfirmedReads {
-  readonly #context: Dependencies;
+  readonly #context: ConfirmedReadsDependencies;
   readonly #waiting = new Queue<WaitingRead>();
   #confirmedRound = 0;
 
-  constructor(context: Dependencies) {
+  constructor(context: ConfirmedReadsDependencies) {
     this.#context = context;
   }
 

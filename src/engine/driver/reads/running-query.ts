@@ -15,7 +15,11 @@ import type { ReplyParts } from '../ports.ts';
 const SHORT = 4;
 
 /** The answer, if a few steps are enough for it; null: it is a long one. */
-export function runShortQuery(controller: ControllerCore, command: ReadCommand, now: Now): ReadReply | Failure | null {
+export function runShortQuery(
+  controller: Pick<ControllerCore, 'ask'>,
+  command: ReadCommand,
+  now: Now,
+): ReadReply | Failure | null {
   const steps = controller.ask(command, now);
   const parts: ReadReply[] = [];
   for (let taken = 0; taken <= SHORT; taken++) {
@@ -35,8 +39,8 @@ export class RunningQuery {
 
   /** Call this between batches and outside of transactions. */
   constructor(
-    controller: ControllerCore,
-    state: MetadataState,
+    controller: Pick<ControllerCore, 'ask'>,
+    state: Pick<MetadataState, 'freeze'>,
     command: ReadCommand,
     now: Now,
     receiver: ReplyParts | null,

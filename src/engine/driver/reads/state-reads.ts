@@ -14,14 +14,33 @@ import { sometimes } from '../../../base/coverage.ts';
 import { type Failure, failure } from '../../../base/error.ts';
 import { type Offset, offset, ZERO_OFFSET } from '../../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../../base/limiter.ts';
+import type { ControllerCore } from '../../../controller/controller.ts';
 import type { ReadReply } from '../../../controller/query-steps.ts';
+import type { MetadataState } from '../../../metadata/metadata-state.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
 import type { CommandResult } from '../../../schema/descriptions.ts';
+import type { ActiveController } from '../active-controller.ts';
 import { notController } from '../command-queue.ts';
 import type { DriverContext } from '../context.ts';
 import { type Done, failed, lost } from '../pending-replies.ts';
 import type { ReplyParts } from '../ports.ts';
+import type { Standby } from '../standby.ts';
 import { RunningQuery, runShortQuery } from './running-query.ts';
+
+/** The parts of the node's machine that queries are served from. */
+export interface ReadSource {
+  readonly state: Pick<MetadataState, 'appliedEndOffset' | 'freeze' | 'openTransactionOffset'>;
+  readonly controller: Pick<ControllerCore, 'ask'>;
+  readonly standby: Pick<Standby, 'appliedThrough'>;
+  readonly active: Pick<ActiveController, 'active'>;
+}
+
+interface Dependencies
+  extends Pick<DriverContext, 'clock' | 'leader' | 'now' | 'options' | 'runEffects' | 'stableOffset'> {
+  readonly raft: Pick<Raft, 'askReadOffset' | 'msSinceLeader'>;
+  readonly machine: () => ReadSource;
+}
 
 /** Only the active controller knows why a broker is fenced and when it last heard from it. */
 export function isForFollowers({ kind }: ReadCommand): boolean {
@@ -50,7 +69,7 @@ interface LongRead {
 }
 
 export class StateReads {
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   /** The leader is being asked on behalf of the questions with `from` 'asked'. */
   #isAsking = false;
   #waiting: WaitingRead[] = [];
@@ -58,7 +77,7 @@ export class StateReads {
   #long: LongRead | null = null;
   readonly #limiter: Limiter;
 
-  constructor(context: DriverContext) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.#limiter = new Limiter('waiting_reads', context.options.limits.maxWaitingCommands);
   }

@@ -17,12 +17,21 @@ import { type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
 import type { MetadataRecord } from '../../../metadata/records.ts';
 import { snapshotContent } from '../../../metadata/snapshot-content.ts';
 import type { FrozenState } from '../../../metadata/state-view.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import { readBatchHeader } from '../../../schema/bytes/batch.ts';
 import type { DiskError } from '../../storage/disk.ts';
+import type { SnapshotFile } from '../../storage/snapshot-files.ts';
 import { DISK_PAUSE_MS, MAX_WAITING_BYTES, SnapshotWriter } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
+import type { Machine } from '../machine.ts';
 import { SNAPSHOT_LOG_OFFSETS } from '../options.ts';
-import type { SnapshotFile, SnapshotStore } from './snapshot-store.ts';
+import type { SnapshotStore } from './snapshot-store.ts';
+
+export interface SnapshotTakerDependencies
+  extends Pick<DriverContext, 'adoptedEpoch' | 'clock' | 'disk' | 'log' | 'options' | 'report' | 'wake'> {
+  readonly raft: Pick<Raft, 'status'>;
+  readonly machine: () => Pick<Machine, 'state'>;
+}
 
 /** How long to wait after a failed snapshot, unless a new follower needs one. */
 const RETRY_MS = 10_000;
@@ -39,7 +48,7 @@ interface Taking {
 type Done = (snapshot: SnapshotFile | null) => void;
 
 export class SnapshotGenerator {
-  readonly #context: DriverContext;
+  readonly #context: SnapshotTakerDependencies;
   readonly #store: SnapshotStore;
   #taking: Taking | null = null;
   #waiting: Done[] = [];
@@ -50,7 +59,7 @@ export class SnapshotGenerator {
   #isOld = false;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: DriverContext, store: SnapshotStore) {
+  constructor(context: SnapshotTakerDependencies, store: SnapshotStore) {
     this.#context = context;
     this.#store = store;
     this.#oldMs = context.clock.monotonicMs() + context.options.log.snapshotIntervalMs;

@@ -7,12 +7,18 @@
  *   N2  no more is requested while too many bytes wait for the disk
  *   N3  a snapshot is reported once it is complete, valid, and durable under its name
  */
+
 import { sometimes } from '../../../base/coverage.ts';
 import { messageOf, QuorateError } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch } from '../../../base/ids.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
 import { DISK_PAUSE_MS, MAX_WAITING_BYTES, SnapshotReceiver } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
+
+export interface SnapshotReceivingDependencies extends Pick<DriverContext, 'clock' | 'disk' | 'report' | 'wake'> {
+  readonly raft: Pick<Raft, 'fetchSnapshotFrom' | 'snapshotAbandoned'>;
+}
 
 /** How long to wait after a failed transfer. */
 const RETRY_MS = 1000;
@@ -29,14 +35,14 @@ interface Transfer {
 }
 
 export class SnapshotReceiving {
-  readonly #context: DriverContext;
+  readonly #context: SnapshotReceivingDependencies;
   readonly #received: Received;
   #transfer: Transfer | null = null;
   /** When to request more; infinite: not by the clock. */
   #askMs = Number.POSITIVE_INFINITY;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: DriverContext, received: Received) {
+  constructor(context: SnapshotReceivingDependencies, received: Received) {
     this.#context = context;
     this.#received = received;
   }

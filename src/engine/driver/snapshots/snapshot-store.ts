@@ -10,17 +10,19 @@
  *   P4  what this node's own state has yet to read stays: the log from there on, and the snapshot that ends there,
  *       which may be being loaded. A snapshot from the leader may be far ahead of the state
  */
+
 import { sometimes } from '../../../base/coverage.ts';
 import { type Failure, failure } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import { snapshotPath } from '../../storage/layout.ts';
+import type { SnapshotFile } from '../../storage/snapshot-files.ts';
 import { removeSnapshots } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
 
-/** A complete snapshot on disk. */
-export interface SnapshotFile {
-  readonly id: OffsetAndEpoch;
-  readonly sizeBytes: number;
+export interface SnapshotStoreDependencies
+  extends Pick<DriverContext, 'clock' | 'disk' | 'log' | 'options' | 'report'> {
+  readonly raft: Pick<Raft, 'snapshotWritten'>;
 }
 
 interface Stored extends SnapshotFile {
@@ -36,14 +38,14 @@ const GRACE_TIMEOUTS = 25;
 const UNUSED = { reads: 0, lastUsedMs: Number.NEGATIVE_INFINITY } as const;
 
 export class SnapshotStore {
-  readonly #context: DriverContext;
+  readonly #context: SnapshotStoreDependencies;
   /** Oldest first. */
   #files: Stored[];
   /** When to check again what can be removed. */
   #tidyMs = Number.POSITIVE_INFINITY;
   #latestIsBad = false;
 
-  constructor(context: DriverContext, files: readonly SnapshotFile[]) {
+  constructor(context: SnapshotStoreDependencies, files: readonly SnapshotFile[]) {
     this.#context = context;
     this.#files = files.map((file) => ({ ...file, ...UNUSED }));
     if (this.#files.length > 1) this.#tidyMs = Number.NEGATIVE_INFINITY;

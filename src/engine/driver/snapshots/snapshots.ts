@@ -2,25 +2,42 @@
  * A node's snapshots: taken of its own state, received from the leader, sent to others, and loaded as the new state.
  * Combines `snapshot-generator.ts`, `snapshot-store.ts`, `snapshot-receiving.ts` and `state-loading.ts`.
  */
+
 import { type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
+import type { Raft } from '../../../raft/raft.ts';
 import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
 import { controlRecordsOf } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
+import type { Standby } from '../standby.ts';
+import type { SnapshotTakerDependencies } from './snapshot-generator.ts';
 import { SnapshotGenerator } from './snapshot-generator.ts';
+import type { SnapshotReceivingDependencies } from './snapshot-receiving.ts';
 import { SnapshotReceiving } from './snapshot-receiving.ts';
+import type { SnapshotStoreDependencies } from './snapshot-store.ts';
 import { SnapshotStore } from './snapshot-store.ts';
 import { loadStateInSteps } from './state-loading.ts';
+
+type Dependencies = Omit<SnapshotTakerDependencies, 'machine'> &
+  SnapshotStoreDependencies &
+  SnapshotReceivingDependencies &
+  Pick<
+    DriverContext,
+    'clock' | 'disk' | 'guard' | 'log' | 'replaceState' | 'report' | 'runEffects' | 'snapshots' | 'wake'
+  > & {
+    readonly raft: Pick<Raft, 'snapshotReceived'>;
+    readonly machine: () => { readonly state: MetadataState; readonly standby: Pick<Standby, 'stop'> };
+  };
 
 export class Snapshots {
   readonly store: SnapshotStore;
   readonly generator: SnapshotGenerator;
   readonly receiving: SnapshotReceiving;
-  readonly #context: DriverContext;
+  readonly #context: Dependencies;
   /** The received snapshot that is being loaded as the new state; null: there is none. */
   #loading: { readonly id: OffsetAndEpoch } | null = null;
 
-  constructor(context: DriverContext) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.store = new SnapshotStore(context, context.snapshots);
     this.generator = new SnapshotGenerator(context, this.store);

@@ -4,7 +4,7 @@ import type { Machine } from '../../../../src/engine/driver/machine.ts';
 import { StateReads } from '../../../../src/engine/driver/reads/state-reads.ts';
 import type { ListTopicsCommand } from '../../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../../src/schema/descriptions.ts';
-import { contextOf } from '../context.ts';
+import { defaultDependencies } from '../context.ts';
 import { create, nodeWithBroker, OPTIONS } from '../single-node.ts';
 
 const LOCAL: ListTopicsCommand = { kind: 'ListTopics', consistency: 'local' };
@@ -77,28 +77,27 @@ class HandMade {
   pauses = 0;
   /** Frozen states that nobody has given back. */
   frozen = 0;
-  readonly reads = new StateReads(
-    contextOf({
-      raft: {
-        askReadOffset: () => {
-          if (this.hasLeader) this.asked++;
-          return this.hasLeader;
-        },
-        msSinceLeader: () => null,
+  readonly reads = new StateReads({
+    ...defaultDependencies(),
+    raft: {
+      askReadOffset: () => {
+        if (this.hasLeader) this.asked++;
+        return this.hasLeader;
       },
-      options: {
-        ...OPTIONS,
-        nodeId: 2,
-        timers: { ...OPTIONS.timers, commandTimeoutMs: 100 },
-        limits: { ...OPTIONS.limits, maxWaitingCommands: 2 },
-      },
-      leader: () => null,
-      machine: () => this.#machine(),
-      stableOffset: () => offset(this.stable),
-      clock: { monotonicMs: () => this.nowMs, wallMs: () => 0 },
-      now: () => ({ monotonicMs: this.nowMs, wallMs: 0 }),
-    }),
-  );
+      msSinceLeader: () => null,
+    },
+    options: {
+      ...OPTIONS,
+      nodeId: 2,
+      timers: { ...OPTIONS.timers, commandTimeoutMs: 100 },
+      limits: { ...OPTIONS.limits, maxWaitingCommands: 2 },
+    },
+    leader: () => null,
+    machine: () => this.#machine(),
+    stableOffset: () => offset(this.stable),
+    clock: { monotonicMs: () => this.nowMs, wallMs: () => 0 },
+    now: () => ({ monotonicMs: this.nowMs, wallMs: 0 }),
+  });
 
   ask(command = LOCAL): CommandResult[] {
     const results: CommandResult[] = [];

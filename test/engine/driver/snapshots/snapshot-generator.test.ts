@@ -1,7 +1,6 @@
 /** When a snapshot is written on, and when it gets its name. */
 import { expect, test } from 'vitest';
 import { type Epoch, epoch, offset } from '../../../../src/base/ids.ts';
-import type { Machine } from '../../../../src/engine/driver/machine.ts';
 import { SnapshotGenerator } from '../../../../src/engine/driver/snapshots/snapshot-generator.ts';
 import { SnapshotStore } from '../../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../../src/engine/storage/layout.ts';
@@ -9,7 +8,7 @@ import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import type { RaftStatus } from '../../../../src/raft/status.ts';
 import { LogHarness, newDisk } from '../../storage/log-harness.ts';
 import type { MemoryDisk } from '../../storage/memory-disk.ts';
-import { contextOf } from '../context.ts';
+import { defaultDependencies } from '../context.ts';
 
 const LOG_OPTIONS = { segmentBytes: 1 << 24, preallocateBytes: 1 << 16, tailCacheBytes: 1 << 24 };
 /** More log than a newcomer is asked to read. */
@@ -30,24 +29,22 @@ class Bench {
     this.disk.pump();
     const { log } = this.harness;
     const { disk } = this;
-    const context = contextOf(
-      {
-        disk,
-        log,
-        machine: () => ({ state: this.state }) as Machine,
-        adoptedEpoch: adoptedEpoch as Epoch,
-        clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-        raft: { status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
-      },
-      {
+    const context = {
+      ...defaultDependencies({
         limits: { snapshotLogOffsets: 50_000 },
         log: {
           snapshotIntervalBytes: 1 << 30,
           snapshotIntervalRecords: 1 << 30,
           snapshotIntervalMs: Number.POSITIVE_INFINITY,
         },
-      },
-    );
+      }),
+      disk,
+      log,
+      machine: () => ({ state: this.state }),
+      adoptedEpoch: adoptedEpoch as Epoch,
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
+      raft: { status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
+    };
     this.store = new SnapshotStore(context, []);
     this.taker = new SnapshotGenerator(context, this.store);
   }

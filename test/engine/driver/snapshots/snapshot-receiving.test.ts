@@ -7,7 +7,7 @@ import { SnapshotWriter } from '../../../../src/engine/storage/snapshot-files.ts
 import type { MetadataRecord } from '../../../../src/metadata/records.ts';
 import { newDisk } from '../../storage/log-harness.ts';
 import type { MemoryDisk } from '../../storage/memory-disk.ts';
-import { contextOf } from '../context.ts';
+import { defaultDependencies } from '../context.ts';
 
 const HEAD = { lastContainedLogTimestampMs: 5, metadataVersion: 21, kraftVersion: null, voters: null };
 
@@ -35,7 +35,8 @@ class Bench {
   abandoned = 0;
   nowMs = 0;
   readonly receiving = new SnapshotReceiving(
-    contextOf({
+    {
+      ...defaultDependencies(),
       disk: this.disk,
       clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
       raft: {
@@ -43,7 +44,7 @@ class Bench {
         snapshotAbandoned: () => this.abandoned++,
       },
       report: (_level, event) => this.reports.push(event),
-    }),
+    },
     (id) => this.received.push(id),
   );
 

@@ -4,7 +4,7 @@ import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../../.
 import { SnapshotStore } from '../../../../src/engine/driver/snapshots/snapshot-store.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../../src/engine/storage/layout.ts';
 import { LogHarness, newDisk } from '../../storage/log-harness.ts';
-import { contextOf } from '../context.ts';
+import { defaultDependencies } from '../context.ts';
 
 const GRACE_MS = 100;
 
@@ -26,15 +26,13 @@ class Bench {
       this.log.log.flush();
       this.disk.pump();
     }
-    const context = contextOf(
-      {
-        disk: this.disk,
-        log: this.log.log,
-        clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-        raft: { snapshotWritten: (id, start) => this.offers.push([id, start]) },
-      },
-      { timers: { fetchTimeoutMs: GRACE_MS / 25 }, log: { retentionBytes } },
-    );
+    const context = {
+      ...defaultDependencies({ timers: { fetchTimeoutMs: GRACE_MS / 25 }, log: { retentionBytes } }),
+      disk: this.disk,
+      log: this.log.log,
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
+      raft: { snapshotWritten: (id, start) => this.offers.push([id, start]) },
+    };
     this.store = new SnapshotStore(context, []);
   }
 
@@ -145,7 +143,7 @@ test('keeps the newest of the snapshots found at startup', () => {
   for (const end of [40, 80])
     disk.runSync([{ kind: 'write', path: snapshotPath(idOf(end)), position: 0, chunks: [Uint8Array.of(1)] }]);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const context = contextOf({ disk, log: log.log, clock, raft: { snapshotWritten: () => {} } });
+  const context = { ...defaultDependencies(), disk, log: log.log, clock, raft: { snapshotWritten: () => {} } };
   const store = new SnapshotStore(
     context,
     [40, 80].map((end) => ({ id: idOf(end), sizeBytes: 1 })),

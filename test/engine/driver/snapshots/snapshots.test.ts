@@ -1,13 +1,12 @@
 /** What a node keeps of its own disk while its state is behind the snapshots that lie there. */
 import { expect, test } from 'vitest';
 import { type Epoch, type OffsetAndEpoch, offset } from '../../../../src/base/ids.ts';
-import type { Machine } from '../../../../src/engine/driver/machine.ts';
 import { Snapshots } from '../../../../src/engine/driver/snapshots/snapshots.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../../src/engine/storage/layout.ts';
 import { SnapshotWriter } from '../../../../src/engine/storage/snapshot-files.ts';
 import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import { LogHarness, newDisk } from '../../storage/log-harness.ts';
-import { contextOf } from '../context.ts';
+import { defaultDependencies } from '../context.ts';
 
 const HEAD = { lastContainedLogTimestampMs: 5, metadataVersion: 21, kraftVersion: null, voters: null };
 
@@ -42,21 +41,19 @@ class Bench {
       snapshotReceived: () => this.generation,
       snapshotWritten: () => {},
     };
-    const context = contextOf(
-      {
-        disk: this.disk,
-        clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-        log: this.log.log,
-        raft,
-        machine: () => ({ state: this.state, standby: { stop: () => {} } }) as Machine,
-        adoptedEpoch: 0 as Epoch,
-        snapshots: [],
-        replaceState: (state) => {
-          this.state = state;
-        },
+    const context = {
+      ...defaultDependencies({ log: { retentionBytes: 0 } }),
+      disk: this.disk,
+      clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
+      log: this.log.log,
+      raft,
+      machine: () => ({ state: this.state, standby: { stop: () => {} } }),
+      adoptedEpoch: 0 as Epoch,
+      snapshots: [],
+      replaceState: (state) => {
+        this.state = state;
       },
-      { log: { retentionBytes: 0 } },
-    );
+    };
     this.snapshots = new Snapshots(context);
   }
 
