@@ -53,6 +53,7 @@ import { isForFollowers, StateReads } from './reads/state-reads.ts';
 import { recoverNode } from './recover-node.ts';
 import { RoleChangeWatch } from './role-changes.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
+import { Turns } from './turns.ts';
 
 /** How long one turn may work before other work gets its turn. */
 const STEP_MS = 3;
@@ -67,6 +68,7 @@ interface Wiring extends DriverContext {
 export class Driver implements ControllerService {
   readonly #ports: DriverPorts;
   readonly #context: Wiring;
+  readonly #turns: Turns;
   readonly #raft: Raft;
   readonly #log: MetadataLog;
   #machine: Machine;
@@ -85,15 +87,9 @@ export class Driver implements ControllerService {
 
   #highWatermark: Offset | null = null;
   #role: RaftStatus['role'] = 'unattached';
-  /** Answers that are ready but must not be given from within the call of the client. */
-  #pendingResults: (() => void)[] = [];
-  #turnRequested = false;
-  readonly #wake = (): void => this.#requestTurn();
   /** Why to resign, once the command that noticed the reason is finished. */
   #resignReason: RoleChangeReason | null = null;
   #stopping = false;
-  /** There are no more turns: the log is being closed, or there was a fatal error. */
-  #stopped = false;
   /** The observer was told that the driver has ended. */
   #ended = false;
 
@@ -107,6 +103,11 @@ export class Driver implements ControllerService {
 
   private constructor(ports: DriverPorts, options: DriverOptions) {
     this.#ports = ports;
+    this.#turns = new Turns(
+      ports.scheduler,
+      () => this.#turn(),
+      (error) => this.#fatal(error),
+    );
     const state = new MetadataState();
     const node = recoverNode(ports, options, state, {
       onPersisted: (generation, endOffset) => {
@@ -116,7 +117,7 @@ export class Driver implements ControllerService {
       onSaved: (version) => this.#post({ kind: 'statePersisted', version }),
       onError: (error) => this.#fatal(new Error(`the disk failed: ${error.message}`)),
       onNoSpace: () =>
-        this.#guard(() => {
+        this.#turns.guard(() => {
           this.#diskHealth.noSpace();
           this.#post({ kind: 'resign', reason: because('no-space', 'the disk has no space left') });
         }),
@@ -149,10 +150,10 @@ export class Driver implements ControllerService {
       leader: () => this.#leader(),
       runEffects: () => this.#runEffects(),
       resign: (reason) => this.#wantResigned(reason),
-      wake: this.#wake,
-      withinTurn: (work, stopping) => this.#withinTurn(work, stopping),
-      guard: (work) => this.#guard(work),
-      isStopped: () => this.#stopped,
+      wake: this.#turns.request,
+      withinTurn: (work, stopping) => this.#turns.addCallback(work, () => stopping(STOPPING)),
+      guard: (work) => this.#turns.guard(work),
+      isStopped: () => this.#turns.isStopped,
       fatal: (error) => this.#fatal(error),
     };
     this.#context = context;
@@ -176,32 +177,33 @@ export class Driver implements ControllerService {
       requestFailed: (to, correlationId) => this.#post({ kind: 'requestFailed', to, correlationId }),
       connectionLost: (to) => this.#post({ kind: 'connectionLost', to }),
     });
-    this.#requestTurn();
+    this.#turns.request();
   }
 
   // --- the service ---------------------------------------------------------------------------------------------------
 
   submit(command: Command, done: Done, _origin?: unknown, parts: ReplyParts | null = null): void {
-    if (!this.#stopped && this.#logEnds.hold(command, () => this.#route(command, done, parts))) this.#requestTurn();
+    if (!this.#turns.isStopped && this.#logEnds.hold(command, () => this.#route(command, done, parts)))
+      this.#turns.request();
     else this.#route(command, done, parts);
   }
 
   #route(command: Command, done: Done, parts: ReplyParts | null): void {
-    if (this.#stopped || this.#stopping) {
+    if (this.#turns.isStopped || this.#stopping) {
       this.#queueResult(done, failed(STOPPING, this.#leader()));
     } else if (
       isRead(command) &&
       (command.consistency === 'local' || (this.#role === 'follower' && isForFollowers(command)))
     ) {
       this.#stateReads.submit(command, (result) => this.#queueResult(done, result), parts);
-      this.#requestTurn();
+      this.#turns.request();
     } else if (this.#role !== 'leader') {
       const leader = this.#leader();
-      if (!this.#raft.hasLeader && this.#held.hold(command, done, parts)) this.#requestTurn();
+      if (!this.#raft.hasLeader && this.#held.hold(command, done, parts)) this.#turns.request();
       else this.#queueResult(done, failed(notController(leader), leader));
     } else {
       this.#machine.active.submit(command, (result) => this.#queueResult(done, result), parts);
-      this.#requestTurn();
+      this.#turns.request();
     }
   }
 
@@ -218,24 +220,23 @@ export class Driver implements ControllerService {
   }
 
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle {
-    if (this.#stopped) {
+    if (this.#turns.isStopped) {
       this.#ports.scheduler.defer(() => sink.failed(STOPPING));
       return { resume: () => {}, cancel: () => {} };
     }
     const handle = this.#follow.add(request, sink);
-    this.#pendingResults.push(() => this.#follow.start());
-    this.#requestTurn();
+    this.#turns.addCallback(() => this.#follow.start());
     return handle;
   }
 
   noteEvidence(evidence: BrokerEvidence): void {
     // A controller that stops closes the connections itself.
     if (this.#stopping) return;
-    this.#guard(() => {
+    this.#turns.guard(() => {
       const { crashes, clock } = this.#context;
       const { dueMs } = crashes;
       crashes.note(evidence, this.#machine.state.brokers, this.#raft.logEndOffset, clock.monotonicMs());
-      if (crashes.dueMs < dueMs) this.#requestTurn();
+      if (crashes.dueMs < dueMs) this.#turns.request();
     });
   }
 
@@ -250,7 +251,7 @@ export class Driver implements ControllerService {
 
   /** Stops in order: hands leadership over and closes the log, then calls `observer.shutdownComplete`. */
   shutdown(): void {
-    if (this.#stopping || this.#stopped) return;
+    if (this.#stopping || this.#turns.isStopped) return;
     this.#stopping = true;
     this.#post({ kind: 'shutdown' });
   }
@@ -295,11 +296,11 @@ export class Driver implements ControllerService {
   // --- events --------------------------------------------------------------------------------------------------------
 
   #post(event: RaftEvent): void {
-    this.#guard(() => {
+    this.#turns.guard(() => {
       const before = this.#highWatermark;
       this.#raft.step(event, this.#ports.clock.monotonicMs());
       this.#runEffects();
-      this.#requestTurn();
+      this.#turns.request();
       // A follower flushes fetched records at once: its next fetch, which acknowledges them, waits only for that.
       if (event.kind === 'response') this.#flush();
       // Replies that waited for a commit need not wait for the turn as well.
@@ -315,16 +316,7 @@ export class Driver implements ControllerService {
   #releaseReplies(): void {
     this.#machine.active.release(this.#ports.clock.monotonicMs());
     this.#stateReads.release();
-    this.#sendResults();
-  }
-
-  #requestTurn(): void {
-    if (this.#turnRequested || this.#stopped) return;
-    this.#turnRequested = true;
-    this.#ports.scheduler.defer(() => {
-      this.#turnRequested = false;
-      this.#guard(() => this.#turn());
-    });
+    this.#turns.runCallbacks();
   }
 
   #turn(): void {
@@ -348,8 +340,8 @@ export class Driver implements ControllerService {
     this.#flush();
     this.#releaseReplies();
     if (this.#highWatermark !== null) this.#follow.stableTo(this.#stableOffset());
-    if (more || this.#pendingResults.length > 0) this.#requestTurn();
-    if (!this.#stopped) this.#armTimer();
+    if (more || this.#turns.hasCallbacks) this.#turns.request();
+    if (!this.#turns.isStopped) this.#armTimer();
   }
 
   #armTimer(): void {
@@ -363,30 +355,12 @@ export class Driver implements ControllerService {
       this.#quorum.nextDeadlineMs,
       this.#stateReads.nextDeadlineMs,
     );
-    this.#ports.scheduler.wakeAt(atMs, this.#wake);
+    this.#turns.requestAt(atMs);
   }
 
-  #sendResults(): void {
-    const pendingResults = this.#pendingResults;
-    this.#pendingResults = [];
-    for (const send of pendingResults) send();
-  }
-
+  /** The client gets its result even when there are no more turns, and never within its own call. */
   #queueResult(done: Done, result: CommandResult): void {
-    // Even when there are no more turns, the client gets its answer.
-    this.#withinTurn(
-      () => done(result),
-      () => done(result),
-    );
-  }
-
-  #withinTurn(work: () => void, stopping: (why: Failure) => void): void {
-    if (this.#stopped) {
-      this.#ports.scheduler.defer(() => stopping(STOPPING));
-      return;
-    }
-    this.#pendingResults.push(work);
-    this.#requestTurn();
+    this.#turns.addCallback(() => done(result));
   }
 
   // --- effects -------------------------------------------------------------------------------------------------------
@@ -532,10 +506,9 @@ export class Driver implements ControllerService {
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.failAll(failed(STOPPING, this.#leader()));
     // From here on `#queueResult` waits for no turn, so requests that one of the last answers causes are answered too.
-    this.#stopped = true;
-    this.#sendResults();
+    this.#turns.stop();
+    this.#turns.runCallbacks();
     this.#follow.failAll(STOPPING);
-    this.#ports.scheduler.wakeAt(Number.POSITIVE_INFINITY, () => {});
     this.#log.close(() => {
       if (this.#ended) return;
       this.#ended = true;
@@ -543,22 +516,12 @@ export class Driver implements ControllerService {
     });
   }
 
-  #guard(work: () => void): void {
-    if (this.#stopped) return;
-    try {
-      work();
-    } catch (error) {
-      this.#fatal(error instanceof Error ? error : new Error(String(error)));
-    }
-  }
-
   /** May also be called while the log is being closed: the host waits to hear one result or the other. */
   #fatal(error: Error): void {
     if (this.#ended) return;
-    this.#stopped = true;
+    this.#turns.stop();
     this.#ended = true;
     this.#follow.dropAll();
-    this.#ports.scheduler.wakeAt(Number.POSITIVE_INFINITY, () => {});
     this.#ports.observer.fatal(error);
   }
 }
