@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, normalize, relative, sep } from 'node:path';
 import { deadLinks } from './dead-links.mjs';
 import { stalePages } from './docs.mjs';
+import { crowdedFolders, importCircles } from './source-structure.mjs';
 
 /** Each folder of src, and the folders that it may import (ARCHITECTURE.md). */
 const ARROWS = {
@@ -72,7 +73,6 @@ const files = walk('src')
 const folders = ['console', 'docs', 'examples', 'src', 'test', 'bench'].flatMap(walk);
 const pages = [...readdirSync('.'), ...folders].filter((file) => file.endsWith('.md'));
 const findings = [];
-const imports = new Map();
 
 for (const file of files) {
   const lines = readFileSync(file, 'utf8').split('\n');
@@ -92,10 +92,11 @@ for (const file of files) {
       findings.push(`${at} a gRPC client of its own: only ${MAKES_CLIENTS} makes them`);
     if (MOCKS_MODULE.test(line)) findings.push(`${at} mocks a module for other test files too: ${line.trim()}`);
     const target = /from '([^']+)'|import '([^']+)'|import\('([^']+)'\)/.exec(line);
-    if (target) checkImport(file, at, target[1] ?? target[2] ?? target[3], line);
+    if (target) checkImport(file, at, target[1] ?? target[2] ?? target[3]);
   });
 }
-findCycles();
+findings.push(...importCircles(new Map(files.map((file) => [file, readFileSync(file, 'utf8')]))));
+findings.push(...crowdedFolders(files.filter((file) => inside(file, ['src']))));
 findings.push(...deadLinks(pages, [...files, ...walk('proto')]));
 for (const page of stalePages()) findings.push(`${page}:1: a table is not what the code says: npm run docs`);
 checkGoBroker();
@@ -106,11 +107,10 @@ if (findings.length > 0) {
   process.exit(1);
 }
 
-function checkImport(file, at, target, line) {
+function checkImport(file, at, target) {
   const own = ownerOf(relative('src', file));
   if (target.startsWith('.')) {
     const resolved = normalize(join(dirname(file), target));
-    if (!/^\s*(import|export) type\b/.test(line)) imports.set(file, [...(imports.get(file) ?? []), resolved]);
     if (!file.startsWith(`src${sep}`)) return;
     const path = relative('src', resolved);
     if (path.startsWith('..')) findings.push(`${at} leaves src: ${target}`);
@@ -125,21 +125,6 @@ function ownerOf(path) {
 
 function allows(own, path) {
   return (ARROWS[own] ?? []).some((arrow) => arrow === '*' || arrow === path || path.startsWith(`${arrow}${sep}`));
-}
-
-function findCycles() {
-  const done = new Set();
-  const visit = (file, trail) => {
-    if (done.has(file)) return;
-    const seen = trail.indexOf(file);
-    if (seen >= 0) {
-      findings.push(`${file}:1: import cycle: ${[...trail.slice(seen), file].join(' -> ')}`);
-      return;
-    }
-    for (const next of imports.get(file) ?? []) visit(next, [...trail, file]);
-    done.add(file);
-  };
-  for (const file of imports.keys()) visit(file, []);
 }
 
 function checkGoBroker() {
