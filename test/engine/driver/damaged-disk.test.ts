@@ -79,7 +79,8 @@ describe('corruption in the log of a running node', () => {
       clock,
       transport: { request: () => {}, respond: () => answers++ },
       isStopped: () => false,
-      fatal: (error) => errors.push(error),
+      fatal: (error: Error) => errors.push(error),
+      raft: { snapshotWritten: () => {} },
     };
     const answering = new RaftResponses(context, new SnapshotStore(context, []));
     answering.respond(

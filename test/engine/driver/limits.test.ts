@@ -138,17 +138,19 @@ test('rejects and counts snapshot chunk requests beyond the limit until earlier 
   const disk = newDisk();
   const { log } = new LogHarness(disk);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
-  const store = new SnapshotStore({ ...defaultDependencies(), disk, log, clock }, []);
+  const store = new SnapshotStore(
+    { ...defaultDependencies(), disk, log, clock, raft: { snapshotWritten: () => {} } },
+    [],
+  );
   const snapshotId = { offset: offset(7), epoch: 1 as Epoch };
   disk.runSync([{ kind: 'write', path: snapshotPath(snapshotId), position: 0, chunks: [Uint8Array.of(1, 2, 3)] }]);
   store.add({ id: snapshotId, sizeBytes: 3 });
   const errors: string[] = [];
   const context = {
-    ...defaultDependencies(),
-    transport: { request: () => {}, respond: (_to, response: RaftResponse) => errors.push(response.error) },
+    transport: { request: () => {}, respond: (_to: ReplyTo, response: RaftResponse) => errors.push(response.error) },
     log,
     isStopped: () => false,
-    fatal: (error) => expect.unreachable(error.message),
+    fatal: (error: Error) => expect.unreachable(error.message),
   };
   const answers = new RaftResponses(context, store);
   const { limit } = answers.limitUse();

@@ -26,9 +26,9 @@ test("a controller describes its configuration under Kafka's names and obeys the
       { name: 'leader.imbalance.check.interval.seconds', value: '60', isDefault: false },
     ]),
   );
-  logger.log('debug', 'one');
+  logger.log('debug', 'process-started');
   node.setLogLevel('debug');
   expect(node.logLevel()).toBe('debug');
-  logger.log('debug', 'two');
-  expect(lines.map((line) => JSON.parse(line).event)).toEqual(['two']);
+  logger.log('debug', 'process-stopped');
+  expect(lines.map((line) => JSON.parse(line).event)).toEqual(['process-stopped']);
 });

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { offset } from '../../../../src/base/ids.ts';
-import type { Machine } from '../../../../src/engine/driver/machine.ts';
+import { ZERO_UUID } from '../../../../src/base/uuid.ts';
+import type { QuerySteps } from '../../../../src/controller/query-steps.ts';
+import type { ReadSource } from '../../../../src/engine/driver/reads/state-reads.ts';
 import { StateReads } from '../../../../src/engine/driver/reads/state-reads.ts';
+import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import type { ListTopicsCommand } from '../../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../../src/schema/descriptions.ts';
 import { defaultDependencies } from '../context.ts';
@@ -110,22 +113,22 @@ class HandMade {
     this.reads.release();
   }
 
-  #machine(): Machine {
+  #machine(): ReadSource {
     const { pauses } = this;
-    const topics = this.topics?.map((name) => ({ name, topicId: '' as never, partitions: 1 }));
+    const topics = this.topics?.map((name) => ({ name, topicId: ZERO_UUID, partitions: 1 }));
     return {
       state: {
         appliedEndOffset: this.applied,
         openTransactionOffset: this.openTransactionOffset,
         freeze: () => {
           this.frozen++;
-          return { appliedEndOffset: this.applied, release: () => this.frozen-- };
+          return { ...new MetadataState().freeze(), appliedEndOffset: this.applied, release: () => this.frozen-- };
         },
       },
-      standby: { appliedThrough: this.appliedThrough },
+      standby: { appliedThrough: offset(this.appliedThrough) },
       active: { active: this.active },
       controller: {
-        ask: function* (this: void) {
+        ask: function* (this: void): QuerySteps {
           for (let n = 0; n < pauses; n++) yield null;
           if (topics === undefined) return { code: 'MESSAGE_TOO_LARGE', message: 'too many' };
           if (topics.length === 0) yield { kind: 'ListTopics', topics };
@@ -133,7 +136,7 @@ class HandMade {
           return null;
         },
       },
-    } as unknown as Machine;
+    };
   }
 }
 

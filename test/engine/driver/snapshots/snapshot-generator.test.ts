@@ -43,7 +43,7 @@ class Bench {
       machine: () => ({ state: this.state }),
       adoptedEpoch: adoptedEpoch as Epoch,
       clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-      raft: { status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
+      raft: { snapshotWritten: () => {}, status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
     };
     this.store = new SnapshotStore(context, []);
     this.taker = new SnapshotGenerator(context, this.store);

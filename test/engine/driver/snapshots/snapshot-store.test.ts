@@ -31,7 +31,7 @@ class Bench {
       disk: this.disk,
       log: this.log.log,
       clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-      raft: { snapshotWritten: (id, start) => this.offers.push([id, start]) },
+      raft: { snapshotWritten: (id: OffsetAndEpoch, start: Offset) => this.offers.push([id, start]) },
     };
     this.store = new SnapshotStore(context, []);
   }

@@ -40,6 +40,8 @@ class Bench {
       fetchSnapshotFrom: () => {},
       snapshotReceived: () => this.generation,
       snapshotWritten: () => {},
+      snapshotAbandoned: () => {},
+      status: () => expect.unreachable('no snapshot of its own is due'),
     };
     const context = {
       ...defaultDependencies({ log: { retentionBytes: 0 } }),
@@ -50,7 +52,7 @@ class Bench {
       machine: () => ({ state: this.state, standby: { stop: () => {} } }),
       adoptedEpoch: 0 as Epoch,
       snapshots: [],
-      replaceState: (state) => {
+      replaceState: (state: MetadataState) => {
         this.state = state;
       },
     };
