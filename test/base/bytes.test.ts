@@ -3,9 +3,12 @@ import { expect, test } from 'vitest';
 import { ArrayPool } from '../../src/base/bytes.ts';
 
 test('a pool returns arrays that are zeroed and never overlap', () => {
-  const wishes = fc.array(fc.tuple(fc.constantFrom('bytes', 'int32'), fc.nat(2_100)), { maxLength: 200, size: 'max' });
+  const requests = fc.array(fc.tuple(fc.constantFrom('bytes', 'int32'), fc.nat(2_100)), {
+    maxLength: 200,
+    size: 'max',
+  });
   fc.assert(
-    fc.property(wishes, (wanted) => {
+    fc.property(requests, (wanted) => {
       const pool = new ArrayPool();
       for (const [kind, length] of wanted) {
         const array = pool[kind](length);

@@ -94,8 +94,8 @@ describe('completion scripts', () => {
 
   test.skipIf(!isThere('zsh'))('the script for zsh completes a command line', () => {
     // Stub zsh's own functions, because only their arguments matter.
-    const told = `_describe() { print -r -- "\${(@P)\${@[-1]}}" }; words=(quorate topics ''); CURRENT=3; _quorate`;
-    expect(inShell('zsh', told, 'compdef() { true }')).toBe('list:all log dump:b:c\n');
+    const reported = `_describe() { print -r -- "\${(@P)\${@[-1]}}" }; words=(quorate topics ''); CURRENT=3; _quorate`;
+    expect(inShell('zsh', reported, 'compdef() { true }')).toBe('list:all log dump:b:c\n');
     expect(asked()).toBe('complete|--|topics||');
   });
 });

@@ -3,7 +3,7 @@ import { QuorateError } from '../../src/base/error.ts';
 import { brokerDescription } from '../fixtures/descriptions.ts';
 import { FakeAdmin, QUORUM, TOPIC_ID } from './fake-admin.ts';
 import { madeUpCluster } from './made-up-cluster.ts';
-import { run, type Surroundings } from './run-in-process.ts';
+import { type RunEnvironment, run } from './run-in-process.ts';
 
 const ON = ['--bootstrap-server', '127.0.0.1:19091'];
 const LIVING_BROKER = brokerDescription({ leaderCount: 4, isrCount: 4, msSinceLastContact: 10 });
@@ -27,19 +27,19 @@ test('topics delete asks for confirmation of a pattern at a terminal', async () 
   const args = ['topics', 'delete', '--topic', 'a1|b', ...ON];
   const admin = cluster();
   const openAdmin = async () => admin;
-  const refused = await run(args, { openAdmin, answers: '' });
+  const refused = await run(args, { openAdmin, inputs: '' });
   expect(refused.err).toContain("--topic 'a1|b' matches 2 topic(s): a1, b. They will be deleted");
   expect(admin.asked.map(({ kind }) => kind)).toEqual(['ListTopics']);
   expect(refused.exitCode).not.toBe(0);
-  expect((await run(args, { openAdmin, answers: 'y' })).exitCode).toBe(0);
-  expect((await run([...args, '--yes'], { openAdmin, answers: '' })).exitCode).toBe(0);
+  expect((await run(args, { openAdmin, inputs: 'y' })).exitCode).toBe(0);
+  expect((await run([...args, '--yes'], { openAdmin, inputs: '' })).exitCode).toBe(0);
   expect(admin.asked.filter(({ kind }) => kind === 'DeleteTopics').length).toBe(2);
 });
 
 test('topics delete needs no confirmation for a literal name or a dry run', async () => {
   const admin = cluster();
   const openAdmin = async () => admin;
-  expect(await run(['topics', 'delete', '--topic', 'a1', ...ON], { openAdmin, answers: '' })).toMatchObject({
+  expect(await run(['topics', 'delete', '--topic', 'a1', ...ON], { openAdmin, inputs: '' })).toMatchObject({
     err: '',
   });
   const dry = await run(['topics', 'delete', '--topic', 'a.*', '--dry-run', '--json', ...ON], { openAdmin });
@@ -50,17 +50,17 @@ test('topics delete needs no confirmation for a literal name or a dry run', asyn
 test('brokers unregister warns about an active broker and asks for confirmation at a terminal', async () => {
   const admin = cluster();
   const openAdmin = async () => admin;
-  const { err, exitCode } = await run(['brokers', 'unregister', '--id', '101', ...ON], { openAdmin, answers: 'n' });
+  const { err, exitCode } = await run(['brokers', 'unregister', '--id', '101', ...ON], { openAdmin, inputs: 'n' });
   expect(err).toMatch(/^broker 101 is active and leads \d+ partitions/m);
   expect(exitCode).not.toBe(0);
   expect(admin.asked.map(({ kind }) => kind)).toEqual(['DescribeTopics', 'DescribeBrokers']);
 });
 
 /** Runs a command, and counts the changes that reach the cluster. */
-async function typed(line: string, surroundings: Surroundings = {}) {
+async function typed(line: string, environment: RunEnvironment = {}) {
   const admin = madeUpCluster();
   admin.quorum = { ...QUORUM, observers: QUORUM.voters.slice(0, 1).map((voter) => ({ ...voter, id: 4 })) };
-  const outcome = await run([...line.split(' '), ...ON], { ...surroundings, openAdmin: async () => admin });
+  const outcome = await run([...line.split(' '), ...ON], { ...environment, openAdmin: async () => admin });
   const changes = admin.asked.filter(
     (command) => !/^(Describe|List)/.test(command.kind) && !('validateOnly' in command && command.validateOnly),
   );
@@ -91,7 +91,7 @@ describe.each([
   });
 
   test(`${asks ? 'asks' : 'does not ask'} for confirmation at a terminal`, async () => {
-    expect((await typed(line, { answers: 'n' })).changes === 0).toBe(asks);
+    expect((await typed(line, { inputs: 'n' })).changes === 0).toBe(asks);
   });
 });
 

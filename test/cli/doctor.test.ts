@@ -121,7 +121,7 @@ describe('doctor', () => {
   interface Diagnosis {
     readonly exitCode: number;
     /** The name, status and message of every finding that is not ok. */
-    readonly trouble: readonly string[];
+    readonly problems: readonly string[];
     readonly checks: readonly string[];
   }
 
@@ -132,10 +132,10 @@ describe('doctor', () => {
     const { exitCode, out, err } = await run(args, { openAdmin: async () => admin });
     expect(err).toBe('');
     const { findings } = JSON.parse(out) as { findings: { check: string; status: string; message: string }[] };
-    const trouble = findings.filter(({ check, status }) => status !== 'ok' && !OF_THE_MACHINE.includes(check));
+    const problem = findings.filter(({ check, status }) => status !== 'ok' && !OF_THE_MACHINE.includes(check));
     return {
       exitCode,
-      trouble: trouble.map(({ check, status, message }) => `${status} ${check}: ${message.replaceAll(dir, '{dir}')}`),
+      problems: problem.map(({ check, status, message }) => `${status} ${check}: ${message.replaceAll(dir, '{dir}')}`),
       checks: [...new Set(findings.map(({ check }) => check))],
     };
   }
@@ -171,8 +171,8 @@ describe('doctor', () => {
     const file = config(await freePort());
     await format(file);
     const before = readdirSync(join(dir, 'c1'));
-    const { exitCode, trouble, checks } = await diagnose(file);
-    expect([exitCode, trouble]).toEqual([0, []]);
+    const { exitCode, problems: problem, checks } = await diagnose(file);
+    expect([exitCode, problem]).toEqual([0, []]);
     const everything = ['config', 'directory', 'format', 'listener', 'lock', 'space', 'disk', 'peer', 'clock', 'node'];
     expect(checks).toEqual([...everything, 'open-files']);
     expect(readdirSync(join(dir, 'c1'))).toEqual(before);
@@ -185,12 +185,12 @@ describe('doctor', () => {
     const file = config(await freePort());
     await format(file);
     harm(join(dir, 'c1', QUORUM_STATE));
-    const { exitCode, trouble } = await diagnose(file);
-    expect([exitCode, trouble]).toEqual([
+    const { exitCode, problems: problem } = await diagnose(file);
+    expect([exitCode, problem]).toEqual([
       10,
       [expect.stringContaining(`problem format: {dir}/c1: ${QUORUM_STATE} ${text}`)],
     ]);
-    expect(trouble[0]).toContain('quorate storage repair');
+    expect(problem[0]).toContain('quorate storage repair');
   });
 
   test('says how to format a missing or unformatted directory', async () => {
@@ -198,10 +198,10 @@ describe('doctor', () => {
     const how = 'run `quorate storage format -t <cluster id> -c {dir}/cluster.yaml --node-id 1`';
     expect(await diagnose(file)).toMatchObject({
       exitCode: 10,
-      trouble: [`problem directory: {dir}/c1 does not exist, so it is not formatted: ${how}`],
+      problems: [`problem directory: {dir}/c1 does not exist, so it is not formatted: ${how}`],
     });
     mkdirSync(join(dir, 'c1'));
-    expect((await diagnose(file)).trouble).toEqual([`problem format: {dir}/c1 is not formatted: ${how}`]);
+    expect((await diagnose(file)).problems).toEqual([`problem format: {dir}/c1 is not formatted: ${how}`]);
   });
 
   test('reports a directory below a file or in a symlink loop, and continues with the other checks', async () => {
@@ -213,9 +213,9 @@ describe('doctor', () => {
       ['circle', 'ELOOP'],
     ] as const) {
       symlinkSync(join(name, 'below'), join(dir, 'c1'));
-      const { exitCode, trouble, checks } = await diagnose(file);
+      const { exitCode, problems: problem, checks } = await diagnose(file);
       expect(exitCode).toBe(10);
-      expect(trouble).toEqual([expect.stringContaining(`problem directory: {dir}/c1 cannot be read (${code}`)]);
+      expect(problem).toEqual([expect.stringContaining(`problem directory: {dir}/c1 cannot be read (${code}`)]);
       expect(checks).toContain('peer');
       rmSync(join(dir, 'c1'));
     }
@@ -228,11 +228,11 @@ describe('doctor', () => {
       file,
       `controllers:\n  - { id: 1, dir: c2, listeners: { QUORATE: '127.0.0.1:${await freePort()}' } }\n`,
     );
-    expect((await diagnose(file)).trouble).toEqual([
+    expect((await diagnose(file)).problems).toEqual([
       expect.stringContaining('problem format: the node id is 1, but {dir}/c2/meta.properties has node.id=2'),
     ]);
     writeFileSync(join(dir, 'c2', 'meta.properties'), 'nonsense\n');
-    expect((await diagnose(file)).trouble).toEqual([
+    expect((await diagnose(file)).problems).toEqual([
       expect.stringContaining('problem format: {dir}/c2: meta.properties'),
     ]);
   });
@@ -241,11 +241,11 @@ describe('doctor', () => {
     const port = await listening();
     const file = config(port);
     await format(file);
-    expect((await diagnose(file)).trouble).toEqual([
+    expect((await diagnose(file)).problems).toEqual([
       `problem listener: QUORATE 127.0.0.1:${port} is in use by another program: stop it, or use another port`,
     ]);
     const lock = lockDirectory(join(dir, 'c1'));
-    expect((await diagnose(file)).trouble).toEqual([]);
+    expect((await diagnose(file)).problems).toEqual([]);
     lock.release();
   });
 
@@ -254,16 +254,16 @@ describe('doctor', () => {
     await format(file);
     expect(await diagnose(file, [PEERS[0]])).toMatchObject({
       exitCode: 0,
-      trouble: [expect.stringContaining('warning peer: controller 3 at 127.0.0.1:4 does not answer')],
+      problems: [expect.stringContaining('warning peer: controller 3 at 127.0.0.1:4 does not answer')],
     });
-    expect((await diagnose(file, [PEERS[0], ['127.0.0.1:4', node(7)]])).trouble).toEqual([
+    expect((await diagnose(file, [PEERS[0], ['127.0.0.1:4', node(7)]])).problems).toEqual([
       'problem peer: controller 3 at 127.0.0.1:4: controller 7 answers at this address: correct the configuration',
     ]);
     rmSync(join(dir, 'c1'), { recursive: true });
     await format(file, 'AbCdEfGhIjKlMnOpQrStUg');
     expect(await diagnose(file)).toMatchObject({
       exitCode: 10,
-      trouble: [2, 3].map((id) =>
+      problems: [2, 3].map((id) =>
         expect.stringContaining(`controller ${id} at 127.0.0.1:${1 + id} belongs to cluster`),
       ),
     });
@@ -272,9 +272,9 @@ describe('doctor', () => {
   test('lists the problems of an invalid configuration, and exits with 10', async () => {
     const file = join(dir, 'cluster.yaml');
     writeFileSync(file, 'controlers: []\n');
-    const { exitCode, trouble } = await diagnose(file);
+    const { exitCode, problems: problem } = await diagnose(file);
     expect(exitCode).toBe(10);
-    expect(trouble[0]).toContain('problem config: {dir}/cluster.yaml:1:1');
+    expect(problem[0]).toContain('problem config: {dir}/cluster.yaml:1:1');
   });
 
   test('prints one line for each finding, and the number of problems', async () => {

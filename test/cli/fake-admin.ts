@@ -61,8 +61,8 @@ export class FakeAdmin implements Admin {
 
   readonly askedOfQuorum: Query[] = [];
 
-  async describeQuorum(question: Query = {}): Promise<QuorumDescription> {
-    this.askedOfQuorum.push(question);
+  async describeQuorum(query: Query = {}): Promise<QuorumDescription> {
+    this.askedOfQuorum.push(query);
     return this.quorum;
   }
 

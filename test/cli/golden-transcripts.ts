@@ -5,13 +5,13 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { run, type Surroundings, transcript } from './run-in-process.ts';
+import { type RunEnvironment, run, transcript } from './run-in-process.ts';
 
 /** `{tmp}` in commands and output stands for the directory of the test. Run with REWRITE=1 to rewrite the outputs. */
 export function goldenTranscripts(
   file: string,
   directory: () => string,
-  surroundings: () => Surroundings & { readonly asked?: readonly { readonly kind: string }[] } = () => ({}),
+  environment: () => RunEnvironment & { readonly asked?: readonly { readonly kind: string }[] } = () => ({}),
   /** Arguments that are added to every command, and not shown in the transcript. */
   more: readonly string[] = [],
 ): void {
@@ -23,9 +23,9 @@ export function goldenTranscripts(
       const dir = directory();
       let actual = '';
       for (const line of lines.filter((candidate) => candidate.startsWith('$ '))) {
-        const around = surroundings();
+        const around = environment();
         actual += (await perform(line.slice(2), dir, more, around)).replaceAll(dir, '{tmp}');
-        for (const command of around.asked ?? []) actual += questionLines(command);
+        for (const command of around.asked ?? []) actual += commandLines(command);
       }
       outputs.push(`=== ${title}\n${actual}`);
       if (!update) expect(actual.trimEnd()).toBe(lines.join('\n').trimEnd());
@@ -40,18 +40,18 @@ async function perform(
   command: string,
   dir: string,
   more: readonly string[],
-  surroundings: Surroundings,
+  environment: RunEnvironment,
 ): Promise<string> {
   const here = command.replaceAll('{tmp}', dir);
   if (!command.startsWith('quorate ')) return `$ ${command}\n${execFileSync('sh', ['-c', here], { encoding: 'utf8' })}`;
   const args = here.split(' ').slice(1);
-  return transcript(command.slice('quorate '.length), await run([...args, ...more], surroundings));
+  return transcript(command.slice('quorate '.length), await run([...args, ...more], environment));
 }
 
 /**
  * Formats a request on one line, or with a line for each list item if it is long. A request for everything is omitted.
  */
-function questionLines({ kind, ...fields }: { readonly kind: string }): string {
+function commandLines({ kind, ...fields }: { readonly kind: string }): string {
   const line = `? ${kind} ${words(fields)}`;
   if (line.endsWith(' ')) return '';
   return `${line.length <= 160 ? line : `? ${kind} ${words(fields, '\n?   ')}`}\n`;
@@ -63,6 +63,6 @@ function words(fields: object, betweenItems = ', '): string {
     if (Array.isArray(value)) return `[${value.map(word).join(betweenItems)}]`;
     return typeof value === 'object' && value !== null ? `{${words(value)}}` : String(value);
   };
-  const told = Object.entries(fields).filter(([, value]) => value !== null && value !== false && value !== '');
-  return told.map(([name, value]) => `${name}=${word(value)}`).join(' ');
+  const reported = Object.entries(fields).filter(([, value]) => value !== null && value !== false && value !== '');
+  return reported.map(([name, value]) => `${name}=${word(value)}`).join(' ');
 }

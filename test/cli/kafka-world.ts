@@ -40,7 +40,7 @@ export class KafkaWorld {
   }
 
   run(line: string): Promise<Outcome> {
-    const ask = async (login: BrokerLogin, _question: string, query: ConfigQuery): Promise<readonly ConfigReport[]> => {
+    const ask = async (login: BrokerLogin, _query: string, query: ConfigQuery): Promise<readonly ConfigReport[]> => {
       this.logins.push(login);
       if (this.failure !== null) throw this.failure;
       return login.brokers.map(({ id }) => ({ brokerId: id, resources: query.resources.map(() => this.#configs(id)) }));

@@ -14,15 +14,15 @@ export interface Outcome {
   readonly err: string;
 }
 
-export interface Surroundings {
+export interface RunEnvironment {
   readonly openAdmin?: (options: OpenAdminOptions) => Promise<Admin>;
   readonly openBrokers?: CliIo['openBrokers'];
-  readonly isServing?: (question: ServingProbe) => Promise<boolean>;
+  readonly isServing?: (query: ServingProbe) => Promise<boolean>;
   readonly startController?: (config: NodeConfig) => Promise<RunningController>;
   readonly interrupted?: AbortSignal;
   readonly seed?: number;
   /** What the user answers at the terminal. By default there is no terminal. */
-  readonly answers?: string;
+  readonly inputs?: string;
   /** The lines on standard input. */
   readonly lines?: readonly string[];
   /** The cluster responds so slowly that the command explains why it waits. */
@@ -35,7 +35,7 @@ export interface Surroundings {
   readonly onPause?: () => void;
 }
 
-export async function run(args: readonly string[], surroundings: Surroundings = {}): Promise<Outcome> {
+export async function run(args: readonly string[], environment: RunEnvironment = {}): Promise<Outcome> {
   const output = { out: '', err: '' };
   const lines: DestinationStream = { write: (text) => (output.out += text) };
   const io: CliIo = {
@@ -46,33 +46,33 @@ export async function run(args: readonly string[], surroundings: Surroundings = 
       output.err += text;
     },
     ask:
-      surroundings.answers === undefined
+      environment.inputs === undefined
         ? null
-        : (question) => {
-            output.err += question;
-            return Promise.resolve(surroundings.answers ?? '');
+        : (query) => {
+            output.err += query;
+            return Promise.resolve(environment.inputs ?? '');
           },
-    mustConfirm: surroundings.mustConfirm ?? false,
-    columns: () => surroundings.columns ?? null,
+    mustConfirm: environment.mustConfirm ?? false,
+    columns: () => environment.columns ?? null,
     async *readLines() {
-      yield* surroundings.lines ?? [];
+      yield* environment.lines ?? [];
     },
     color: false,
-    random: new SeededRandom(surroundings.seed ?? 1, 'cli'),
+    random: new SeededRandom(environment.seed ?? 1, 'cli'),
     version: '1.2.3',
     wallMs: () => 1_700_000_000_000,
     monotonicMs: () => 0,
     // A pause with an abort signal lasts until it is aborted, unless the cluster is slow.
     pause: async (_ms, over) =>
-      over === undefined || surroundings.isSlow ? surroundings.onPause?.() : new Promise(() => {}),
-    openAdmin: surroundings.openAdmin ?? (() => Promise.reject(new Error('no cluster in this test'))),
-    openBrokers: surroundings.openBrokers ?? (() => Promise.reject(new Error('no brokers in this test'))),
-    isServing: surroundings.isServing ?? (() => Promise.reject(new Error('no controller in this test'))),
+      over === undefined || environment.isSlow ? environment.onPause?.() : new Promise(() => {}),
+    openAdmin: environment.openAdmin ?? (() => Promise.reject(new Error('no cluster in this test'))),
+    openBrokers: environment.openBrokers ?? (() => Promise.reject(new Error('no brokers in this test'))),
+    isServing: environment.isServing ?? (() => Promise.reject(new Error('no controller in this test'))),
     openLogger: async (node) => createLogger({ level: 'info', nodeId: node.nodeId, destination: lines, pretty: false }),
     onParent: () => undefined,
     startController: ({ config }) =>
-      surroundings.startController?.(config) ?? Promise.reject(new Error('no controller in this test')),
-    interrupted: surroundings.interrupted ?? new AbortController().signal,
+      environment.startController?.(config) ?? Promise.reject(new Error('no controller in this test')),
+    interrupted: environment.interrupted ?? new AbortController().signal,
   };
   const exitCode = await runCli(args, io);
   return { exitCode, ...output };

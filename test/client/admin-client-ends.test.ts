@@ -25,7 +25,7 @@ afterEach(() => {
 async function controller(): Promise<FakeController> {
   const fake = await FakeController.start();
   closing.push(() => fake.stop());
-  fake.answer = ({ kind }: Command) => (kind === 'ListTopics' ? NO_TOPICS : null);
+  fake.respond = ({ kind }: Command) => (kind === 'ListTopics' ? NO_TOPICS : null);
   return fake;
 }
 
@@ -100,9 +100,9 @@ describe('AdminClient', () => {
     ['too late, while other responses arrive', () => {}],
     ['by a proxy that lost the controller', (done: Done) => done({ code: Status.UNAVAILABLE, details: 'proxy' })],
     ['by a proxy that timed out', (done: Done) => done({ code: Status.DEADLINE_EXCEEDED, details: 'proxy' })],
-  ])('a voter change fails with OUTCOME_UNKNOWN if it is answered %s', async (_case, answer) => {
+  ])('a voter change fails with OUTCOME_UNKNOWN if it is answered %s', async (_case, response) => {
     const fake = await controller();
-    fake.changeVoters = answer;
+    fake.changeVoters = response;
     const admin = client([fake.address], { silenceTimeoutMs: 300 });
     const others = setInterval(() => void admin.listTopics().catch(() => {}), 50);
     closing.push(() => clearInterval(others));

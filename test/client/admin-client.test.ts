@@ -20,7 +20,7 @@ const CREATED: CommandResult = {
 };
 const NEW_TOPIC = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
 
-function answerOf(command: Command): CommandResult | null {
+function resultOf(command: Command): CommandResult | null {
   if (command.kind === 'ListTopics') return TOPICS;
   return command.kind === 'CreateTopics' ? CREATED : null;
 }
@@ -45,7 +45,7 @@ function client(bootstrap: readonly string[], options: Partial<AdminClientOption
 describe('AdminClient', () => {
   test('execute returns the result from the active controller', async () => {
     const fake = await controller();
-    fake.answer = answerOf;
+    fake.respond = resultOf;
     const admin = client([fake.address]);
     expect(await admin.listTopics()).toEqual({
       kind: 'ListTopics',
@@ -55,7 +55,7 @@ describe('AdminClient', () => {
 
   test('concurrent commands share frames', async () => {
     const fake = await controller();
-    fake.answer = answerOf;
+    fake.respond = resultOf;
     const admin = client([fake.address]);
     await Promise.all(Array.from({ length: 200 }, () => admin.listTopics()));
     expect(fake.commands.length).toBe(200);
@@ -64,12 +64,12 @@ describe('AdminClient', () => {
 
   test('follows the leader hint of a standby, and applies a write once', async () => {
     const [standby, active] = [await controller(), await controller()];
-    standby.answer = () => ({
+    standby.respond = () => ({
       kind: 'failed',
       failure: failure('NOT_CONTROLLER', 'test'),
       leader: active.leaderAddress,
     });
-    active.answer = answerOf;
+    active.respond = resultOf;
     const admin = client([standby.address]);
     const { topics } = await admin.createTopics([NEW_TOPIC]);
     expect(topics[0]?.name).toBe('t');
@@ -78,7 +78,7 @@ describe('AdminClient', () => {
 
   test("createTopic uses the cluster's defaults for a bare name, and throws if it is rejected", async () => {
     const fake = await controller();
-    fake.answer = answerOf;
+    fake.respond = resultOf;
     const admin = client([fake.address]);
     await admin.createTopic({ name: 't' });
     expect(fake.commands[0]).toMatchObject({
@@ -86,14 +86,14 @@ describe('AdminClient', () => {
     });
     const result = failure('TOPIC_ALREADY_EXISTS', "Topic 't' already exists.");
     const reply = { kind: 'CreateTopics', topics: [{ name: 't', result }] } as const;
-    fake.answer = () => ({ kind: 'reply', reply });
+    fake.respond = () => ({ kind: 'reply', reply });
     expect(await codeOf(admin.createTopic({ name: 't', partitions: 3 }))).toBe('TOPIC_ALREADY_EXISTS');
   });
 
   test('tries the next address if the first is down, even for a write', async () => {
     const [dead, active] = [await controller(), await controller()];
     dead.stop();
-    active.answer = answerOf;
+    active.respond = resultOf;
     for (let i = 0; i < 4; i++) {
       const admin = client([dead.address, active.address]);
       expect((await admin.createTopics([NEW_TOPIC])).topics.length).toBe(1);
@@ -105,8 +105,8 @@ describe('AdminClient', () => {
     const fake = await controller();
     const admin = client([fake.address]);
     let broken = 0;
-    fake.answer = (command) => {
-      if (broken >= 2) return answerOf(command);
+    fake.respond = (command) => {
+      if (broken >= 2) return resultOf(command);
       broken++;
       setImmediate(() => fake.breakStreams());
       return null;
@@ -118,7 +118,7 @@ describe('AdminClient', () => {
 
   test("passes on the controller's OUTCOME_UNKNOWN for a write, and says what to do", async () => {
     const fake = await controller();
-    fake.answer = () => ({ kind: 'failed', failure: failure('OUTCOME_UNKNOWN', 'leadership was lost'), leader: null });
+    fake.respond = () => ({ kind: 'failed', failure: failure('OUTCOME_UNKNOWN', 'leadership was lost'), leader: null });
     const error = await client([fake.address])
       .createTopics([NEW_TOPIC])
       .catch((thrown: unknown) => thrown);
@@ -133,7 +133,7 @@ describe('AdminClient', () => {
 
   test('fails with REQUEST_TIMED_OUT and explains it if all controllers are standbys', async () => {
     const fake = await controller();
-    fake.answer = () => ({ kind: 'failed', failure: failure('NOT_CONTROLLER', 'no leader is known'), leader: null });
+    fake.respond = () => ({ kind: 'failed', failure: failure('NOT_CONTROLLER', 'no leader is known'), leader: null });
     const tryOnce = async (): Promise<unknown> => {
       fake.commands.length = 0;
       const error = await client([fake.address], { timeoutMs: 200 })
@@ -166,7 +166,7 @@ describe('AdminClient', () => {
 
   test('rejects a value that cannot be encoded, without affecting other commands', async () => {
     const fake = await controller();
-    fake.answer = answerOf;
+    fake.respond = resultOf;
     const admin = client([fake.address]);
     const bad = admin.createTopics([{ ...NEW_TOPIC, partitions: 2 ** 40 }]);
     expect(await codeOf(bad)).toBe('INVALID_REQUEST');
@@ -199,9 +199,9 @@ describe('AdminClient', () => {
   test('a local read skips dead and overloaded controllers, and says which one responded', async () => {
     const [dead, busy, follower] = [await controller(), await controller(), await controller()];
     dead.stop();
-    busy.answer = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
+    busy.respond = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
     const readFrom = { nodeId: 3, endOffset: 7, msSinceLeader: null };
-    follower.answer = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics: [], readFrom } });
+    follower.respond = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics: [], readFrom } });
     const admin = client([dead.address, busy.address, follower.address]);
     expect(await admin.listTopics({ consistency: 'local' })).toEqual({ kind: 'ListTopics', topics: [], readFrom });
     expect(follower.commands).toEqual([{ kind: 'ListTopics', consistency: 'local' }]);
@@ -210,7 +210,7 @@ describe('AdminClient', () => {
   test('a local read fails with UNREACHABLE and a reason for each address if none responds', async () => {
     const [dead, busy] = [await controller(), await controller()];
     dead.stop();
-    busy.answer = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
+    busy.respond = () => ({ kind: 'failed', failure: failure('OVERLOADED', 'too busy'), leader: null });
     const asked = client([dead.address, busy.address]).listTopics({ consistency: 'local' });
     expect(await asked.catch((thrown: unknown) => String(thrown))).toMatch(
       /UNREACHABLE.*too busy|no controller answers.*too busy/s,

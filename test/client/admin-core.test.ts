@@ -70,7 +70,7 @@ class Harness {
     this.step({ kind: 'linkLost', link: this.link, reason: 'test' });
   }
 
-  answer(number: number, result: AdminResult): void {
+  respond(number: number, result: AdminResult): void {
     this.step({ kind: 'answer', link: this.link, number, result });
   }
 
@@ -100,19 +100,19 @@ describe('AdminCore', () => {
     for (const number of [1, 2, 3]) h.submit(number, LIST);
     h.open();
     expect(h.sent).toEqual([1]);
-    h.answer(1, listedBy(readFrom));
+    h.respond(1, listedBy(readFrom));
     expect(h.sent).toEqual([1, 2, 3]);
     h.submit(4, DELETE);
     h.submit(5, DELETE);
     expect(h.sent).toEqual([1, 2, 3]);
-    h.answer(2, listedBy(readFrom));
-    h.answer(3, listedBy(readFrom));
+    h.respond(2, listedBy(readFrom));
+    h.respond(3, listedBy(readFrom));
     expect(h.sent).toEqual([1, 2, 3, 4]);
     // It is not the active controller, so the link follows its hint and forgets what it learned here.
-    h.answer(4, refused('NOT_CONTROLLER', leaderAt('c', 3)));
+    h.respond(4, refused('NOT_CONTROLLER', leaderAt('c', 3)));
     h.open();
     expect([h.address, h.sent]).toEqual(['c:1', [1, 2, 3, 4, 4]]);
-    h.answer(4, DELETED);
+    h.respond(4, DELETED);
     expect(h.sent).toEqual([1, 2, 3, 4, 4, 5]);
   });
 
@@ -122,10 +122,10 @@ describe('AdminCore', () => {
     expect(h.sent).toEqual([]);
     h.open();
     expect(h.sent).toEqual([1]);
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     expect(h.sent).toEqual([1, 2, 3]);
-    h.answer(3, LISTED);
-    h.answer(2, LISTED);
+    h.respond(3, LISTED);
+    h.respond(2, LISTED);
     expect([...h.settled]).toEqual([
       [1, 'ok'],
       [3, 'ok'],
@@ -138,11 +138,11 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.open();
-    h.answer(1, refused('NOT_CONTROLLER', leaderAt('z', 3)));
+    h.respond(1, refused('NOT_CONTROLLER', leaderAt('z', 3)));
     expect(h.address).toBe('z:1');
     h.open();
     expect(h.sent).toEqual([1, 1]);
-    h.answer(1, DELETED);
+    h.respond(1, DELETED);
     expect(h.settled.get(1)).toBe('ok');
   });
 
@@ -150,11 +150,11 @@ describe('AdminCore', () => {
     const h = new Harness();
     for (const number of [1, 2, 3]) h.submit(number, DELETE);
     h.open();
-    h.answer(1, DELETED);
+    h.respond(1, DELETED);
     expect(h.sent).toEqual([1, 2, 3]);
     // Both were in flight when the controller lost its leadership, so they count as one rejection.
-    h.answer(2, refused('NOT_CONTROLLER'));
-    h.answer(3, refused('NOT_CONTROLLER'));
+    h.respond(2, refused('NOT_CONTROLLER'));
+    h.respond(3, refused('NOT_CONTROLLER'));
     for (let stay = 1; stay <= 4; stay++) {
       h.sent = [];
       const askedMs = h.nowMs;
@@ -162,13 +162,13 @@ describe('AdminCore', () => {
       expect([h.sent, h.opened]).toEqual([[2], 1]);
       expect(h.nowMs - askedMs).toBeGreaterThanOrEqual(25);
       expect(h.nowMs - askedMs).toBeLessThanOrEqual(50);
-      h.answer(2, refused('NOT_CONTROLLER'));
+      h.respond(2, refused('NOT_CONTROLLER'));
     }
     while (h.opened === 1) h.tick();
     expect(h.settled.size).toBe(1);
     h.open();
-    h.answer(2, DELETED);
-    h.answer(3, DELETED);
+    h.respond(2, DELETED);
+    h.respond(3, DELETED);
     expect(h.settled.size).toBe(3);
   });
 
@@ -176,9 +176,9 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, DELETE);
     h.open();
-    h.answer(1, refused('NOT_CONTROLLER'));
+    h.respond(1, refused('NOT_CONTROLLER'));
     h.tick();
-    h.answer(1, refused('NOT_CONTROLLER', leaderAt('z', 3)));
+    h.respond(1, refused('NOT_CONTROLLER', leaderAt('z', 3)));
     expect([h.address, h.opened]).toEqual(['z:1', 2]);
   });
 
@@ -186,12 +186,12 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     for (const number of [2, 3, 4]) h.submit(number, DELETE);
-    h.answer(2, refused('NOT_CONTROLLER', leaderAt('z', 3)));
-    h.answer(3, DELETED);
+    h.respond(2, refused('NOT_CONTROLLER', leaderAt('z', 3)));
+    h.respond(3, DELETED);
     expect(h.opened).toBe(1);
-    h.answer(4, refused('OUTCOME_UNKNOWN'));
+    h.respond(4, refused('OUTCOME_UNKNOWN'));
     expect(h.address).toBe('z:1');
     h.open();
     expect(h.sent).toEqual([1, 2, 3, 4, 2]);
@@ -206,10 +206,10 @@ describe('AdminCore', () => {
     const h = new Harness({ bootstrap: ['a:1'] });
     h.submit(1, LIST);
     h.open();
-    h.answer(1, refused('NOT_CONTROLLER', leaderAt('new', 5)));
+    h.respond(1, refused('NOT_CONTROLLER', leaderAt('new', 5)));
     expect(h.address).toBe('new:1');
     h.open();
-    h.answer(1, refused('NOT_CONTROLLER', leaderAt('old', 4)));
+    h.respond(1, refused('NOT_CONTROLLER', leaderAt('old', 4)));
     for (let i = 0; i < 5 && h.address === 'new:1'; i++) h.tick();
     expect(h.address).toBe('a:1');
   });
@@ -218,7 +218,7 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     h.submit(2, DELETE);
     h.submit(3, LIST);
     h.submit(4, { kind: 'CreateTopics', topics: [], validateOnly: true });
@@ -229,7 +229,7 @@ describe('AdminCore', () => {
     ]);
     h.tick();
     h.open();
-    h.answer(3, LISTED);
+    h.respond(3, LISTED);
     expect(h.sent).toEqual([1, 2, 3, 4, 3, 4]);
   });
 
@@ -247,12 +247,12 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
-    h.answer(1, refused('OUTCOME_UNKNOWN'));
+    h.respond(1, refused('OUTCOME_UNKNOWN'));
     h.tick();
     expect(h.sent).toEqual([1, 1]);
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     h.submit(2, DELETE);
-    h.answer(2, refused('OUTCOME_UNKNOWN'));
+    h.respond(2, refused('OUTCOME_UNKNOWN'));
     expect([...h.settled]).toEqual([
       [1, 'ok'],
       [2, 'OUTCOME_UNKNOWN'],
@@ -263,7 +263,7 @@ describe('AdminCore', () => {
     const h = new Harness({ timeoutMs: 1_000 });
     h.submit(1, LIST);
     h.open();
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     h.submit(2, LIST);
     h.submit(3, DELETE, 2_000);
     h.tick();
@@ -289,7 +289,7 @@ describe('AdminCore', () => {
     h.submit(2, request);
     h.tick();
     h.open();
-    h.answer(2, refused('OUTCOME_UNKNOWN'));
+    h.respond(2, refused('OUTCOME_UNKNOWN'));
     expect(h.settled.get(2)).toBe('OUTCOME_UNKNOWN');
     expect(h.sent).toEqual([1, 2]);
   });
@@ -331,7 +331,7 @@ describe('AdminCore', () => {
       const h = inDoubt();
       h.tick();
       h.open();
-      h.answer(1, refused('STALE_BROKER_EPOCH'));
+      h.respond(1, refused('STALE_BROKER_EPOCH'));
       expect(h.settled.get(1)).toBe('OUTCOME_UNKNOWN');
     });
 
@@ -339,7 +339,7 @@ describe('AdminCore', () => {
       const h = inDoubt();
       h.tick();
       h.open();
-      h.answer(1, BEATEN);
+      h.respond(1, BEATEN);
       expect(h.settled.get(1)).toBe('ok');
     });
   });
@@ -404,9 +404,9 @@ describe('AdminCore', () => {
     expect(h.settled.get(5)).toBe('OVERLOADED');
     expect(h.core.limitUse()).toEqual({ name: 'outstanding_commands', inUse: 4, limit: 4, refused: 1 });
     h.open();
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     expect(h.sent).toEqual([1, 2, 3]);
-    h.answer(2, LISTED);
+    h.respond(2, LISTED);
     expect(h.sent).toEqual([1, 2, 3, 4]);
   });
 
@@ -414,7 +414,7 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, LIST);
     h.open();
-    h.answer(1, LISTED);
+    h.respond(1, LISTED);
     h.submit(2, DELETE);
     h.submit(3, LIST);
     h.step({ kind: 'close' });
@@ -446,9 +446,9 @@ describe('AdminCore', () => {
             for (const number of underWay()) maybeApplied.add(number);
             h.lost();
           } else if (what === 'tick' && h.core.nextDeadlineMs < 100_000) h.tick();
-          else if (first !== undefined && what === 'ok') h.answer(first, kinds.get(first) === LIST ? LISTED : DELETED);
-          else if (first !== undefined && what === 'moved') h.answer(first, refused('NOT_CONTROLLER'));
-          else if (first !== undefined && what === 'unknown') h.answer(first, refused('OUTCOME_UNKNOWN'));
+          else if (first !== undefined && what === 'ok') h.respond(first, kinds.get(first) === LIST ? LISTED : DELETED);
+          else if (first !== undefined && what === 'moved') h.respond(first, refused('NOT_CONTROLLER'));
+          else if (first !== undefined && what === 'unknown') h.respond(first, refused('OUTCOME_UNKNOWN'));
           for (const number of h.sent.slice(sentBefore)) {
             expect(kinds.get(number) === DELETE && maybeApplied.has(number) && h.settled.has(number)).toBe(false);
           }
@@ -473,7 +473,7 @@ describe('AdminCore', () => {
     h.submit(3, LIST);
     if (h.core.nextDeadlineMs > h.nowMs) h.tick();
     h.open();
-    h.answer(3, LISTED);
+    h.respond(3, LISTED);
     expect(h.settled.get(3)).toBe('ok');
   });
 
@@ -525,7 +525,7 @@ describe('AdminCore', () => {
     h.step({ kind: 'linkForeign', link: h.link, failure: failure('UNREACHABLE', 'another program') });
     h.tick();
     h.open();
-    h.answer(1, { kind: 'reply', reply: { kind: 'RegisterBroker', brokerEpoch: 1 } as never });
+    h.respond(1, { kind: 'reply', reply: { kind: 'RegisterBroker', brokerEpoch: 1 } as never });
     expect([...h.settled]).toEqual([[1, 'ok']]);
   });
 
@@ -533,7 +533,7 @@ describe('AdminCore', () => {
     const h = new Harness();
     h.submit(1, REGISTER);
     h.open();
-    h.answer(1, refused('OUTCOME_UNKNOWN'));
+    h.respond(1, refused('OUTCOME_UNKNOWN'));
     refuse(h);
     expect([...h.settled]).toEqual([[1, 'OUTCOME_UNKNOWN']]);
   });
@@ -547,7 +547,7 @@ test('after losing the leader, tries another controller without backoff, even if
   const harness = new Harness({ retryBackoffMs: 1_000 });
   harness.submit(1, DELETE);
   harness.open();
-  harness.answer(1, DELETED);
+  harness.respond(1, DELETED);
   const leader = harness.address;
   harness.submit(2, DELETE);
   harness.lost();

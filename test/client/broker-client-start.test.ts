@@ -63,11 +63,11 @@ test('start and ready end at once if the client closes while it fetches the clus
 });
 
 test('start ends at once if the client closes between two attempts to fetch the cluster id', async () => {
-  let tell: () => void = () => {};
+  let notify: () => void = () => {};
   const tried = new Promise<void>((resolve) => {
-    tell = resolve;
+    notify = resolve;
   });
-  const client = broker('127.0.0.1:1', { retryBackoffMaxMs: 60_000, onTrouble: () => tell() });
+  const client = broker('127.0.0.1:1', { retryBackoffMaxMs: 60_000, onTrouble: () => notify() });
   const ended = codeOf(client.start());
   await tried;
   await client.close();
@@ -96,13 +96,13 @@ test.each([
 ])(
   'start rejects an invalid %s before it fetches the cluster id',
   async (name, options) => {
-    const troubles: string[] = [];
-    const client = broker('127.0.0.1:1', { ...options, onTrouble: ({ message }) => troubles.push(message) });
+    const errors: string[] = [];
+    const client = broker('127.0.0.1:1', { ...options, onTrouble: ({ message }) => errors.push(message) });
     await expect(client.start()).rejects.toMatchObject({
       code: 'INVALID_ARGUMENT',
       message: expect.stringContaining(name),
     });
-    expect(troubles).toEqual([]);
+    expect(errors).toEqual([]);
   },
   10_000,
 );

@@ -16,11 +16,11 @@ afterEach(() => {
 async function controller(brokerEpoch = 0): Promise<FakeController> {
   const fake = await FakeController.start();
   closing.push(() => fake.stop());
-  fake.answer = (command) => brokerAnswer(fake, command, brokerEpoch);
+  fake.respond = (command) => brokerReply(fake, command, brokerEpoch);
   return fake;
 }
 
-function brokerAnswer(fake: FakeController, command: Command, brokerEpoch: number): CommandResult | null {
+function brokerReply(fake: FakeController, command: Command, brokerEpoch: number): CommandResult | null {
   if (command.kind === 'RegisterBroker') {
     if (fake.endOffset === 0) fake.append([registration(1, brokerEpoch, true)]);
     return { kind: 'reply', reply: { kind: 'RegisterBroker', brokerEpoch, heartbeatIntervalMs: 0 } };
@@ -115,7 +115,7 @@ describe('BrokerClient', () => {
 
   test('follows the leader hint of a standby when it registers', async () => {
     const [standby, active] = [await controller(), await controller()];
-    standby.answer = () => ({
+    standby.respond = () => ({
       kind: 'failed',
       failure: failure('NOT_CONTROLLER', 'test'),
       leader: active.leaderAddress,
@@ -128,7 +128,7 @@ describe('BrokerClient', () => {
 
   test('start throws and onFatal is called if the cluster id is wrong', async () => {
     const fake = await controller();
-    fake.answer = () => ({
+    fake.respond = () => ({
       kind: 'failed',
       failure: failure('INCONSISTENT_CLUSTER_ID', "this cluster is 'x', not 'cluster'"),
       leader: null,
@@ -147,15 +147,19 @@ describe('BrokerClient', () => {
       { kind: 'Topic' as const, name: 't', topicId: namedUuid('t') },
       partition(namedUuid('t'), 0, [1, 2]),
     ];
-    second.answer = () => ({ kind: 'failed', failure: failure('NOT_CONTROLLER', 'test'), leader: first.leaderAddress });
+    second.respond = () => ({
+      kind: 'failed',
+      failure: failure('NOT_CONTROLLER', 'test'),
+      leader: first.leaderAddress,
+    });
     second.append([registration(1, 0, true)]);
     second.append(topic);
-    let told = 0;
+    let reported = 0;
     const follows = event<{ readonly leaderEpoch: number }>();
     const leads = event<unknown>();
     const client = broker([first.address, second.address], {
       onBecomeLeader: (value) => {
-        told++;
+        reported++;
         leads.handler(value);
       },
       onBecomeFollower: follows.handler,
@@ -166,10 +170,10 @@ describe('BrokerClient', () => {
     await leads.seen;
     second.commands.length = 0;
     first.stop();
-    second.answer = (command) => brokerAnswer(second, command, 0);
+    second.respond = (command) => brokerReply(second, command, 0);
     second.append([change(namedUuid('t'), 0, { leader: 2 })]);
     expect(await follows.seen).toMatchObject({ leaderEpoch: 1 });
-    expect(told).toBe(1);
+    expect(reported).toBe(1);
     expect(second.followPositions).toEqual([3]);
     expect(second.commands.every(({ kind }) => kind === 'BrokerHeartbeat')).toBe(true);
   });
@@ -183,8 +187,8 @@ describe('BrokerClient', () => {
     const client = broker([vanishing.address], {
       retryBackoffMaxMs: 20,
       onMetadata: (metadata) => followed.handler(metadata),
-      onTrouble: (trouble) => {
-        if (trouble.message.startsWith('lost the controller')) lost.handler(trouble);
+      onTrouble: (problem) => {
+        if (problem.message.startsWith('lost the controller')) lost.handler(problem);
       },
     });
     await client.start();
@@ -206,7 +210,7 @@ describe('BrokerClient', () => {
     const client = broker([fake.address], { heartbeatIntervalMs: 20, onFatal: fatal.handler });
     await client.start();
     await client.ready();
-    fake.answer = () => ({ kind: 'failed', failure: failure('STALE_BROKER_EPOCH', 'test'), leader: null });
+    fake.respond = () => ({ kind: 'failed', failure: failure('STALE_BROKER_EPOCH', 'test'), leader: null });
     expect((await fatal.seen).message).toContain('Restart the broker');
   });
 

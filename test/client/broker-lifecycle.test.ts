@@ -6,14 +6,14 @@ import { type BrokerCoreOptions, resolveBrokerCoreOptions } from '../../src/clie
 import { brokerCore, OPTIONS } from './fixtures.ts';
 
 /** When the second heartbeat is due, if the first was answered at 0 ms. */
-function heartbeatDueMs(options: Partial<BrokerCoreOptions>, toldMs: number): number {
+function heartbeatDueMs(options: Partial<BrokerCoreOptions>, reportedMs: number): number {
   const lifecycle = new BrokerLifecycle(resolveBrokerCoreOptions({ ...OPTIONS, ...options }), new SeededRandom(1));
   lifecycle.start(0);
   lifecycle.takeRequest(0);
-  lifecycle.registered({ kind: 'RegisterBroker', brokerEpoch: 5, heartbeatIntervalMs: toldMs }, 0, []);
+  lifecycle.registered({ kind: 'RegisterBroker', brokerEpoch: 5, heartbeatIntervalMs: reportedMs }, 0, []);
   lifecycle.takeRequest(0);
-  const answer = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: true, shouldShutDown: false } as const;
-  lifecycle.onHeartbeatReply(answer, 0, []);
+  const response = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: true, shouldShutDown: false } as const;
+  lifecycle.onHeartbeatReply(response, 0, []);
   return lifecycle.dueMs;
 }
 

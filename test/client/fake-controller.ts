@@ -40,7 +40,7 @@ export class FakeController {
   readonly frames: number[] = [];
   readonly followPositions: (number | null)[] = [];
   /** Returns the response; null: it never responds. */
-  answer: (command: Command) => CommandResult | null = () => null;
+  respond: (command: Command) => CommandResult | null = () => null;
   /** null: not the leader. */
   quorum: QuorumDescription | null = null;
   active = true;
@@ -146,7 +146,7 @@ export class FakeController {
   #listTopics(call: Unary, done: sendUnaryData<Buffer>): void {
     const command = COMMANDS.ListTopics.request.decode(call.request);
     this.commands.push(command);
-    const result = this.answer(command);
+    const result = this.respond(command);
     if (result?.kind === 'failed') done(failedCall(result.failure, result.leader));
     else if (result?.reply.kind === 'ListTopics')
       done(null, Buffer.from(COMMANDS.ListTopics.reply.encode(result.reply)));
@@ -160,7 +160,7 @@ export class FakeController {
       for (const { number, command } of items) {
         if ('code' in command) throw new Error(command.message);
         this.commands.push(command);
-        const result = this.answer(command);
+        const result = this.respond(command);
         if (result !== null) call.write(Buffer.from(encodeResultFrame(number, result)));
       }
     });

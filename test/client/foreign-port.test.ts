@@ -10,7 +10,7 @@ import { silentPort } from '../../src/client/foreign-port.ts';
 import { KEYS_TIMEOUT_MS, newAuthority, TestCertificates } from '../net/tls/test-certificates.ts';
 
 /** Far longer than the test may take, so that a client that waits for this timeout fails the test. */
-const PATIENCE_MS = 3_600_000;
+const TIMEOUT_MS = 3_600_000;
 
 describe('a client that connects to the wrong kind of port', () => {
   const cleanUps: (() => unknown)[] = [];
@@ -48,8 +48,8 @@ describe('a client that connects to the wrong kind of port', () => {
   async function whyNot(port: number, tls?: ClientTls): Promise<unknown> {
     const admin = AdminClient.connect({
       bootstrap: [`127.0.0.1:${port}`],
-      timeoutMs: PATIENCE_MS,
-      unreachableAfterMs: PATIENCE_MS,
+      timeoutMs: TIMEOUT_MS,
+      unreachableAfterMs: TIMEOUT_MS,
       ...(tls === undefined ? {} : { tls }),
     });
     cleanUps.push(() => admin.close());
@@ -57,19 +57,19 @@ describe('a client that connects to the wrong kind of port', () => {
     return admin.createTopics([topic]).catch((thrown: unknown) => thrown);
   }
 
-  function isTold(what: string): unknown {
+  function reports(what: string): unknown {
     return expect.objectContaining({ code: 'UNREACHABLE', message: expect.stringContaining(what) });
   }
 
   test('recognises a web server at once', async () => {
     const port = await listening(createHttpServer((_, response) => response.end('hello')));
-    expect(await whyNot(port)).toEqual(isTold(`127.0.0.1:${port}: this port does not speak gRPC`));
+    expect(await whyNot(port)).toEqual(reports(`127.0.0.1:${port}: this port does not speak gRPC`));
   });
 
   test('recognises a web server that closes the connection, as the console does', async () => {
     const server = createHttpServer((_, response) => response.end('hello'));
     server.on('clientError', (_, socket) => socket.destroy());
-    expect(await whyNot(await listening(server))).toEqual(isTold('this port does not speak gRPC'));
+    expect(await whyNot(await listening(server))).toEqual(reports('this port does not speak gRPC'));
   });
 
   /** Answers ApiVersions with one request, and closes the connection after anything else, as Kafka does. */
@@ -90,15 +90,15 @@ describe('a client that connects to the wrong kind of port', () => {
 
   test("says that an address is a Kafka broker's, and which one to give", async () => {
     const why = await whyNot(await listening(createServer(kafkaServer(0))));
-    expect(why).toEqual(isTold('this is a Kafka broker'));
-    expect(why).toEqual(isTold('controller.quorum.bootstrap.servers'));
+    expect(why).toEqual(reports('this is a Kafka broker'));
+    expect(why).toEqual(reports('controller.quorum.bootstrap.servers'));
   });
 
   test('recognises a Kafka broker with TLS, whether or not the client has TLS', async () => {
     const { certificate, key } = await certificates.issue('broker');
     const port = await listening(createTlsServer({ cert: certificate, key }, kafkaServer(0)));
-    expect(await whyNot(port)).toEqual(isTold('this is a Kafka broker'));
-    expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(isTold('this is a Kafka broker'));
+    expect(await whyNot(port)).toEqual(reports('this is a Kafka broker'));
+    expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(reports('this is a Kafka broker'));
   });
 
   test('does not mistake a controller that answers ApiVersions for a broker', async () => {
@@ -108,20 +108,20 @@ describe('a client that connects to the wrong kind of port', () => {
 
   test('recognises another gRPC server at once, and does not report an unknown outcome', async () => {
     const port = await grpcServer(ServerCredentials.createInsecure());
-    expect(await whyNot(port)).toEqual(isTold('a gRPC server that is not Quorate'));
+    expect(await whyNot(port)).toEqual(reports('a gRPC server that is not Quorate'));
   });
 
   test('says at once that the port needs TLS', async () => {
     const port = await grpcServer(await withTls());
     expect(await whyNot(port)).toEqual(
-      isTold('this port has TLS: give the authority of its certificate with --tls-ca'),
+      reports('this port has TLS: give the authority of its certificate with --tls-ca'),
     );
   });
 
   test('says at once that another CA has signed the certificate, and what to check', async () => {
     const port = await grpcServer(await withTls());
     const caFile = certificates.write('other.crt', (await newAuthority('Another authority')).own.certificate);
-    expect(await whyNot(port, { caFile })).toEqual(isTold('not signed by an authority in --tls-ca'));
+    expect(await whyNot(port, { caFile })).toEqual(reports('not signed by an authority in --tls-ca'));
   });
 
   test("says at once that the controller's certificate has expired, and what to do", async () => {
@@ -129,13 +129,13 @@ describe('a client that connects to the wrong kind of port', () => {
     const pair = [{ cert_chain: Buffer.from(certificate), private_key: Buffer.from(key) }];
     const port = await grpcServer(ServerCredentials.createSsl(null, pair));
     const caFile = certificates.path('ca.crt');
-    expect(await whyNot(port, { caFile })).toEqual(isTold('the certificate of this controller has expired: renew it'));
+    expect(await whyNot(port, { caFile })).toEqual(reports('the certificate of this controller has expired: renew it'));
   });
 
   test('says at once that the port does not use TLS', async () => {
     const port = await listening(
       createServer((socket) => socket.on('error', () => {}).end('HTTP/1.1 400 Bad Request\r\n\r\n')),
     );
-    expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(isTold('this port has no TLS'));
+    expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(reports('this port has no TLS'));
   });
 });

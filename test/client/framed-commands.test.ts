@@ -53,8 +53,8 @@ async function heard(serve: (call: FramedCall, numbers: readonly number[]) => vo
 test('commands travel as frames, and are answered until the controller closes the connection', async () => {
   const events = await heard((call, numbers) => {
     expect(numbers).toEqual([1, 2, 1]);
-    const answer = encodeResultFrame(2, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } });
-    call.write(Buffer.from(answer), () => call.end());
+    const response = encodeResultFrame(2, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } });
+    call.write(Buffer.from(response), () => call.end());
   });
   expect(events).toEqual(['open', '2: reply', 'UNREACHABLE: the other side ended the connection']);
 });

@@ -25,7 +25,7 @@ const selectors = fc.array(
   fc.constantFrom(...TOPICS, 'none').map((name) => ({ name })),
   { maxLength: 12 },
 );
-const question: fc.Arbitrary<ReadCommand> = fc.oneof(
+const query: fc.Arbitrary<ReadCommand> = fc.oneof(
   fc.constant({ kind: 'ListTopics' } as const),
   fc.option(selectors).map((topics) => ({ kind: 'DescribeTopics', topics }) as const),
   selectors.map((topics) => ({
@@ -84,7 +84,7 @@ function cluster(): World {
 
 test('a response built in steps shows the state at its start, even if the state changes meanwhile', () => {
   fc.assert(
-    fc.property(question, fc.integer({ min: 1, max: 5_000 }), (command, maxScanRowsPerStep) => {
+    fc.property(query, fc.integer({ min: 1, max: 5_000 }), (command, maxScanRowsPerStep) => {
       const world = cluster();
       const options = resolveControllerOptions({ ...world.options, maxScanRowsPerStep });
       const controller = new ControllerCore(world.state, options, new SeededRandom(1));

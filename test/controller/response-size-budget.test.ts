@@ -6,7 +6,7 @@ import type { ReadCommand } from '../../src/schema/commands/commands.ts';
 import { createTopics, named, startBroker, topic, worldOf } from './requests.ts';
 import { activeWorld, type World } from './world.ts';
 
-const QUESTIONS: readonly ReadCommand[] = [
+const QUERIES: readonly ReadCommand[] = [
   { kind: 'ListTopics' },
   { kind: 'DescribeTopics', topics: null },
   { kind: 'DescribeTopics', topics: [{ name: 'a' }, { name: 'none' }, { name: 'a' }] },
@@ -30,14 +30,14 @@ function bytesOf(reply: unknown): number {
   return frame.length;
 }
 
-test.each(QUESTIONS)('answers $kind if the response fits the size limit', (question) => {
-  const reply = cluster().run(question).reply;
-  expect(cluster(bytesOf(reply)).run(question).reply).toEqual(reply);
+test.each(QUERIES)('answers $kind if the response fits the size limit', (query) => {
+  const reply = cluster().run(query).reply;
+  expect(cluster(bytesOf(reply)).run(query).reply).toEqual(reply);
 });
 
-test.each(QUESTIONS)('rejects $kind if the response would exceed the size limit', (question) => {
-  const room = Math.ceil(bytesOf(cluster().run(question).reply) / 10);
-  expect(cluster(room).run(question).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
+test.each(QUERIES)('rejects $kind if the response would exceed the size limit', (query) => {
+  const capacity = Math.ceil(bytesOf(cluster().run(query).reply) / 10);
+  expect(cluster(capacity).run(query).reply).toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
 });
 
 test('rejects a request that repeats a topic until the response is too large', () => {

@@ -62,9 +62,9 @@ function readsOf(names: readonly string[]): Buffer {
   return Buffer.concat(Array(100).fill(read));
 }
 
-function untilReached(logFile: string, bound: string, limit: number): Promise<void> {
-  const line = new RegExp(`"bound":"${bound}","inUse":\\d+,"limit":${limit},`);
-  return until(() => line.test(readFileSync(logFile, 'utf8')), `the limit ${bound}`);
+function untilReached(logFile: string, limitName: string, limit: number): Promise<void> {
+  const line = new RegExp(`"bound":"${limitName}","inUse":\\d+,"limit":${limit},`);
+  return until(() => line.test(readFileSync(logFile, 'utf8')), `the limit ${limitName}`);
 }
 
 class BadClients {

@@ -62,7 +62,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
 
   for (const width of WIDTHS) {
     test(`every page renders at ${width} pixels without errors or accessibility violations`, async () => {
-      const cluster = new MockCluster({ controllers: 5, observers: 1, brokers: 6, topics: 16, troubled: true });
+      const cluster = new MockCluster({ controllers: 5, observers: 1, brokers: 6, topics: 16, unhealthy: true });
       cluster.lags.set(4, 212);
       cluster.fenceBroker(103);
       cluster.hasLab = true;
@@ -261,8 +261,8 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByRole('textbox', { name: 'Name' }).fill('new');
     await page.getByLabel('Partitions').fill('6');
     // The page is drawn again with each response, but must keep the input.
-    const answers = server.asked.length;
-    await until(() => server.asked.length > answers + 2, 'more answers');
+    const responses = server.asked.length;
+    await until(() => server.asked.length > responses + 2, 'more answers');
     await page.keyboard.press('Enter');
     await page.getByText('Topic new gets 6 partitions of 3 replicas each.').waitFor();
     await takePicture(page, 'create-topic');

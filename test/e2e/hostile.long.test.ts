@@ -19,7 +19,7 @@ import { pause, until } from './until.ts';
 
 const MIB = 1024 * 1024;
 /** Time limit for a command of a well-behaved client. It must not wait until the connections of others are closed (20 s). */
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 let cluster: Cluster;
 let admin: AdminClient;
@@ -91,7 +91,7 @@ test('drops connections that send random bytes, and keeps serving other clients'
     socket.resume().end(i % 2 === 0 ? bytes : Buffer.concat([preface, bytes]));
   }
   await until(() => closed === 60, 'all connections to be closed');
-  expect(await finish()).toBeLessThan(PATIENCE_MS);
+  expect(await finish()).toBeLessThan(TIMEOUT_MS);
   expect(cluster.isRunning(1)).toBe(true);
 });
 
@@ -113,7 +113,7 @@ test('responds to random messages on every method, and keeps serving other clien
       }),
     );
   }
-  expect(await finish()).toBeLessThan(PATIENCE_MS);
+  expect(await finish()).toBeLessThan(TIMEOUT_MS);
   expect(cluster.isRunning(1)).toBe(true);
 });
 
@@ -123,7 +123,7 @@ test('rejects a request of 100 MB with RESOURCE_EXHAUSTED and limited memory use
   const beforeBytes = memoryOf(1);
   const refusal = await refusalOf(client, ADMIN_SERVICE.CreateTopics, Buffer.alloc(100 * MIB, 1));
   expect(refusal?.code).toBe(status.RESOURCE_EXHAUSTED);
-  expect(await finish()).toBeLessThan(PATIENCE_MS);
+  expect(await finish()).toBeLessThan(TIMEOUT_MS);
   expect(memoryOf(1) - beforeBytes).toBeLessThan(80 * MIB);
 });
 
@@ -148,6 +148,6 @@ test('limits its memory use while 300,000 partitions are created and followers n
     `20 deaf followers: memory grew by ${Math.round(grownBytes / MIB)} MiB, longest command ${Math.round(longestMs)} ms`,
   );
   expect(grownBytes).toBeLessThan(200 * MIB);
-  expect(longestMs).toBeLessThan(PATIENCE_MS);
+  expect(longestMs).toBeLessThan(TIMEOUT_MS);
   for (const stream of streams) stream.cancel();
 });

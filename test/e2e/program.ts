@@ -1,7 +1,7 @@
 /** One process of a test. Keeps its output, waits for its end, and makes sure that it ends with the test. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { PATIENCE_MS, until } from './until.ts';
+import { TIMEOUT_MS, until } from './until.ts';
 
 export const QUORATE: string = join(process.cwd(), 'bin', 'quorate');
 export const LOG_BROKER: string = join(process.cwd(), 'examples', 'log-broker', 'log-broker');
@@ -125,7 +125,7 @@ export interface Outcome {
 /** Runs bin/quorate until it ends. After {@link TIMEOUT_MS} it is killed, and the code is null. */
 export async function run(args: readonly string[], options: ProgramOptions = {}): Promise<Outcome> {
   const program = Program.quorate(args, options);
-  const timer = setTimeout(() => program.signal('SIGKILL'), PATIENCE_MS);
+  const timer = setTimeout(() => program.signal('SIGKILL'), TIMEOUT_MS);
   const { code } = await program.ended;
   clearTimeout(timer);
   return { code, stdout: program.stdout, stderr: program.stderr };

@@ -71,9 +71,9 @@ test('a second controller reports a busy port or directory, and the first keeps 
 test('rejects a controller of another cluster, logs that once and changes nothing', async () => {
   const before = await status();
   const [free = 0] = await freePorts(1);
-  const stranger = controller('foreign', 2, [1, port, 'unused'], [2, free, 'foreign']);
-  await format(stranger);
-  const foreign = Program.quorate(stranger);
+  const outsider = controller('foreign', 2, [1, port, 'unused'], [2, free, 'foreign']);
+  await format(outsider);
+  const foreign = Program.quorate(outsider);
   onTestFinished(async () => {
     await foreign.stop('SIGKILL');
   });

@@ -45,12 +45,12 @@ export function askConsole(
   const change = { method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Quorate-Console': '1' } };
   const options = { ...keysOf(cluster, name), ...(body === undefined ? {} : change), agent: false };
   return new Promise((resolve, reject) => {
-    const sent = request(cluster.url(id).replace('http:', 'https:') + path, options, (answer) => {
+    const sent = request(cluster.url(id).replace('http:', 'https:') + path, options, (response) => {
       let text = '';
-      answer.setEncoding('utf8').on('data', (chunk: string) => {
+      response.setEncoding('utf8').on('data', (chunk: string) => {
         text += chunk;
       });
-      answer.on('end', () => resolve({ status: answer.statusCode ?? 0, text }));
+      response.on('end', () => resolve({ status: response.statusCode ?? 0, text }));
     });
     sent.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
   });

@@ -9,7 +9,7 @@ import type { Overview, Verdict } from '../../src/server/console/api.ts';
 import { Cluster, quorate, STEADY_LEADER } from './cluster.ts';
 import { run, runJson } from './program.ts';
 import { askConsole, certificateFile, securityYaml } from './secure-cluster.ts';
-import { PATIENCE_MS, until } from './until.ts';
+import { TIMEOUT_MS, until } from './until.ts';
 
 const SECURITY = securityYaml(3);
 
@@ -91,7 +91,7 @@ test("a follower's console checks health with its own certificate, and changes n
     (JSON.parse((await ask(follower, '/api/overview', 'broker')).text) as Overview).verdict;
   // The console reports a leader that needs more than a second to respond, and checks again every few seconds.
   const problems = async () => (await verdict())?.problems.filter(({ code }) => code !== 'broker-fenced');
-  await expect.poll(problems, { timeout: PATIENCE_MS }).toEqual([]);
+  await expect.poll(problems, { timeout: TIMEOUT_MS }).toEqual([]);
 
   const change = { kind: 'transfer-leadership', to: follower, dryRun: true };
   expect((await ask(leaderId, '/api/changes', 'broker', change)).status).toBe(403);

@@ -2,7 +2,7 @@
 
 const POLL_MS = 10;
 /** The time limit of tests. It is long, because a busy machine may take ten times as long as usual. */
-export const PATIENCE_MS = 90_000;
+export const TIMEOUT_MS = 90_000;
 
 /**
  * Waits until the condition is true, and throws if that takes too long. A condition that throws counts as false. Its last
@@ -11,7 +11,7 @@ export const PATIENCE_MS = 90_000;
 export async function until(
   condition: () => boolean | Promise<boolean>,
   what: string,
-  timeoutMs = PATIENCE_MS,
+  timeoutMs = TIMEOUT_MS,
 ): Promise<void> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {

@@ -99,10 +99,10 @@ export class FaultCluster {
     this.clusterId = clusterId;
     this.#run = run;
     this.#network = network;
-    const { dir, build, say } = run;
+    const { dir, build, report } = run;
     this.bootstrap = nodes.map(({ advertisedPort }) => `127.0.0.1:${advertisedPort}`);
     const shim = isTampered ? buildShim(dir) : null;
-    if (shim !== null && 'reason' in shim) say(`no power loss and no errors of disks in this run: ${shim.reason}`);
+    if (shim !== null && 'reason' in shim) report(`no power loss and no errors of disks in this run: ${shim.reason}`);
     this.controllers = nodes.map((node) => this.#controller(node, shim));
     this.brokers = Array.from({ length: brokers }, (_, i) => {
       const id = FIRST_BROKER_ID + i;
@@ -171,7 +171,7 @@ export class FaultCluster {
   }
 
   #supervise(options: Pick<ProcessOptions, 'name' | 'args' | 'env' | 'mayEnd'>): SupervisedProcess {
-    const { dir, nowMs, say } = this.#run;
+    const { dir, nowMs, report } = this.#run;
     return new SupervisedProcess({
       ...options,
       cwd: dir,
@@ -179,7 +179,7 @@ export class FaultCluster {
       nowMs,
       onEnd: (end) => {
         this.ends.push(end);
-        say(`${end.process} ended (${end.cause}, ${end.signal ?? `code ${end.code}`})`);
+        report(`${end.process} ended (${end.cause}, ${end.signal ?? `code ${end.code}`})`);
       },
     });
   }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BROKERS } from './brokers/brokers.ts';
-import { DATA_LAWS, formatVerdict } from './laws.ts';
+import { DATA_INVARIANTS, formatVerdict } from './invariants.ts';
 import { PAUSES } from './pauses.ts';
 import { QUORUM } from './quorum/quorum.ts';
 import { type RunOutcome, type Scenario, seconds } from './scenario.ts';
@@ -17,7 +17,7 @@ const USAGE = `usage: main.js ${Object.keys(SCENARIOS).join('|')} [options]
   --seed N         the first seed; each run has the next one (default: 1)
   --build DIR      run the programs of this build (default: this checkout)
   --keep           leave data and logs, whatever the verdict
-  --planted PATCH  build a copy with this bug in it first, and succeed only if a run breaks a law of what is kept`;
+  --planted PATCH  build a copy with this bug in it first, and succeed only if a run breaks an invariant of what is kept`;
 
 type Arguments = ReturnType<typeof readArguments>;
 
@@ -64,8 +64,8 @@ async function main(args: Arguments): Promise<number> {
     const nowMs = (): number => performance.now() - startedMs;
     const who = scenario.sideBySide ? `run ${i + 1}: ` : '';
     print(`\nrun ${i + 1} of ${runs}: seed ${seed}, files under ${dir}`);
-    const say = (line: string): void => print(`${who}${seconds(nowMs())}  ${line}`);
-    const outcome = await scenario.run({ seed, minutes, dir, build, nowMs, say });
+    const report = (line: string): void => print(`${who}${seconds(nowMs())}  ${line}`);
+    const outcome = await scenario.run({ seed, minutes, dir, build, nowMs, report });
     print(`\nrun ${i + 1}, seed ${seed}\n${outcome.summary}\n${formatVerdict(outcome.violations)}`);
     if (outcome.violations.length > 0) print(`again: npm run faults -- ${name} --runs 1 --seed ${seed}`);
     else if (!keep) rmSync(dir, { recursive: true, force: true });
@@ -73,7 +73,8 @@ async function main(args: Arguments): Promise<number> {
   };
   const outcomes: RunOutcome[] = [];
   // A planted bug must cause a loss of data. A run that crashed or did too little proves nothing about the invariants.
-  const isFound = (): boolean => outcomes.some(({ violations }) => violations.some(({ law }) => DATA_LAWS.has(law)));
+  const isFound = (): boolean =>
+    outcomes.some(({ violations }) => violations.some(({ invariant }) => DATA_INVARIANTS.has(invariant)));
   if (scenario.sideBySide) outcomes.push(...(await Promise.all(Array.from({ length: runs }, (_, i) => runOne(i)))));
   else for (let i = 0; i < runs && !(planted !== null && isFound()); i++) outcomes.push(await runOne(i));
   const good = outcomes.filter(({ violations }) => violations.length === 0).length;

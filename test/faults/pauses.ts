@@ -8,7 +8,7 @@ import { createTopic } from '../e2e/paper-broker.ts';
 import { pause, until } from '../e2e/until.ts';
 import { type Controller, FaultCluster } from './cluster.ts';
 import { Draw } from './draw.ts';
-import { Findings } from './laws.ts';
+import { Findings } from './invariants.ts';
 import type { RunOptions, RunOutcome, Scenario } from './scenario.ts';
 import type { SupervisedProcess } from './supervised-process.ts';
 
@@ -26,9 +26,9 @@ const START_MS = 90_000;
 const RECOVER_MS = 60_000;
 const WATCH_MS = 5_000;
 /** Maximum share of one processor. A process in an endless loop uses all of it, an idle one a few hundredths. */
-const MOST_CPU = 0.25;
+const MAX_CPU = 0.25;
 /** Maximum growth of memory. Some growth is normal, for caches and garbage. */
-const MOST_GROWTH_MB = 100;
+const MAX_GROWTH_MB = 100;
 const TOPIC_PACE_MS = 500;
 /** Unit of the times in /proc, the same on every Linux. */
 const TICKS_PER_SECOND = 100;
@@ -40,11 +40,11 @@ function run(options: RunOptions): Promise<RunOutcome> {
     const admin = AdminClient.connect({ bootstrap: cluster.bootstrap, timeoutMs: 5_000 });
     const pauses = new Pauses(options, cluster, admin);
     try {
-      const judged = await pauses.run();
+      const checked = await pauses.run();
       // SIGTERM must end every process. It is reported if one has to be killed.
       await Promise.all(cluster.processes.map((process) => process.stop('SIGTERM')));
       pauses.findings.addEnds(cluster.ends);
-      return { summary: `${judged} pauses`, violations: pauses.findings.violations };
+      return { summary: `${checked} pauses`, violations: pauses.findings.violations };
     } finally {
       await admin.close();
     }
@@ -95,14 +95,14 @@ class Pauses {
     const forMs = this.#draw.between(SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS);
     const before = this.#loads();
     const names = still.map(({ name }) => name).join(' and ');
-    this.#options.say(`${names} (${isLeader ? 'leader' : 'follower'}) stands still for ${forMs} ms`);
+    this.#options.report(`${names} (${isLeader ? 'leader' : 'follower'}) stands still for ${forMs} ms`);
     for (const process of still) process.pause();
     await pause(forMs);
     for (const process of still) process.resume();
-    await this.#judge(struck, before, `after a pause of ${names} of ${forMs} ms`);
+    await this.#check(struck, before, `after a pause of ${names} of ${forMs} ms`);
   }
 
-  async #judge({ address, process: { name } }: Controller, before: Loads, when: string): Promise<void> {
+  async #check({ address, process: { name } }: Controller, before: Loads, when: string): Promise<void> {
     const expected = async (what: string, condition: () => Promise<boolean>): Promise<void> => {
       await until(condition, what, RECOVER_MS).catch((thrown: unknown) => {
         this.findings.add('progress after faults', `${thrown} ${when}`);
@@ -116,8 +116,8 @@ class Pauses {
       const share = (cpuMs - (from.get(process)?.cpuMs ?? cpuMs)) / WATCH_MS;
       const growthMb = memoryMb - (before.get(process)?.memoryMb ?? memoryMb);
       const load = `${(share * 100).toFixed(1)} % of a processor, ${growthMb.toFixed(0)} MB more than before`;
-      this.#options.say(`  ${process.name}: ${load}`);
-      if (share <= MOST_CPU && growthMb <= MOST_GROWTH_MB) continue;
+      this.#options.report(`  ${process.name}: ${load}`);
+      if (share <= MAX_CPU && growthMb <= MAX_GROWTH_MB) continue;
       this.findings.add('rest after a pause', `${process.name} takes ${load} ${when}`);
       // Restart the process, so that the cluster works before the next pause. SIGTERM must be enough to stop it.
       await process.stop('SIGTERM');

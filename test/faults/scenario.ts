@@ -1,5 +1,5 @@
 /** The interface of scenarios for main.ts, and the options of each run. */
-import type { Violation } from './laws.ts';
+import type { Violation } from './invariants.ts';
 
 export interface RunOptions {
   /** Equal seeds give equal faults, but not the same interleaving. */
@@ -13,7 +13,7 @@ export interface RunOptions {
   /** The clock of the run. */
   readonly nowMs: () => number;
   /** Prints a line with the time of the run. */
-  readonly say: (line: string) => void;
+  readonly report: (line: string) => void;
 }
 
 export interface RunOutcome {

@@ -50,7 +50,7 @@ interface Incarnation {
   /** The process has printed something, so it has started, and handles SIGTERM. */
   spoken: boolean;
   /** The signal that a fault has sent to end the process. */
-  told: 'SIGTERM' | 'SIGKILL' | null;
+  signal: 'SIGTERM' | 'SIGKILL' | null;
 }
 
 export class SupervisedProcess {
@@ -96,12 +96,12 @@ export class SupervisedProcess {
     this.#restart = null;
     const incarnation = this.#current;
     if (incarnation === null) return false;
-    incarnation.told = signal;
+    incarnation.signal = signal;
     const reached = incarnation.child.kill(signal);
     // A paused process handles SIGTERM only after it is resumed.
     if (signal === 'SIGTERM') this.resume();
     const grace = setTimeout(() => {
-      incarnation.told = 'SIGKILL';
+      incarnation.signal = 'SIGKILL';
       incarnation.child.kill('SIGKILL');
     }, GRACE_MS);
     await incarnation.ended;
@@ -112,7 +112,7 @@ export class SupervisedProcess {
   /** Pauses the process until {@link resume}. Returns false if there is nothing to pause. */
   pause(): boolean {
     const incarnation = this.#current;
-    if (incarnation === null || incarnation.paused || incarnation.told !== null) return false;
+    if (incarnation === null || incarnation.paused || incarnation.signal !== null) return false;
     incarnation.paused = incarnation.child.kill('SIGSTOP');
     return incarnation.paused;
   }
@@ -126,7 +126,7 @@ export class SupervisedProcess {
   /** Kills the process without restarting it, at the end of the run. */
   kill(): void {
     this.#wanted = false;
-    if (this.#current !== null) this.#current.told = 'SIGKILL';
+    if (this.#current !== null) this.#current.signal = 'SIGKILL';
     this.#current?.child.kill('SIGKILL');
   }
 
@@ -142,7 +142,7 @@ export class SupervisedProcess {
         resolve();
       });
     });
-    const incarnation: Incarnation = { child, ended, paused: false, spoken: false, told: null };
+    const incarnation: Incarnation = { child, ended, paused: false, spoken: false, signal: null };
     this.#keep(incarnation, child.stdout);
     this.#keep(incarnation, child.stderr);
     this.#current = incarnation;
@@ -152,11 +152,11 @@ export class SupervisedProcess {
     this.#current = null;
     const { name, nowMs, mayEnd, onEnd } = this.#options;
     const endsWell = code === 0 || (signal === 'SIGTERM' && !incarnation.spoken);
-    const asTold = incarnation.told === 'SIGKILL' || (incarnation.told === 'SIGTERM' && endsWell);
-    if (!asTold) {
+    const asSignaled = incarnation.signal === 'SIGKILL' || (incarnation.signal === 'SIGTERM' && endsWell);
+    if (!asSignaled) {
       const lastWords = this.logTail(LAST_LINES);
-      const cause = incarnation.told === null ? 'by itself' : 'told to stop';
-      const excused = incarnation.told === null && mayEnd(code, lastWords);
+      const cause = incarnation.signal === null ? 'by itself' : 'told to stop';
+      const excused = incarnation.signal === null && mayEnd(code, lastWords);
       onEnd({ process: name, atMs: nowMs(), code, signal, cause, excused, lastWords });
     }
     if (this.#wanted) this.#restart = setTimeout(() => this.start(), RESTART_DELAY_MS);

@@ -73,7 +73,7 @@ export class TestNode {
   pendingState: { readonly version: number; readonly state: QuorumState } | null = null;
   flush: Flush | null = null;
   highWatermark = -1;
-  readonly askers = new Map<
+  readonly requesters = new Map<
     ReplyTo,
     { readonly to: NodeId; readonly life: number; readonly id: CorrelationId; readonly as: NodeId }
   >();
@@ -190,7 +190,7 @@ export class Cluster {
   }
 
   /** Only what is durable survives, and, if `luck` says so, some of what was on its way. */
-  crash(id: NodeId, luck: (most: number) => number = () => 0): void {
+  crash(id: NodeId, luck: (max: number) => number = () => 0): void {
     const node = this.node(id);
     const extends_ = node.disk.batches.every((batch, i) => node.log[i] === batch);
     if (extends_)
@@ -202,7 +202,7 @@ export class Cluster {
     node.raft = null;
     node.pendingState = null;
     node.flush = null;
-    node.askers.clear();
+    node.requesters.clear();
     node.log = [];
   }
 
@@ -282,7 +282,7 @@ export class Cluster {
     if ('request' in message.body) {
       const replyTo = this.#nextReplyTo++ as ReplyTo;
       const { from: to, to: as, life, correlationId: id } = message;
-      node.askers.set(replyTo, { to, life, id, as });
+      node.requesters.set(replyTo, { to, life, id, as });
       this.step(node, { kind: 'request', replyTo, request: message.body.request });
     } else if (message.life === node.life) {
       const { response } = message.body;
@@ -328,11 +328,11 @@ export class Cluster {
         });
         return;
       case 'respond': {
-        const asker = node.askers.get(effect.replyTo);
-        node.askers.delete(effect.replyTo);
-        if (asker === undefined) throw new Error(`node ${node.id} answered ${effect.replyTo} twice or unasked`);
+        const requester = node.requesters.get(effect.replyTo);
+        node.requesters.delete(effect.replyTo);
+        if (requester === undefined) throw new Error(`node ${node.id} answered ${effect.replyTo} twice or unasked`);
         const response = withBatches(node, effect.response);
-        const { to, life, id: correlationId, as } = asker;
+        const { to, life, id: correlationId, as } = requester;
         this.#post(node, { to, place: [], as, life, correlationId, body: { response } });
         return;
       }

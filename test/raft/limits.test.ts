@@ -16,23 +16,28 @@ function head(id: number): Pick<Extract<RaftRequest, { kind: 'ReadOffset' }>, 'c
 const SNAPSHOT = { snapshotId: { offset: offset(3), epoch: 1 as Epoch }, position: 0, maxBytes: 10 };
 
 interface Case {
-  readonly bound: string;
+  readonly limitName: string;
   readonly options: Partial<RaftOptionsInput>;
   readonly asked: string;
   readonly request: (id: number) => RaftRequest;
 }
 
 const CASES: readonly Case[] = [
-  { bound: 'parked_fetches', options: { maxParkedFetches: 2 }, asked: 'fetches', request: (id) => fetchRequest(id) },
-  { bound: 'observers', options: { maxObservers: 2 }, asked: 'fetches', request: (id) => fetchRequest(id) },
   {
-    bound: 'observers',
+    limitName: 'parked_fetches',
+    options: { maxParkedFetches: 2 },
+    asked: 'fetches',
+    request: (id) => fetchRequest(id),
+  },
+  { limitName: 'observers', options: { maxObservers: 2 }, asked: 'fetches', request: (id) => fetchRequest(id) },
+  {
+    limitName: 'observers',
     options: { maxObservers: 2 },
     asked: 'fetches of a snapshot',
     request: (id) => ({ kind: 'FetchSnapshot', ...head(id), ...SNAPSHOT }),
   },
   {
-    bound: 'read_offset_questions',
+    limitName: 'read_offset_questions',
     options: { maxParkedFetches: 2 },
     asked: 'questions',
     request: (id) => ({ kind: 'ReadOffset', ...head(id) }),
@@ -48,19 +53,19 @@ function newLeader(options: Partial<RaftOptionsInput>): Raft {
 }
 
 function use(raft: Raft, name: string, nowMs = 0): unknown {
-  return raft.bounds(nowMs).find((bound) => bound.name === name);
+  return raft.bounds(nowMs).find((use) => use.name === name);
 }
 
 test.each(CASES)(
   '$bound rejects requests beyond its limit with OVERLOADED, and keeps the count after resigning',
-  ({ bound, options, request }) => {
+  ({ limitName: limitUse, options, request }) => {
     const raft = newLeader(options);
-    expect(use(raft, bound)).toEqual({ name: bound, inUse: 0, limit: 2, refused: 0 });
+    expect(use(raft, limitUse)).toEqual({ name: limitUse, inUse: 0, limit: 2, refused: 0 });
     for (const id of [2, 3, 4]) ask(raft, request(id));
     expect(errorsOf(raft).filter((error) => error === 'OVERLOADED')).toHaveLength(1);
-    expect(use(raft, bound)).toEqual({ name: bound, inUse: 2, limit: 2, refused: 1 });
+    expect(use(raft, limitUse)).toEqual({ name: limitUse, inUse: 2, limit: 2, refused: 1 });
     raft.step({ kind: 'resign', reason: because('slow-flush', 'a test') }, 0);
-    expect(use(raft, bound)).toEqual({ name: bound, inUse: 0, limit: 2, refused: 1 });
+    expect(use(raft, limitUse)).toEqual({ name: limitUse, inUse: 0, limit: 2, refused: 1 });
   },
 );
 

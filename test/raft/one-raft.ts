@@ -10,7 +10,7 @@ import { fetchRequest as aFetch, voteRequest as aVote, fetchResponse } from '../
 import { endpointsOf } from './cluster.ts';
 
 /** Answers the fetch that is under way; gives what follows from it. */
-type Answer = (changes: Partial<FetchResponse>) => RaftEffect[];
+type Responder = (changes: Partial<FetchResponse>) => RaftEffect[];
 
 const RANDOM = new SeededRandom(1);
 const DIRECTORIES = [1, 2, 3, 4].map(() => randomUuid(RANDOM));
@@ -97,12 +97,12 @@ export function ask(raft: Raft, request: RaftRequest, nowMs = 0): ReplyTo {
 }
 
 /** Node 1 follows node 2 in epoch 3, with 5 records of epoch 2 and one fetch under way. */
-export function follower(): { raft: Raft; answer: Answer } {
+export function follower(): { raft: Raft; respond: Responder } {
   const quorumState = { leaderEpoch: 3 as Epoch, leaderId: 2, votedId: null, votedDirectoryId: null };
   const epochs = [{ epoch: 2 as Epoch, startOffset: offset(0) }];
   const raft = raftOf(1, restored([1, 2, 3], { quorumState, epochs, logEndOffset: offset(5) }));
   let asked = correlationOf(raft.takeEffects());
-  const answer = (changes: Partial<FetchResponse>): RaftEffect[] => {
+  const response = (changes: Partial<FetchResponse>): RaftEffect[] => {
     const response = fetchResponse({ epoch: 3 as Epoch, leader: { id: 2, endpoints: endpointsOf(2) }, ...changes });
     if (asked === undefined) throw new Error('nothing was asked');
     raft.step({ kind: 'response', from: 2, correlationId: asked, response }, 1);
@@ -110,7 +110,7 @@ export function follower(): { raft: Raft; answer: Answer } {
     asked = correlationOf(effects);
     return effects;
   };
-  return { raft, answer };
+  return { raft, respond: response };
 }
 
 export function correlationOf(effects: readonly RaftEffect[]): CorrelationId | undefined {

@@ -197,8 +197,8 @@ test('answers a fetch from offset 0 with the snapshot if there is one', () => {
 });
 
 test('a follower appends fetched batches and fetches again after flushing them', () => {
-  const { raft, answer } = follower();
-  const effects = answer({ content: { kind: 'batches', batches: [stored(5, 7, 2), stored(7, 8, 3)] } });
+  const { raft, respond: response } = follower();
+  const effects = response({ content: { kind: 'batches', batches: [stored(5, 7, 2), stored(7, 8, 3)] } });
   expect(effects.map((effect) => effect.kind)).toEqual(['append', 'append']);
   raft.step({ kind: 'persisted', generation: 0, endOffset: offset(7) }, 2);
   expect(raft.takeEffects()).toEqual([]);
@@ -217,17 +217,17 @@ test('a follower appends nothing if a batch leaves a gap, has an impossible epoc
     [stored(5, 5, 3)],
     [misdescribed],
   ]) {
-    const { raft, answer } = follower();
-    const told = { kind: 'refusedReplica', why: expect.stringContaining('does not follow') };
-    expect(answer({ content: { kind: 'batches', batches } })).toMatchObject([told]);
+    const { raft, respond: response } = follower();
+    const reported = { kind: 'refusedReplica', why: expect.stringContaining('does not follow') };
+    expect(response({ content: { kind: 'batches', batches } })).toMatchObject([reported]);
     expect(raft.status().logEndOffset).toBe(5);
   }
 });
 
 test('a diverging follower truncates its log and ignores the high watermark of that response', () => {
-  const { raft, answer } = follower();
+  const { raft, respond: response } = follower();
   const endOffset = { epoch: 2 as Epoch, offset: offset(4) };
-  const effects = answer({ content: { kind: 'diverging', endOffset }, highWatermark: offset(4) });
+  const effects = response({ content: { kind: 'diverging', endOffset }, highWatermark: offset(4) });
   expect(effects).toMatchObject([
     { kind: 'truncate', endOffset: 4, generation: 1 },
     { kind: 'request', request: { fetchOffset: 4 } },
@@ -236,22 +236,22 @@ test('a diverging follower truncates its log and ignores the high watermark of t
 });
 
 test('a follower leaves a leader that asks it to truncate below the high watermark', () => {
-  const { raft, answer } = follower();
-  answer({ highWatermark: offset(5) });
+  const { raft, respond } = follower();
+  respond({ highWatermark: offset(5) });
   const endOffset = { epoch: 2 as Epoch, offset: offset(4) };
-  const effects = answer({ content: { kind: 'diverging', endOffset } });
+  const effects = respond({ content: { kind: 'diverging', endOffset } });
   expect(effects.map(({ kind }) => kind)).not.toContain('truncate');
   expect(raft.status()).toMatchObject({ role: 'unattached', leader: null, logEndOffset: 5 });
 });
 
 test('a follower stays with the first leader if it hears of a second one in the same epoch', () => {
-  const { raft, answer } = follower();
-  answer({ leader: { id: 3, endpoints: endpointsOf(3) } });
+  const { raft, respond } = follower();
+  respond({ leader: { id: 3, endpoints: endpointsOf(3) } });
   expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3, leader: { id: 2 } });
 });
 
 test('a follower ignores a response from an unexpected sender', () => {
-  const { raft, answer } = follower();
+  const { raft, respond: result } = follower();
   raft.step({ kind: 'tick' }, 1);
   const response = { kind: 'Fetch', error: 'NONE', epoch: 9 as Epoch, leader: null } as const;
   const rest = {
@@ -262,13 +262,13 @@ test('a follower ignores a response from an unexpected sender', () => {
   } as const;
   raft.step({ kind: 'response', from: 2, correlationId: 1 as CorrelationId, response: { ...response, ...rest } }, 1);
   expect(raft.status().epoch).toBe(3);
-  expect(answer({ highWatermark: offset(5) }).map((effect) => effect.kind)).toEqual(['highWatermark', 'request']);
+  expect(result({ highWatermark: offset(5) }).map((effect) => effect.kind)).toEqual(['highWatermark', 'request']);
 });
 
 test('a follower stops fetching until a snapshot has arrived, then fetches from its end', () => {
-  const { raft, answer } = follower();
+  const { raft, respond: response } = follower();
   const snapshotId = { epoch: 3 as Epoch, offset: offset(90) };
-  expect(answer({ content: { kind: 'snapshot', snapshotId } })).toEqual([{ kind: 'receiveSnapshot', snapshotId }]);
+  expect(response({ content: { kind: 'snapshot', snapshotId } })).toEqual([{ kind: 'receiveSnapshot', snapshotId }]);
   expect(raft.snapshotReceived(snapshotId, bootstrap([1, 2, 3]), 300)).toBe(1);
   expect(raft.takeEffects()).toMatchObject([
     { kind: 'highWatermark', offset: 90 },
@@ -277,8 +277,8 @@ test('a follower stops fetching until a snapshot has arrived, then fetches from 
 });
 
 test('a follower fetches again after a pause when a snapshot transfer is abandoned', () => {
-  const { raft, answer } = follower();
-  answer({ content: { kind: 'snapshot', snapshotId: { epoch: 3 as Epoch, offset: offset(90) } } });
+  const { raft, respond } = follower();
+  respond({ content: { kind: 'snapshot', snapshotId: { epoch: 3 as Epoch, offset: offset(90) } } });
   raft.snapshotAbandoned(10);
   expect(raft.takeEffects()).toEqual([]);
   raft.step({ kind: 'tick' }, 30);

@@ -10,10 +10,10 @@ import type { Command, CreatedTopic, Reply } from '../../src/schema/commands/com
 import type { CommandResult, LeaderAddress } from '../../src/schema/descriptions.ts';
 import type { CallerIdentity } from '../../src/server/access/requester.ts';
 import { type AdminOp, commandOf, isShared, largeTopics, type PassingOp } from './admin-commands.ts';
-import { TRIED } from './chore-schema.ts';
-import { choreCommand, isChore } from './chores.ts';
-import { LibraryClient, PATIENCE_MS } from './library-client.ts';
-import type { Expectations, StrongReads } from './oracles/read-laws.ts';
+import { TRIED } from './admin-op-schema.ts';
+import { adminOpCommand, isAdminOp } from './admin-ops.ts';
+import { LibraryClient, TIMEOUT_MS } from './library-client.ts';
+import type { Expectations, StrongReads } from './oracles/read-invariants.ts';
 import { CLIENT_ID, type ClientOp } from './scenario.ts';
 import { Client } from './world/actor.ts';
 import { simEndpoint } from './world/network.ts';
@@ -25,7 +25,7 @@ import { isRecovering, type WrongIsr, wrongIsrCommand } from './wrong-requests.t
 const ATTEMPT_MS = 6_000;
 const RETRY_MS = 60;
 /** The pause before a retry doubles at most this often. Otherwise, most of a run would be requests to controllers that cannot answer. */
-const MOST_DOUBLINGS = 4;
+const MAX_DOUBLINGS = 4;
 
 /** The result of an attempt. */
 type Attempt =
@@ -46,10 +46,10 @@ interface Running {
 }
 
 export class AdminClient extends Client {
-  readonly #ledger = this.world.bench.clientLedger;
-  readonly #reads = this.world.bench.strongReads;
+  readonly #ledger = this.world.oracles.clientLedger;
+  readonly #reads = this.world.oracles.strongReads;
   /** The committed state. */
-  readonly #state = this.world.bench.fold.state;
+  readonly #state = this.world.oracles.replay.state;
   /** Runs operations through the logic of AdminClient; null: this class sends them itself, by its own rules. */
   readonly #library = this.world.scenario.config.throughAdminClient
     ? new LibraryClient(this.world, CLIENT_ID, 'client library')
@@ -59,7 +59,7 @@ export class AdminClient extends Client {
   /** Invalid ISR changes for recovering partitions. They wait because no partition was recovering when they were due. */
   readonly #forRecovering: WrongIsr[] = [];
   #leader: number | null = null;
-  #isToldWhom = false;
+  #knowsLeader = false;
   /** The newest known epoch. */
   #leaderEpoch = 0;
   #running = 0;
@@ -67,7 +67,7 @@ export class AdminClient extends Client {
   /** From now on, send operations to this controller, without the library, which would have to find it first. */
   turnTo(controller: number): void {
     this.#leader = controller;
-    this.#isToldWhom = true;
+    this.#knowsLeader = true;
   }
 
   /** Number of operations without an outcome. */
@@ -112,8 +112,8 @@ export class AdminClient extends Client {
       this.sendOnce(op.kind, largeTopics(op));
       return;
     }
-    if (isChore(op)) {
-      const command = choreCommand(op, this.#state);
+    if (isAdminOp(op)) {
+      const command = adminOpCommand(op, this.#state);
       const who = op.kind === 'token' ? { name: op.who, isAnonymous: false, isSuper: false } : undefined;
       if (command !== null) this.sendOnce(op.kind, command, who);
       return;
@@ -124,7 +124,7 @@ export class AdminClient extends Client {
     const running: Running = {
       op: begun,
       command: commandOf(begun, this.#state),
-      giveUpMs: timeline.nowMs + PATIENCE_MS,
+      giveUpMs: timeline.nowMs + TIMEOUT_MS,
       inDoubt: false,
       tries: 0,
       expected: this.#ledger.expectations(),
@@ -150,7 +150,7 @@ export class AdminClient extends Client {
     const { controllers, directories, counters } = this.world;
     const count = (): void => counters.add('op.askEverywhere.response');
     const shape = { partitions: 1, replicationFactor: 1, minInsyncReplicas: 0, unclean: false };
-    const read = choreCommand({ kind: 'ask', atMs, about }, this.#state);
+    const read = adminOpCommand({ kind: 'ask', atMs, about }, this.#state);
     const dryRun = commandOf({ kind: 'tryTopic', atMs, name: TRIED, ...shape }, this.#state);
     for (const id of controllers) {
       const connection = this.#connection(id);
@@ -184,7 +184,7 @@ export class AdminClient extends Client {
   }
 
   /** Called when a partition's leader is recovering, or when a replica comes back while it is. */
-  someoneRecovers(): void {
+  noteRecovery(): void {
     const [op] = this.#forRecovering;
     if (op !== undefined && this.#askRecovering(op)) this.#forRecovering.shift();
   }
@@ -228,13 +228,13 @@ export class AdminClient extends Client {
   }
 
   #canDelete(name: string): boolean {
-    const story = this.#ledger.topics.get(name);
-    return story?.created === 'done' && story.deleted === 'none';
+    const historyOf = this.#ledger.topics.get(name);
+    return historyOf?.created === 'done' && historyOf.deleted === 'none';
   }
 
   #canGrow({ name, count }: { readonly name: string; readonly count: number }): boolean {
-    const story = this.#ledger.topics.get(name);
-    return story?.created === 'done' && !story.growthInDoubt && count > story.partitions;
+    const historyOf = this.#ledger.topics.get(name);
+    return historyOf?.created === 'done' && !historyOf.growthInDoubt && count > historyOf.partitions;
   }
 
   #attempt(running: Running): void {
@@ -243,7 +243,7 @@ export class AdminClient extends Client {
     const target = anywhere ? pick(this.random, this.world.controllers) : this.#target();
     running.tries++;
     const isLocal = 'local' in running.op && running.op.local;
-    if (this.#library !== null && !anywhere && !isLocal && !this.#isToldWhom) {
+    if (this.#library !== null && !anywhere && !isLocal && !this.#knowsLeader) {
       this.#library.submit(running.command, (result) => this.#ended(running, result));
       return;
     }
@@ -252,7 +252,7 @@ export class AdminClient extends Client {
     const settle = (attempt: Attempt): void => {
       if (settled) return;
       settled = true;
-      patience.cancelled = true;
+      timer.cancelled = true;
       losses?.delete(onLoss);
       // A controller chosen at random may be a former leader that does not know it. Followers answer reads, too.
       const isOfLeader = attempt.kind === 'reply' && !('readFrom' in attempt.reply);
@@ -267,9 +267,7 @@ export class AdminClient extends Client {
       );
     const losses = this.#lost.get(target);
     losses?.add(onLoss);
-    const patience = timeline.after(ATTEMPT_MS, 'client.patience', this.process.nodeId, () =>
-      settle({ kind: 'unknown' }),
-    );
+    const timer = timeline.after(ATTEMPT_MS, 'client.patience', this.process.nodeId, () => settle({ kind: 'unknown' }));
     connection.call(running.command, (result) => settle(this.#read(result)));
   }
 
@@ -321,7 +319,7 @@ export class AdminClient extends Client {
       this.#gaveUp(running);
       return;
     }
-    const pauseMs = RETRY_MS * 2 ** Math.min(running.tries - 1, MOST_DOUBLINGS);
+    const pauseMs = RETRY_MS * 2 ** Math.min(running.tries - 1, MAX_DOUBLINGS);
     timeline.after(uniform(this.random, 0.5, 1.5) * pauseMs, 'client.retry', this.process.nodeId, () =>
       this.#attempt(running),
     );

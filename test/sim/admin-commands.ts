@@ -2,7 +2,7 @@
 
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import type { Command, NewTopic } from '../../src/schema/commands/commands.ts';
-import type { ChoreKind } from './chores.ts';
+import type { AdminOpKind } from './admin-ops.ts';
 import { type ClientOp, SHARED_NAME } from './scenario.ts';
 
 /** Operations that the client runs itself. */
@@ -25,7 +25,7 @@ export type PassingOp = Extract<
       | 'transferLeader'
       | 'wrongIsr'
       | 'largeTopics'
-      | ChoreKind;
+      | AdminOpKind;
   }
 >;
 

@@ -1,6 +1,6 @@
 /** Injects faults after which a node must reject its disk. */
 
-import { isLost, rot, rotSnapshot, wipe } from './disk-damage.ts';
+import { corrupt, corruptSnapshot, isLost, wipe } from './disk-damage.ts';
 import type { Fault } from './scenario.ts';
 import { Actor } from './world/actor.ts';
 import type { SimNode } from './world/node.ts';
@@ -23,7 +23,7 @@ export class DamageInjector extends Actor {
   strike(fault: DamageFault): boolean {
     switch (fault.kind) {
       case 'rot':
-        return this.#rot(fault);
+        return this.#corruption(fault);
       case 'wipe':
         return this.#wipe(fault);
       case 'swapDisks':
@@ -36,22 +36,22 @@ export class DamageInjector extends Actor {
     for (const swapBack of this.#swaps) swapBack();
   }
 
-  #rot(fault: Extract<Fault, { kind: 'rot' }>): boolean {
+  #corruption(fault: Extract<Fault, { kind: 'rot' }>): boolean {
     const node = this.#sound(fault.node);
     if (node === null) return false;
     if (fault.restarts || fault.file === 'snapshot' || isLost(fault)) this.#restart(node, fault.downMs);
     if (fault.file === 'snapshot') {
-      const damage = rotSnapshot(node.disk.names, fault.place);
+      const damage = corruptSnapshot(node.disk.names, fault.place);
       if (damage === null) return false;
       this.world.counters.add(damage === 'spare' ? 'rot.snapshot' : 'rot.snapshot.needed');
-      if (damage !== 'spare') this.world.atlas.damaged(node.id, damage);
+      if (damage !== 'spare') this.world.tolerance.damaged(node.id, damage);
       return true;
     }
-    const damage = rot(node.disk.names, fault);
+    const damage = corrupt(node.disk.names, fault);
     if (damage === null) return false;
     const counted = isLost(fault) ? 'ballot.lost' : fault.file;
     this.world.counters.add(fault.file === 'log' ? `rot.log.${fault.how}` : `rot.${counted}`);
-    this.world.atlas.damaged(node.id, damage);
+    this.world.tolerance.damaged(node.id, damage);
     return true;
   }
 
@@ -59,14 +59,14 @@ export class DamageInjector extends Actor {
     const node = this.#sound(fault.node);
     if (node === null) return false;
     this.#restart(node, fault.downMs);
-    this.world.atlas.damaged(node.id, wipe(node.disk.names));
+    this.world.tolerance.damaged(node.id, wipe(node.disk.names));
     return true;
   }
 
   #swap(fault: Extract<Fault, { kind: 'swapDisks' }>): boolean {
     const [a, b] = [this.#sound(fault.a), this.#sound(fault.b)];
     if (a === null || b === null || a === b) return false;
-    const { atlas } = this.world;
+    const { tolerance } = this.world;
     const ids = [a.id, b.id];
     const exchange = (): void => {
       for (const node of [a, b]) node.kill(null, false);
@@ -76,12 +76,12 @@ export class DamageInjector extends Actor {
       for (const node of [a, b]) node.start();
     };
     exchange();
-    atlas.swapped(ids);
+    tolerance.swapped(ids);
     start();
     const swapBack = (): void => {
       if (!this.#swaps.delete(swapBack)) return;
       exchange();
-      atlas.swappedBack(ids);
+      tolerance.swappedBack(ids);
       start();
     };
     this.#swaps.add(swapBack);
@@ -96,8 +96,8 @@ export class DamageInjector extends Actor {
 
   /** The controller, if it has its own disk without damage. */
   #sound(id: number): SimNode | null {
-    const { atlas, nodes } = this.world;
+    const { tolerance, nodes } = this.world;
     const node = nodes.get(id);
-    return node === undefined || atlas.isDamaged(node.id) || atlas.isAstray(node.id) ? null : node;
+    return node === undefined || tolerance.isDamaged(node.id) || tolerance.isMisdirected(node.id) ? null : node;
   }
 }

@@ -2,12 +2,12 @@
 
 import { CLEAN_MARKER, META_PROPERTIES, QUORUM_STATE } from '../../src/engine/storage/layout.ts';
 import { tryReadBatchHeader } from '../../src/schema/bytes/batch.ts';
-import type { Damage } from './fault-atlas.ts';
+import type { Damage } from './fault-tolerance.ts';
 import type { Fault } from './scenario.ts';
 import type { SimDirectory } from './world/sim-directory.ts';
 import type { SimFile } from './world/sim-file.ts';
 
-type Rot = Extract<Fault, { kind: 'rot' }>;
+type Corruption = Extract<Fault, { kind: 'rot' }>;
 
 const SNAPSHOT = /\/\d{20}-\d{10}\.checkpoint$/;
 const SECTOR = 512;
@@ -24,15 +24,15 @@ interface Stored {
 }
 
 /** Whether the file disappears. This must happen while the node is down, because a running node would write it again. */
-export function isLost({ file, how }: Rot): boolean {
+export function isLost({ file, how }: Corruption): boolean {
   return file === 'ballot' && how === 'misdirect';
 }
 
 /** Changes the bytes; null: the disk has nothing that could be damaged this way. */
-export function rot(names: SimDirectory, fault: Rot): Damage | null {
+export function corrupt(names: SimDirectory, fault: Corruption): Damage | null {
   switch (fault.file) {
     case 'log':
-      return rotLog(names, fault);
+      return corruptLog(names, fault);
     case 'ballot':
       return isLost(fault) ? loseFile(names, QUORUM_STATE) : zeroFile(names, QUORUM_STATE, 'CORRUPT');
     case 'properties':
@@ -46,7 +46,7 @@ export function rot(names: SimDirectory, fault: Rot): Damage | null {
  * Flips a bit of the newest snapshot. null: there is no snapshot, or the rest of the disk does not determine what must happen. 'spare': no
  * node has to stop, because older files contain the same metadata.
  */
-export function rotSnapshot(names: SimDirectory, place: number): Damage | 'spare' | null {
+export function corruptSnapshot(names: SimDirectory, place: number): Damage | 'spare' | null {
   const files = names.files();
   const snapshots = files.filter(([path]) => SNAPSHOT.test(path) && !/\/0{20}-/.test(path));
   const [path, file] = snapshots.at(-1) ?? [];
@@ -97,7 +97,7 @@ function loseFile(names: SimDirectory, path: string): Damage | null {
   return damage(names, 'CORRUPT', path, () => names.file(path) === undefined);
 }
 
-function rotLog(names: SimDirectory, { how, place }: Rot): Damage | null {
+function corruptLog(names: SimDirectory, { how, place }: Corruption): Damage | null {
   const stored = batchesOf(names);
   const last = stored.at(-1)?.path;
   const mark = Math.max(0, ...stored.filter(({ path }) => path === last).map((batch) => batch.durableEndOffset));

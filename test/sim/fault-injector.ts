@@ -72,7 +72,7 @@ export class FaultInjector extends Actor {
         const process = this.#node(fault.node)?.process ?? this.world.brokers.get(fault.node)?.process ?? null;
         if (process === null) return false;
         process.pauseFor(fault.durationMs);
-        this.world.bench.tell('paused', process.nodeId, process.pausedUntilMs);
+        this.world.oracles.notify('paused', process.nodeId, process.pausedUntilMs);
         return true;
       }
       case 'cut':
@@ -209,7 +209,7 @@ export class FaultInjector extends Actor {
 
   #crash(fault: Extract<Fault, { kind: 'crash' }>): boolean {
     if (fault.node === OBSERVER_ID) {
-      this.world.observer.startAnew();
+      this.world.observer.restart();
       return true;
     }
     if (!isController(fault.node)) {
@@ -246,8 +246,8 @@ export class FaultInjector extends Actor {
   /** Returns false without a copy if the disk is damaged or belongs to another node. */
   #copy({ node: id, startsAfterMs, downMs }: Extract<Fault, { kind: 'copyDirectory' }>): boolean {
     const node = this.#node(id);
-    const { atlas, copies } = this.world;
-    if (node === null || atlas.isDamaged(node.id) || atlas.isAstray(node.id)) return false;
+    const { tolerance, copies } = this.world;
+    if (node === null || tolerance.isDamaged(node.id) || tolerance.isMisdirected(node.id)) return false;
     const second = copies.copy(node);
     if (downMs !== null) this.#kill(node, null, false, downMs);
     this.#after(startsAfterMs, 'start', () => second.start());

@@ -110,7 +110,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   timed('slowCpu', { durationMs: ms, node, turnMs: ms }),
   /**
    * Durable data changes unnoticed, in a way that the node must detect: a bit flips, a sector is zeroed, or a misdirected write lands
-   * there. In the log, only data that is provably durable is damaged (see fault-atlas.ts). The quorum state and the properties are zeroed
+   * there. In the log, only data that is provably durable is damaged (see fault-tolerance.ts). The quorum state and the properties are zeroed
    * completely. In a snapshot, a bit flips while the node is down. If the quorum state is written elsewhere (`misdirect`), it is missing.
    */
   timed('rot', {
@@ -130,7 +130,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   timed('restartStorm', { node, lives: z.array(whole.min(1)), power: crashMode.nullable(), downMs: ms }),
   /**
    * Copies the durable data of a controller, and starts a second process with the same ids on the copy after `startsAfterMs`. Others cannot
-   * reach that process, because it reports the first one's address. fault-atlas.ts says how long it runs.
+   * reach that process, because it reports the first one's address. fault-tolerance.ts says how long it runs.
    */
   timed('copyDirectory', {
     /** 0: the present leader. */

@@ -14,7 +14,7 @@ export interface TrialHost {
   /** When everything was last healed. */
   readonly healedMs: number;
   expectProgress(): void;
-  fail(law: 'L7' | 'L8' | 'L9' | 'L10' | 'L15', what: string): void;
+  fail(invariant: 'L7' | 'L8' | 'L9' | 'L10' | 'L15', what: string): void;
 }
 
 /** How long a voter is disconnected, in fetch timeouts. Long enough for several election attempts. */
@@ -105,7 +105,7 @@ export class HealingTrial {
   #lookAtStop(trial: UnderWay, elapsedMs: number): void {
     const { victim } = trial;
     if (victim.isUp) {
-      if (elapsedMs > this.#stopBoundMs())
+      if (elapsedMs > this.#stopTimeoutMs())
         this.#host.fail('L10', `node ${victim.id} has been stopping for ${elapsedMs.toFixed(0)} ms`);
       return;
     }
@@ -115,7 +115,7 @@ export class HealingTrial {
   }
 
   /** Time limit for a stop: a few messages and flushes, or on slow networks the leader's whole timeout. */
-  #stopBoundMs(): number {
+  #stopTimeoutMs(): number {
     const { timers, network } = this.#host.world.scenario.config;
     const timeoutMs = 2 * timers.fetchTimeoutMs * CLOCK_MARGIN;
     return this.#isCalmNetwork() ? 8 * network.longestDelayMs + timers.fetchTimeoutMs / 4 + 100 : timeoutMs + 500;

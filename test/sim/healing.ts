@@ -21,7 +21,7 @@ const SAFETY_MS = 3_000;
 /** How often to check whether everything is done. */
 const LOOK_MS = 20;
 
-type Owed = keyof typeof LAWS;
+type Requirement = keyof typeof INVARIANTS;
 
 export class Healing implements TrialHost {
   readonly world: World;
@@ -41,14 +41,16 @@ export class Healing implements TrialHost {
 
   constructor(world: World) {
     this.world = world;
-    const { atlas, scenario } = world;
+    const { tolerance, scenario } = world;
     const { config, seed } = scenario;
-    const voters = world.bench.voterChanges.committed;
+    const voters = world.oracles.voterChanges.committed;
     this.#excuse =
       config.joiners === 0
-        ? atlas.whyNoProgress(config.core, voters)
-        : atlas.whyNoProgressInChange(config.core, voters);
-    this.#core = [...world.nodes.values()].filter((node) => config.core.includes(node.id) && !atlas.isDamaged(node.id));
+        ? tolerance.whyNoProgress(config.core, voters)
+        : tolerance.whyNoProgressInChange(config.core, voters);
+    this.#core = [...world.nodes.values()].filter(
+      (node) => config.core.includes(node.id) && !tolerance.isDamaged(node.id),
+    );
     const brokers = brokerIds(config);
     this.#deadBroker = brokers.length > 1 && seed % 2 === 0 ? (brokers.at(-1) ?? null) : null;
     this.#trial = new HealingTrial(this);
@@ -91,7 +93,7 @@ export class Healing implements TrialHost {
 
   /** Leaves the node as it is. But a node with a damaged disk is started once more, and must notice the damage. */
   #leave(node: SimNode): void {
-    if (!this.world.atlas.isDamaged(node.id)) {
+    if (!this.world.tolerance.isDamaged(node.id)) {
       node.freeze();
       return;
     }
@@ -105,7 +107,7 @@ export class Healing implements TrialHost {
     const { nowMs } = this.world.timeline;
     this.healedMs = nowMs;
     this.#deadlineMs = nowMs + LIVENESS_MS;
-    this.#leaderDueMs = nowMs + leaderBoundMs(this.world);
+    this.#leaderDueMs = nowMs + leaderTimeoutMs(this.world);
     this.#nextLookMs = 0;
   }
 
@@ -122,11 +124,11 @@ export class Healing implements TrialHost {
     if (this.#excuse !== null) return nowMs > this.healedMs + SAFETY_MS;
     const missing = this.#missing();
     // On a network that is slower than followers wait, a leader may be lost without a fault. Then another one is required.
-    if (missing?.[0] !== 'L1') this.#leaderDueMs = nowMs + leaderBoundMs(this.world);
+    if (missing?.[0] !== 'L1') this.#leaderDueMs = nowMs + leaderTimeoutMs(this.world);
     if (missing === null) return !this.#trial.beginNext() && this.#havePreferredLeaders() && !this.#loseLeader();
-    const [law, what] = missing;
-    if (law === 'L1' && nowMs > this.#leaderDueMs) this.fail(law, what);
-    else if (nowMs > this.#deadlineMs) this.fail(law, what);
+    const [invariant, what] = missing;
+    if (invariant === 'L1' && nowMs > this.#leaderDueMs) this.fail(invariant, what);
+    else if (nowMs > this.#deadlineMs) this.fail(invariant, what);
     return false;
   }
 
@@ -135,7 +137,7 @@ export class Healing implements TrialHost {
     if (this.#isElectionDue) return false;
     const passedOver = preferredButNotLeading(this.core[0]?.view()?.state);
     if (passedOver === null) return true;
-    if (this.#elections++ === MOST_TRIES) this.fail('L9', passedOver);
+    if (this.#elections++ === MAX_TRIES) this.fail('L9', passedOver);
     else this.#requestElection();
     return false;
   }
@@ -157,7 +159,7 @@ export class Healing implements TrialHost {
   #loseLeader(): boolean {
     if (!this.#mayLoseLeader) return false;
     this.#mayLoseLeader = false;
-    const voters = this.world.bench.voterChanges.committed;
+    const voters = this.world.oracles.voterChanges.committed;
     const living = this.core.filter(({ id }) => voters.includes(id));
     const victim = this.core.find((node) => node.view()?.active === true);
     const isObserved = living.length < this.core.length;
@@ -174,38 +176,42 @@ export class Healing implements TrialHost {
 
   /** The last check: the complete state of every healed node. */
   checkEnd(): void {
-    const { bench, network } = this.world;
+    const { oracles, network } = this.world;
     for (const node of this.core) {
       const view = node.view();
       if (view === null) continue;
-      bench.guard(() => {
-        bench.equalImages.check(view);
+      oracles.guard(() => {
+        oracles.equalImages.check(view);
         // A controller without a majority knows only what it had applied before.
-        if (this.#excuse === null) bench.clientLedger.checkState(node.id, view.state);
-        bench.checkFully(view);
+        if (this.#excuse === null) oracles.clientLedger.checkState(node.id, view.state);
+        oracles.checkFully(view);
       });
     }
     const ids = this.core.map((node) => node.id);
-    const unansweredMs = network.longestUnansweredMs(ids);
-    if (unansweredMs > 4 * this.world.scenario.config.timers.fetchTimeoutMs + 1000) {
-      this.fail('L2', `a request between controllers has had no answer for ${unansweredMs.toFixed(0)} ms`);
+    const pendingMs = network.longestPendingMs(ids);
+    if (pendingMs > 4 * this.world.scenario.config.timers.fetchTimeoutMs + 1000) {
+      this.fail('L2', `a request between controllers has had no answer for ${pendingMs.toFixed(0)} ms`);
     }
-    if (this.#excuse === null) bench.guard(() => this.world.kafkaObserver?.checkFully());
-    this.world.counters.add('kafka.compared', bench.kafkaBrokers.compared);
-    bench.tell('atEnd');
-    this.world.counters.add('history.operations', bench.clientHistories.operations);
-    this.world.counters.add('history.undecided', bench.clientHistories.undecided);
+    if (this.#excuse === null) oracles.guard(() => this.world.kafkaObserver?.checkFully());
+    this.world.counters.add('kafka.compared', oracles.kafkaBrokers.compared);
+    oracles.notify('atEnd');
+    this.world.counters.add('history.operations', oracles.clientHistories.operations);
+    this.world.counters.add('history.undecided', oracles.clientHistories.undecided);
   }
 
-  fail(law: Owed, what: string): void {
+  fail(invariant: Requirement, what: string): void {
     if (this.#excuse !== null) return;
     const { timeline } = this.world;
-    this.world.bench.report(
-      new Violation(law, LAWS[law], `${what}, ${timeline.nowMs.toFixed(0)} ms into the run, all healed`),
+    this.world.oracles.report(
+      new Violation(
+        invariant,
+        INVARIANTS[invariant],
+        `${what}, ${timeline.nowMs.toFixed(0)} ms into the run, all healed`,
+      ),
     );
   }
 
-  #missing(): [Owed, string] | null {
+  #missing(): [Requirement, string] | null {
     const statuses = this.core.map((node) => node.driver?.status() ?? null);
     const leader = statuses.find((status) => status?.active === true) ?? null;
     if (leader === null) return ['L1', 'there is no active controller'];
@@ -234,8 +240,8 @@ export class Healing implements TrialHost {
     const lost = this.#notWhereLogged(leader.nodeId);
     if (lost !== null) return ['L11', lost];
     const states = this.core.flatMap((node) => node.view()?.state ?? []);
-    const owed = states[0] === undefined ? 'nothing is known' : this.#owedToBrokers(states[0]);
-    if (owed !== null) return ['L6', owed];
+    const missing = states[0] === undefined ? 'nothing is known' : this.#missingForBrokers(states[0]);
+    if (missing !== null) return ['L6', missing];
     const expired = this.#expiredToken(leader.nodeId);
     if (expired !== null) return ['L13', expired];
     const hashes = new Set(states.map((state) => formatImageHash(imageHash(state))));
@@ -265,7 +271,7 @@ export class Healing implements TrialHost {
     return expired === undefined ? null : `token ${expired.tokenId} has expired, and is there`;
   }
 
-  #owedToBrokers(state: MetadataState): string | null {
+  #missingForBrokers(state: MetadataState): string | null {
     for (const id of brokerIds(this.world.scenario.config)) {
       const registration = state.brokers.get(id);
       if (id === this.#deadBroker ? registration?.fenced === false : !state.brokers.isActive(id)) {
@@ -287,7 +293,7 @@ export class Healing implements TrialHost {
 }
 
 /** A leader must exist within ten election timeouts after lost nodes have been noticed. */
-function leaderBoundMs({ scenario }: World): number {
+function leaderTimeoutMs({ scenario }: World): number {
   const { timers, network } = scenario.config;
   const noticedMs = timers.fetchTimeoutMs + network.keepAliveMs + network.connectTimeoutMs;
   const roundMs = 2 * timers.electionTimeoutMs + 4 * network.longestDelayMs;
@@ -297,7 +303,7 @@ function leaderBoundMs({ scenario }: World): number {
 /** Time to read a log, and to become the active controller. */
 const RECOVERY_MS = 2000;
 
-const LAWS = {
+const INVARIANTS = {
   L1: 'a healed majority without a leader elects one within ten election timeouts',
   L2: 'each request is answered',
   L3: 'healed nodes come to the same high watermark and image',
@@ -314,7 +320,7 @@ const LAWS = {
 } as const;
 
 /** A broker may briefly be considered lost just during the election. */
-const MOST_TRIES = 3;
+const MAX_TRIES = 3;
 
 function preferredButNotLeading(state: MetadataState | undefined): string | null {
   if (state === undefined) return null;

@@ -14,11 +14,11 @@ import { addressOf } from './world/network.ts';
 import type { RpcConnection } from './world/rpc.ts';
 
 /** Time limit for an operation. */
-export const PATIENCE_MS = 10_000;
+export const TIMEOUT_MS = 10_000;
 
 export class LibraryClient extends Client {
   readonly #core = new AdminCore(
-    { bootstrap: this.world.controllers.map(addressOf), timeoutMs: PATIENCE_MS },
+    { bootstrap: this.world.controllers.map(addressOf), timeoutMs: TIMEOUT_MS },
     this.random,
   );
   readonly #links = new Map<LinkNumber, RpcConnection>();

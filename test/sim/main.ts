@@ -1,6 +1,6 @@
 /** `npm run sim`: runs seeds and scenarios, shrinks them, and measures. Only this file and `cli/` depend on Node. */
 import { readArguments, USAGE } from './cli/arguments.ts';
-import { bench } from './cli/bench.ts';
+import { runBenchmark } from './cli/benchmark.ts';
 import { nightly } from './cli/nightly.ts';
 import { print } from './cli/print.ts';
 import { runCorpus, runOne } from './cli/run-one.ts';
@@ -23,7 +23,7 @@ async function main(argv: readonly string[]): Promise<boolean> {
     return true;
   }
   if (args.nightly) return nightly(args);
-  if (args.bench) return bench();
+  if (args.bench) return runBenchmark();
   if (args.corpus) return runCorpus();
   if (args.shrink !== null) return shrink(subjectOf(args.shrink, args.profile), args.withinMs, args.out);
   if (args.replay !== null) return runOne(subjectOf(args.replay, args.profile), args);

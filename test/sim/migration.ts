@@ -22,9 +22,9 @@ const FIRST_NEW_DISK = 401;
 
 /** Leaves all controllers stopped. Returns false if nothing was moved, because a directory is missing or damaged. */
 export function migrate(world: World): boolean {
-  const { atlas, bench, clusterId, copies, timeline } = world;
+  const { tolerance, oracles, clusterId, copies, timeline } = world;
   const nodes = [...world.nodes.values()];
-  if (copies.areAny || nodes.some(({ id }) => atlas.isDamaged(id) || atlas.isAstray(id))) return false;
+  if (copies.areAny || nodes.some(({ id }) => tolerance.isDamaged(id) || tolerance.isMisdirected(id))) return false;
   for (const node of nodes) node.kill(null, false);
   const portTo = (disk: SimDisk): SimDiskPort => {
     const operator = new SimProcess(timeline, FIRST_NEW_DISK, 0);
@@ -61,6 +61,6 @@ export function migrate(world: World): boolean {
   }
   const voter = nodes.find(({ id }) => moved.some((each) => each.id === id));
   if (voter === undefined) throw new Error('the newest log names no voter');
-  bench.restored(end, base.id, replayDirectory(portTo(voter.disk)).state);
+  oracles.restored(end, base.id, replayDirectory(portTo(voter.disk)).state);
   return true;
 }

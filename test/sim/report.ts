@@ -16,7 +16,7 @@ export function formatFailure(outcome: RunOutcome, replay: string): string {
   const { causes, difference, marks, said } = investigate(outcome);
   const recent = timeline.trace.recent();
   return [
-    `FAILED  ${violation.oracle}: ${violation.law}`,
+    `FAILED  ${violation.oracle}: ${violation.invariant}`,
     '',
     `  ${violation.message}`,
     '',
@@ -67,7 +67,7 @@ function textOf(key: string, value: unknown): string {
 }
 
 function whereItIs({ world }: RunOutcome): string {
-  const { timeline, bench, scenario } = world;
+  const { timeline, oracles, scenario } = world;
   const last = timeline.trace.last?.event;
   const raft = last === undefined ? null : (world.nodes.get(last.node)?.view()?.raft ?? null);
   const node = last === undefined || last.node < 0 ? '' : ` at node ${last.node}`;
@@ -77,7 +77,7 @@ function whereItIs({ world }: RunOutcome): string {
       : ` (epoch ${raft.epoch}, high watermark ${raft.highWatermark ?? 'unknown'}, end ${raft.logEndOffset})`;
   return (
     `  first seen after event ${timeline.trace.count}, ${last?.kind ?? 'none'}${node}${place}, at ${timeline.nowMs.toFixed(3)} ms ` +
-    `of ${scenario.profile} seed ${scenario.seed}; committed so far: ${bench.history.committedEnd}`
+    `of ${scenario.profile} seed ${scenario.seed}; committed so far: ${oracles.history.committedEnd}`
   );
 }
 

@@ -32,7 +32,7 @@ export interface RunOutcome {
   /** The faults that had an effect, with the leader's id where the scenario only says "the leader". */
   readonly struck: readonly Fault[];
   /** Repeats the run with other options. */
-  readonly again: (wishes: Partial<RunOptions>) => RunOutcome;
+  readonly again: (requests: Partial<RunOptions>) => RunOutcome;
 }
 
 const PLAIN: RunOptions = {
@@ -46,10 +46,10 @@ const PLAIN: RunOptions = {
 };
 
 /** More events than any valid scenario has. */
-const MOST_EVENTS = 5_000_000;
+const MAX_EVENTS = 5_000_000;
 
-export function run(scenario: Scenario, wishes: Partial<RunOptions> = {}): RunOutcome {
-  const options: RunOptions = { ...PLAIN, ...wishes };
+export function run(scenario: Scenario, requests: Partial<RunOptions> = {}): RunOutcome {
+  const options: RunOptions = { ...PLAIN, ...requests };
   checkScenario(scenario);
   const world = new World(scenario);
   if (options.onLog !== null) world.onLog = options.onLog;
@@ -60,7 +60,7 @@ export function run(scenario: Scenario, wishes: Partial<RunOptions> = {}): RunOu
   });
   const injector = new FaultInjector(world);
   injector.plan(scenario.faults);
-  if (options.canary && isCanarySeed(scenario.seed)) sing(world);
+  if (options.canary && isCanarySeed(scenario.seed)) scheduleCanary(world);
   world.start();
   const stopped = play(world, options, () => world.timeline.nowMs >= scenario.config.activeMs);
   if (!stopped) {
@@ -72,37 +72,39 @@ export function run(scenario: Scenario, wishes: Partial<RunOptions> = {}): RunOu
   listenToMarks(null);
   const traceHash = world.timeline.trace.hash();
   const again: RunOutcome['again'] = (others) => run(scenario, { ...others, canary: options.canary });
-  return { world, violation: world.bench.violation, traceHash, struck: injector.struck, again };
+  return { world, violation: world.oracles.violation, traceHash, struck: injector.struck, again };
 }
 
 /** Runs until `isOver`. Returns true if the run ended before, because of a violation or the caller's options. */
 function play(world: World, options: RunOptions, isOver: () => boolean): boolean {
-  const { timeline, bench } = world;
+  const { timeline, oracles } = world;
   const { untilEvent, untilMs, onEvent } = options;
   while (!isOver()) {
     if (!world.step()) return false;
     onEvent?.(world);
-    if (bench.violation !== null) return true;
+    if (oracles.violation !== null) return true;
     if (untilEvent > 0 && timeline.trace.count >= untilEvent) return true;
     if (untilMs > 0 && timeline.nowMs >= untilMs) return true;
-    if (timeline.trace.count > MOST_EVENTS) {
-      bench.crashed(`more than ${MOST_EVENTS} events, and no end`);
+    if (timeline.trace.count > MAX_EVENTS) {
+      oracles.crashed(`more than ${MAX_EVENTS} events, and no end`);
       return true;
     }
   }
-  return bench.violation !== null;
+  return oracles.violation !== null;
 }
 
 const ONE_IN = 100;
-const SINGS_AT_MS = 1000;
+const CANARY_AT_MS = 1000;
 
-/** A law that fails on purpose for one seed in a hundred, if requested. If the simulator does not report it, the simulator is broken. */
+/** An invariant that fails on purpose for one seed in a hundred, if requested. If the simulator does not report it, the simulator is broken. */
 export function isCanarySeed(seed: number): boolean {
   return seed % ONE_IN === 0;
 }
 
-export function sing(world: World): void {
-  world.timeline.at(SINGS_AT_MS, 'canary', -1, () =>
-    world.bench.report(new Violation('CANARY', 'one seed in a hundred fails when the canary is asked for', 'it sang')),
+export function scheduleCanary(world: World): void {
+  world.timeline.at(CANARY_AT_MS, 'canary', -1, () =>
+    world.oracles.report(
+      new Violation('CANARY', 'one seed in a hundred fails when the canary is asked for', 'it sang'),
+    ),
   );
 }

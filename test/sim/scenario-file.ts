@@ -10,7 +10,7 @@ const fileSchema = z.strictObject({
   version: z.literal(VERSION),
   /** Why the scenario is kept, in one line. */
   reason: z.string().default(''),
-  /** The law that it broke when it was saved; null: none. */
+  /** The invariant that it broke when it was saved; null: none. */
   oracle: z.string().nullable().default(null),
   scenario: scenarioSchema,
 });

@@ -6,14 +6,14 @@
  * so that saved scenarios do not change.
  */
 import { z } from 'zod';
-import { ASKED, choreSchemas } from './chore-schema.ts';
+import { ASKED, adminOpSchemas } from './admin-op-schema.ts';
 import { faultSchema } from './fault-schema.ts';
 import { ms, node, place, timed, whole } from './schema-parts.ts';
 
 /** Node ids of the simulated world. */
 export const FIRST_BROKER_ID = 101;
 export const CLIENT_ID = 201;
-export const STRANGER_ID = 211;
+export const UNKNOWN_NODE_ID = 211;
 export const TWIN_ID = 212;
 export const OBSERVER_ID = 221;
 /** The id of an outside client that is valid except that it is not a voter. */
@@ -173,7 +173,7 @@ const opSchema = z.discriminatedUnion('kind', [
   timed('transferLeader', { node: node.nullable() }),
   timed('describeBrokers', { anywhere: z.boolean() }),
   timed('unregisterBroker', { brokerId: node }),
-  ...choreSchemas,
+  ...adminOpSchemas,
   /** An invalid ISR change for the partition at `place` among all. It must be rejected. */
   timed('wrongIsr', {
     place,
@@ -271,8 +271,8 @@ export function brokerIds(config: ScenarioConfig): number[] {
 export function checkScenario(scenario: Scenario): void {
   const { core } = scenario.config;
   const ids = controllerIds(scenario.config);
-  const stranger = core.find((id) => !ids.includes(id));
-  if (stranger !== undefined) throw new RangeError(`the core names controller ${stranger}, which is not there`);
+  const unknownNode = core.find((id) => !ids.includes(id));
+  if (unknownNode !== undefined) throw new RangeError(`the core names controller ${unknownNode}, which is not there`);
   if (core.length * 2 <= ids.length) throw new RangeError('the core is no majority: nothing could be demanded');
 }
 

@@ -13,11 +13,11 @@ test('without faults, every operation is answered and every layer is exercised',
   const scenario = { ...generate('lite', 8), faults: [] };
   const outcome = run(scenario);
   expectSound(outcome);
-  const { counters, bench } = outcome.world;
+  const { counters, oracles } = outcome.world;
   expect(counters.get('op.ok')).toBeGreaterThan(15);
   expect(counters.get('op.failed') + counters.get('op.unknown')).toBe(0);
   expect(counters.get('broker.becomeLeader')).toBeGreaterThan(10);
-  expect(bench.history.size).toBeGreaterThan(20);
+  expect(oracles.history.size).toBeGreaterThan(20);
 });
 
 test('a scenario gives the same trace twice, also through JSON, and another seed gives another', () => {

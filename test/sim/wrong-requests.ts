@@ -12,7 +12,7 @@ import type { ClientOp } from './scenario.ts';
 // Creates AlterPartition requests with one error, in the name of a broker. They must have no effect, whatever else is happening.
 
 export type WrongIsr = Extract<ClientOp, { kind: 'wrongIsr' }>;
-type Wish = AlterPartitionCommand['topics'][number]['partitions'][number];
+type IsrRequest = AlterPartitionCommand['topics'][number]['partitions'][number];
 
 /** A request that is valid except for the error that `flaw` adds. */
 interface Draft {
@@ -20,9 +20,9 @@ interface Draft {
   brokerEpoch: number;
   leaderEpoch: number;
   partitionEpoch: number;
-  newIsr: Wish['newIsr'];
+  newIsr: IsrRequest['newIsr'];
   /** The present state, unless the error changes it. */
-  leaderRecoveryState?: Wish['leaderRecoveryState'];
+  leaderRecoveryState?: IsrRequest['leaderRecoveryState'];
 }
 
 type Viewed = Pick<
@@ -44,8 +44,8 @@ export function wrongIsrCommand(
     const draft = draftOf(op.flaw, partition, state);
     if (draft === null) continue;
     const { brokerId, brokerEpoch, ...wanted } = draft;
-    const wish = { leaderRecoveryState: partition.leaderRecoveryState, ...wanted, partition: index };
-    return { kind: 'AlterPartition', brokerId, brokerEpoch, topics: [{ topicId: topic.id, partitions: [wish] }] };
+    const request = { leaderRecoveryState: partition.leaderRecoveryState, ...wanted, partition: index };
+    return { kind: 'AlterPartition', brokerId, brokerEpoch, topics: [{ topicId: topic.id, partitions: [request] }] };
   }
   return null;
 }
@@ -57,7 +57,7 @@ export function isRecovering({ leaderRecoveryState }: Viewed): boolean {
 
 function draftOf(flaw: WrongIsr['flaw'], partition: Viewed, state: MetadataState): Draft | null {
   const { leader, leaderEpoch, partitionEpoch, isr, replicas } = partition;
-  const memberOf = (brokerId: number): Wish['newIsr'][number] => {
+  const memberOf = (brokerId: number): IsrRequest['newIsr'][number] => {
     return { brokerId, brokerEpoch: state.brokers.get(brokerId)?.brokerEpoch ?? -1 };
   };
   const members = isr.map(memberOf);

@@ -46,7 +46,7 @@ function directory(): MemoryDisk {
   return disk;
 }
 
-function foldOf(records: readonly MetadataRecord[]): MetadataState {
+function replayOf(records: readonly MetadataRecord[]): MetadataState {
   const state = new MetadataState();
   let at = 0;
   for (const record of allSingles(records)) state.apply(record, at++);
@@ -69,7 +69,7 @@ describe("metadata in a Kafka controller's directory", () => {
           const [snapshotEnd, split] = [endOfBatch(snapshotAt), endOfBatch(splitAt)];
           const disk = directory();
           if (snapshotEnd > 0) {
-            const content = [...allSingles([...snapshotContent(foldOf(records.slice(0, snapshotEnd)))].flat())];
+            const content = [...allSingles([...snapshotContent(replayOf(records.slice(0, snapshotEnd)))].flat())];
             write(disk, `${LOG}/${String(snapshotEnd).padStart(20, '0')}-0000000004.checkpoint`, batches(content, 0));
           }
           if (split > snapshotEnd || !isTrimmed) write(disk, segment(0), batches(records.slice(0, split), 0));
@@ -77,7 +77,7 @@ describe("metadata in a Kafka controller's directory", () => {
           const found = readKafkaMetadata(disk);
           expect(found).toMatchObject({ clusterId: 'the-cluster', nodeId: 3 });
           expect(found.end).toEqual({ offset: records.length, epoch: 4 });
-          expect(imageHash(found.state)).toEqual(imageHash(foldOf(records)));
+          expect(imageHash(found.state)).toEqual(imageHash(replayOf(records)));
         },
       ),
     );

@@ -80,13 +80,13 @@ test('with QUORATE_CONFIRM=always, topics delete needs --yes in a script, even f
   for (const topic of ['a1', 'a1|b']) {
     const admin = madeUpCluster();
     const args = ['topics', 'delete', '--bootstrap-controller', 'localhost:1', '--topic', topic];
-    const surroundings = { openAdmin: () => Promise.resolve(admin), mustConfirm: true } as const;
-    const refused = await run(args, surroundings);
+    const environment = { openAdmin: () => Promise.resolve(admin), mustConfirm: true } as const;
+    const refused = await run(args, environment);
     expect(refused.exitCode).toBe(2);
     expect(refused.err).toContain('nothing was changed');
     expect(refused.err).toContain('add --yes');
     expect(admin.asked.some(({ kind }) => kind === 'DeleteTopics')).toBe(false);
-    expect((await run([...args, '--yes'], surroundings)).exitCode).toBe(0);
+    expect((await run([...args, '--yes'], environment)).exitCode).toBe(0);
     expect(admin.asked.some(({ kind }) => kind === 'DeleteTopics')).toBe(true);
   }
 });

@@ -7,7 +7,7 @@ import { type Outcome, run } from '../run-in-process.ts';
 const BOOTSTRAP = '127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093';
 
 /** Three controllers, of which node 2 leads. Only the given ones respond. */
-function cluster(answering: readonly number[], underReplicated = 0): FakeAdmin {
+function cluster(reachable: readonly number[], underReplicated = 0): FakeAdmin {
   const admin = new FakeAdmin({
     CheckHealth: () => ({
       kind: 'CheckHealth',
@@ -20,7 +20,7 @@ function cluster(answering: readonly number[], underReplicated = 0): FakeAdmin {
     DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [] }),
   });
   admin.quorum = { ...QUORUM, observers: [] };
-  admin.nodes = new Map(answering.map((id) => [`127.0.0.1:${19_090 + id}`, { id, leader: 2, changes: [] }]));
+  admin.nodes = new Map(reachable.map((id) => [`127.0.0.1:${19_090 + id}`, { id, leader: 2, changes: [] }]));
   return admin;
 }
 
@@ -64,9 +64,9 @@ test('shows an unauthorized client only the error, and nothing about the cluster
   readOnly.replies.CheckHealth = () => {
     throw refused;
   };
-  const nobody = cluster([1, 2, 3]);
-  nobody.describeCluster = () => Promise.reject(refused);
-  for (const admin of [readOnly, nobody]) {
+  const unreachable = cluster([1, 2, 3]);
+  unreachable.describeCluster = () => Promise.reject(refused);
+  for (const admin of [readOnly, unreachable]) {
     const { exitCode, out, err } = await runHealth(admin);
     expect([exitCode, out, err]).toEqual([
       5,

@@ -206,8 +206,8 @@ describe('controller --format-if-empty with bootstrap servers instead of voters'
 describe('ready', () => {
   const ask = (isReady: boolean, ...args: readonly string[]) => {
     const asked: unknown[] = [];
-    const isServing = async (question: unknown) => {
-      asked.push(question);
+    const isServing = async (query: unknown) => {
+      asked.push(query);
       return isReady;
     };
     return run(['ready', '-c', file, '--node-id', '1', ...args], { isServing }).then((outcome) => ({ outcome, asked }));

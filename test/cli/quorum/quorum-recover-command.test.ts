@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { openSilentAdmin } from '../fake-admin.ts';
 import { writeLogDirectory } from '../log-directory.ts';
-import { type Outcome, run, type Surroundings } from '../run-in-process.ts';
+import { type Outcome, type RunEnvironment, run } from '../run-in-process.ts';
 
 const dir = scratchForEachTest();
 const own = join(dir, 'survivor');
@@ -18,7 +18,7 @@ beforeEach(() => {
 function recover(
   how: string,
   { nodeId = 1, clusterId = 'log-cluster' } = {},
-  more: Surroundings = {},
+  more: RunEnvironment = {},
 ): Promise<Outcome> {
   const controllers = [1, 2, 3].map((id) => {
     const of = id === nodeId ? 'survivor' : `c${id}`;

@@ -53,8 +53,8 @@ function handBack(node: Node): Node {
 }
 
 function enterEpoch({ files, dir }: Node, leaderEpoch: number): void {
-  const ballot = formatQuorumState({ ...INITIAL_QUORUM_STATE, leaderEpoch: epoch(leaderEpoch) });
-  writeFile(files, `${dir}/__cluster_metadata-0/quorum-state`, ballot);
+  const quorumState = formatQuorumState({ ...INITIAL_QUORUM_STATE, leaderEpoch: epoch(leaderEpoch) });
+  writeFile(files, `${dir}/__cluster_metadata-0/quorum-state`, quorumState);
 }
 
 /** A node that has fetched a snapshot with the topic c from a leader of Quorate. */

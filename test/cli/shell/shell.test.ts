@@ -56,7 +56,7 @@ const ROOT = treeOf([
 const newShell = (columns: number | null = null): MetadataShell =>
   new MetadataShell({ root: () => ROOT, columns: () => columns });
 
-function say(shell: MetadataShell, text: string): string {
+function report(shell: MetadataShell, text: string): string {
   const said = shell.run(wordsOf(text).words.map((word) => word.text));
   return Array.from(said, (each) => {
     return each.kind === 'line' ? each.text() : each.kind === 'exit' ? '(exit)' : `! ${each.message}`;
@@ -94,7 +94,7 @@ describe('the metadata shell', () => {
     ['exit', '(exit)'],
     ['', ''],
   ])('runs the command %s', (text, expected) => {
-    expect(say(newShell(), text)).toBe(expected);
+    expect(report(newShell(), text)).toBe(expected);
   });
 
   test('omits the empty lists of a partition in text, but not in structured output', () => {
@@ -106,32 +106,32 @@ describe('the metadata shell', () => {
 
   test('cd follows relative paths and patterns, and stays in place on an error', () => {
     const shell = newShell();
-    expect(say(shell, 'cd image/to*/byName')).toBe('');
-    expect(say(shell, 'pwd')).toBe('/image/topics/byName');
-    expect(say(shell, 'cat foo/name ../byName/foo/id')).toBe(`foo\n${TOPIC_ID}`);
-    expect(say(shell, 'cd foo/0')).toBe('! cd: /image/topics/byName/foo/0 is a file, not a directory');
-    expect(say(shell, 'cd nope')).toBe('! cd: /image/topics/byName/nope: no such file or directory');
-    expect(say(shell, 'cd /image/*')).toBe('! cd: /image/* matches more than one directory');
-    expect(say(shell, 'pwd')).toBe('/image/topics/byName');
-    expect(say(shell, 'cd ../../../../..')).toBe('');
-    expect(say(shell, 'pwd')).toBe('/');
+    expect(report(shell, 'cd image/to*/byName')).toBe('');
+    expect(report(shell, 'pwd')).toBe('/image/topics/byName');
+    expect(report(shell, 'cat foo/name ../byName/foo/id')).toBe(`foo\n${TOPIC_ID}`);
+    expect(report(shell, 'cd foo/0')).toBe('! cd: /image/topics/byName/foo/0 is a file, not a directory');
+    expect(report(shell, 'cd nope')).toBe('! cd: /image/topics/byName/nope: no such file or directory');
+    expect(report(shell, 'cd /image/*')).toBe('! cd: /image/* matches more than one directory');
+    expect(report(shell, 'pwd')).toBe('/image/topics/byName');
+    expect(report(shell, 'cd ../../../../..')).toBe('');
+    expect(report(shell, 'pwd')).toBe('/');
   });
 
   test("escapes slashes and control characters in a user name, and hides the user's secrets", () => {
     const shell = newShell();
     const name = 'al%2Fice%1B b*';
-    expect(say(shell, 'ls /image/scram/SCRAM-SHA-256')).toBe(name);
-    expect(say(shell, `cat '/image/scram/SCRAM-SHA-256/${name}'`)).toBe(
+    expect(report(shell, 'ls /image/scram/SCRAM-SHA-256')).toBe(name);
+    expect(report(shell, `cat '/image/scram/SCRAM-SHA-256/${name}'`)).toBe(
       'salt=(hidden) storedKey=(hidden) serverKey=(hidden) iterations=4096',
     );
     const [[completed = ''] = []] = completionsOf('cat /image/scram/SCRAM-SHA-256/al', ROOT, []);
-    expect(say(shell, `cat ${completed}`)).toContain('iterations=4096');
+    expect(report(shell, `cat ${completed}`)).toContain('iterations=4096');
   });
 
   test('never shows a secret', () => {
     const shell = newShell();
     const [text, data] = [
-      say(shell, 'tree /'),
+      report(shell, 'tree /'),
       JSON.stringify(
         [...shell.run(['tree', '/'])].map((each) => {
           return each.kind === 'line' ? each.data?.() : null;
@@ -143,10 +143,10 @@ describe('the metadata shell', () => {
   });
 
   test('lists names in columns on a terminal', () => {
-    expect(say(newShell(20), 'ls /topics/byName/foo')).toBe(
+    expect(report(newShell(20), 'ls /topics/byName/foo')).toBe(
       '0     5     10\n1     6     id\n2     7     name\n3     8\n4     9',
     );
-    expect(say(newShell(1), 'ls /image/topics')).toBe('byId\nbyName');
+    expect(report(newShell(1), 'ls /image/topics')).toBe('byId\nbyName');
   });
 
   test('lists a million partitions lazily', () => {
@@ -214,7 +214,7 @@ describe('words and paths', () => {
   test('no line or pattern causes an exception', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'ab/*?{},\\\'" .') }), (line) => {
-        say(newShell(), `ls ${line}`);
+        report(newShell(), `ls ${line}`);
         completionsOf(`ls ${line}`, ROOT, []);
       }),
     );

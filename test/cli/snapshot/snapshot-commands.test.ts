@@ -200,7 +200,7 @@ test('export rejects a snapshot whose secrets are redacted', async () => {
   expect(readdirSync(kafka)).toEqual(['meta.properties']);
   rmSync(file);
   await save();
-  expect(await run(['snapshot', 'export', file, kafka], { answers: 'n' })).toMatchObject({ exitCode: 2 });
+  expect(await run(['snapshot', 'export', file, kafka], { inputs: 'n' })).toMatchObject({ exitCode: 2 });
   expect(readdirSync(kafka)).toEqual(['meta.properties']);
   const exported = await run(['snapshot', 'export', file, kafka]);
   expect(exported).toMatchObject({ exitCode: 0, err: expect.stringContaining("Kafka's controllers trust its ISRs") });

@@ -120,7 +120,7 @@ describe('the metadata shell on files', () => {
   test('prints at most 1,000 lines to a terminal, and says that there are more', async () => {
     const lines = Array.from({ length: 1_200 }, () => 'pwd');
     const args = ['metadata', 'shell', '-s', join(dir, 'saved')];
-    const { out, err } = await run(args, { lines: [...lines, 'history'], columns: 80, answers: '' });
+    const { out, err } = await run(args, { lines: [...lines, 'history'], columns: 80, inputs: '' });
     expect(out.split('\n')).toHaveLength(2_201);
     expect(err).toMatch(/^note: only the first 1000 lines are shown/);
   });

@@ -101,13 +101,18 @@ test('with --yes, moves all files aside, assigns a new directory id and reports 
   const admin = others();
   const { exitCode, out } = await repair(admin, '--yes', '-o', 'json');
   expect(exitCode).toBe(0);
-  const told = JSON.parse(out);
-  expect(told).toMatchObject({ done: true, role: 'voter', directoryId: old, asideDirectory: `before-repair-${old}` });
-  expect(directoryId()).toBe(told.newDirectoryId);
+  const reported = JSON.parse(out);
+  expect(reported).toMatchObject({
+    done: true,
+    role: 'voter',
+    directoryId: old,
+    asideDirectory: `before-repair-${old}`,
+  });
+  expect(directoryId()).toBe(reported.newDirectoryId);
   expect(directoryId()).not.toBe(old);
-  expect(readFileSync(join(own, told.asideDirectory, name))).toEqual(damaged);
+  expect(readFileSync(join(own, reported.asideDirectory, name))).toEqual(damaged);
   expect(readdirSync(join(own, LOG_DIRECTORY))).toEqual(['quorum-state']);
-  expect(JSON.parse(readFileSync(join(own, told.auditFile), 'utf8'))).toMatchObject({ directoryId: old });
+  expect(JSON.parse(readFileSync(join(own, reported.auditFile), 'utf8'))).toMatchObject({ directoryId: old });
   expect(admin.asked).toMatchObject([{ kind: 'CheckHealth' }]);
 });
 

@@ -37,7 +37,7 @@ test('an unclean election at a terminal warns of data loss, and changes nothing 
   const before = world.endOffset;
   const { exitCode, err } = await run(
     ['partitions', 'elect', '--type', 'unclean', '--topic', 'orders', '--partition', '0', '--bootstrap-server', 'x:1'],
-    { openAdmin: async () => new WorldAdmin(world), answers: 'n' },
+    { openAdmin: async () => new WorldAdmin(world), inputs: 'n' },
   );
   expect(exitCode).toBe(2);
   expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');

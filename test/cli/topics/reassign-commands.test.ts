@@ -39,9 +39,12 @@ describe('transcripts of the reassign commands', () => {
   );
 });
 
-function reassign(answers: string | null, ...args: string[]): Promise<Outcome> {
-  const surroundings = { openAdmin: async () => new WorldAdmin(world), ...(answers === null ? {} : { answers }) };
-  return run(['partitions', 'reassign', ...args, '--bootstrap-server', 'x:1'], surroundings);
+function reassign(responses: string | null, ...args: string[]): Promise<Outcome> {
+  const environment = {
+    openAdmin: async () => new WorldAdmin(world),
+    ...(responses === null ? {} : { inputs: responses }),
+  };
+  return run(['partitions', 'reassign', ...args, '--bootstrap-server', 'x:1'], environment);
 }
 
 const PLAN =

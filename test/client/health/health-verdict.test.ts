@@ -44,7 +44,7 @@ function quorum(
   return { clusterId: 'c', leaderId: 1, leaderEpoch: epoch(4), highWatermark: offset(END), ...rest };
 }
 
-function answers(id: number, logEndOffset = END, bounds: ControllerDescription['bounds'] = []): SurveyedController {
+function responses(id: number, logEndOffset = END, bounds: ControllerDescription['bounds'] = []): SurveyedController {
   const status = controllerDescription(END, {
     nodeId: id,
     directoryId: directoryOf(id),
@@ -100,7 +100,7 @@ function gaveUp(agoMs: number, cause: string): ElectionHistory {
 }
 
 const WELL: HealthFindings = {
-  controllers: [1, 2, 3].map((id) => answers(id)),
+  controllers: [1, 2, 3].map((id) => responses(id)),
   quorum: quorum([replica(2, 0, 40), replica(3, 1, 90, 400)]),
   proposal: { tookMs: 3, counts: counts(0, 0, 0) },
   brokers: [broker(101), broker(102)],
@@ -119,7 +119,7 @@ const TWO_OF_THREE = quorum([replica(2, 0, 40), replica(3, 7, 5_200)]);
  */
 const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, ...said: string[]])[] = [
   ['three voters that have caught up are healthy', {}],
-  ['a sole voter is healthy, but cannot be lost', { controllers: [answers(1)], quorum: quorum([]) }, 'can lose 0'],
+  ['a sole voter is healthy, but cannot be lost', { controllers: [responses(1)], quorum: quorum([]) }, 'can lose 0'],
   [
     'five voters that have caught up can lose two',
     { quorum: quorum([2, 3, 4, 5].map((id) => replica(id, 0, 10))) },
@@ -142,7 +142,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'reports a voter that is down, and that no other can be lost',
-    { controllers: [answers(1), answers(2), isSilent(3)], quorum: TWO_OF_THREE },
+    { controllers: [responses(1), responses(2), isSilent(3)], quorum: TWO_OF_THREE },
     'voter-silent: voter 3 has not fetched for 5.2 s and does not answer (connection refused): start it',
     'no-spare-voter: the quorum needs 2 of its 3 voters, and only that many are caught up',
     'can lose 0',
@@ -150,7 +150,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'five voters can lose another one while one is down',
     {
-      controllers: [1, 2, 3, 4].map((id) => answers(id)),
+      controllers: [1, 2, 3, 4].map((id) => responses(id)),
       quorum: quorum([...[2, 3, 4].map((id) => replica(id, 0, 10)), replica(5, 0, null)]),
     },
     'voter-silent: voter 5 has not fetched in epoch 4, and its address is not known',
@@ -164,14 +164,14 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'blames disk or network if a voter has no unflushed records and does not fetch',
-    { quorum: TWO_OF_THREE, controllers: [answers(1), answers(2), answers(3, END - 7)] },
+    { quorum: TWO_OF_THREE, controllers: [responses(1), responses(2), responses(3, END - 7)] },
     'voter-silent: its disk is slow, or it cannot reach the leader',
     'no-spare-voter',
     'can lose 0',
   ],
   [
     'reports a voter that does not fetch because its disk is full',
-    { quorum: TWO_OF_THREE, controllers: [answers(1), answers(2), on(answers(3), { diskIsFull: true })] },
+    { quorum: TWO_OF_THREE, controllers: [responses(1), responses(2), on(responses(3), { diskIsFull: true })] },
     'voter-silent: its disk is full; free some space, and it resumes by itself',
     'no-spare-voter',
     'can lose 0',
@@ -180,7 +180,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'reports a voter that does not fetch because it runs on a new disk',
     {
       quorum: quorum([replica(2, 0, 40), replica(3, 0, null)]),
-      controllers: [answers(1), answers(2), on(answers(3), { directoryId: TOPIC_ID })],
+      controllers: [responses(1), responses(2), on(responses(3), { directoryId: TOPIC_ID })],
     },
     `voter-silent: it runs on directory ${TOPIC_ID}, but the voter's directory is ${DIRECTORY_IDS[2]}`,
     'no-spare-voter',
@@ -195,7 +195,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'reports two controllers that both lead',
-    { controllers: [answers(1), answers(2), answers(3), on(answers(4), { active: true, epoch: epoch(1) })] },
+    { controllers: [responses(1), responses(2), responses(3), on(responses(4), { active: true, epoch: epoch(1) })] },
     'several-leaders: controllers 1 (host1:9090) in epoch 4 and 4 (host4:9090) in epoch 1 lead',
   ],
   [
@@ -211,12 +211,12 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'only remarks on a voter that the leader can reach but the client cannot',
-    { controllers: [answers(1), answers(2), isSilent(3)] },
+    { controllers: [responses(1), responses(2), isSilent(3)] },
     'remark: controller 3 cannot be reached from here: connection refused',
   ],
   [
     'reports that there is no leader because the majority is down',
-    { ...NO_LEADER, controllers: [answers(1), isSilent(2), isSilent(3)] },
+    { ...NO_LEADER, controllers: [responses(1), isSilent(2), isSilent(3)] },
     'no-leader: no leader (nobody knows one): 1 of the 3 controllers known here answers, and a majority',
     'remark: controller 2 cannot be reached from here: connection refused',
     'remark: controller 3 cannot be reached from here: connection refused',
@@ -224,20 +224,20 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'explains that there is no leader because two of three directories are empty',
-    { ...NO_LEADER, controllers: [answers(1, 0), answers(2, 0), answers(3)] },
+    { ...NO_LEADER, controllers: [responses(1, 0), responses(2, 0), responses(3)] },
     'no-leader: controllers 1 and 2 are empty, and only 3 (up to offset 1000) has a log of this cluster: empty',
     'can lose null',
   ],
   [
     'says which controller to start if a new cluster has no leader yet',
-    { ...NO_LEADER, controllers: [answers(1, 0), answers(2, 0), isSilent(3)] },
+    { ...NO_LEADER, controllers: [responses(1, 0), responses(2, 0), isSilent(3)] },
     'no-leader: start 3 (host3:9090); those that answer are empty, as in a new cluster',
     'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',
   ],
   [
     'expects an election soon if a majority responds but has no leader',
-    { ...NO_LEADER, controllers: [answers(1), answers(2), isSilent(3)] },
+    { ...NO_LEADER, controllers: [responses(1), responses(2), isSilent(3)] },
     'no-leader: 2 of the 3 controllers known here answer, enough to elect one; an election takes a moment',
     'remark: controller 3 cannot be reached from here: connection refused',
     'can lose null',
@@ -253,7 +253,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'reports that only one of three controllers votes after a recovery',
     {
-      controllers: [answers(1), answers(2), { ...isSilent(3), id: null }],
+      controllers: [responses(1), responses(2), { ...isSilent(3), id: null }],
       quorum: quorum([], [replica(2, 0, 9)]),
     },
     'no-spare-voter: no voter can be lost: only 1 of the 3 controllers known here can vote',
@@ -313,12 +313,12 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'remarks on each limit that is or was reached',
     {
       controllers: [
-        answers(1, END, [
+        responses(1, END, [
           { name: 'observers', inUse: 1000, limit: 1000, refused: 12 },
           { name: 'waiting_commands', inUse: 3, limit: 10_000, refused: 7 },
           { name: 'waiting_reads', inUse: 9_999, limit: 10_000, refused: 0 },
         ]),
-        answers(2),
+        responses(2),
       ],
     },
     'remark: controller 1: observers is at its limit: 1000 of 1000, 12 refused since it started',
@@ -328,8 +328,8 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'names the brokers that had newer metadata than a restored backup',
     {
       controllers: [
-        on(answers(1), { brokersWithNewerMetadata: [101] }),
-        on(answers(2), { brokersWithNewerMetadata: [101, 102] }),
+        on(responses(1), { brokersWithNewerMetadata: [101] }),
+        on(responses(2), { brokersWithNewerMetadata: [101, 102] }),
       ],
     },
     'remark: brokers 101, 102 had newer metadata than the restored one',
@@ -355,7 +355,7 @@ test('reports voters that share an address, and names them', () => {
   });
   const problemsOf = (...followers: readonly ReplicaDescription[]) =>
     evaluateHealth({
-      controllers: [1, 2, 3].map((id) => answers(id)),
+      controllers: [1, 2, 3].map((id) => responses(id)),
       quorum: quorum(followers),
       proposal: null,
       brokers: [],
@@ -373,16 +373,16 @@ test('reports voters that share an address, and names them', () => {
 for (const [name, found, ...said] of CASES) {
   test(name, () => {
     const { problems, remarks, canLose, healthy } = evaluateHealth({ ...WELL, ...found });
-    const told = [
+    const reported = [
       ...problems.map(({ code, message }) => `${code}: ${message}`),
       ...remarks.map((remark) => `remark: ${remark}`),
       ...(canLose === 1 ? [] : [`can lose ${canLose}`]),
     ];
-    expect(told).toHaveLength(said.length);
+    expect(reported).toHaveLength(said.length);
     for (const [index, line] of said.entries()) {
       const [start = '', part = ''] = line.split(/(?<=^[\w-]+: )/);
-      expect(told[index]?.startsWith(start)).toBe(true);
-      expect(told[index]).toContain(part);
+      expect(reported[index]?.startsWith(start)).toBe(true);
+      expect(reported[index]).toContain(part);
     }
     expect(healthy).toBe(problems.length === 0);
   });
@@ -396,7 +396,7 @@ test('reports the state of each voter', () => {
 
 test('reports at once a leader that has not loaded its metadata, and proposes nothing to it', async () => {
   const offsets = { active: false, logEndOffset: offset(1_000_000), appliedOffset: offset(400_000) };
-  const controllers = [on(answers(1), offsets)];
+  const controllers = [on(responses(1), offsets)];
   const admin = { describeElectionHistory: async () => 'none' } as unknown as HealthAdmin;
   const propose = (): never => expect.unreachable();
   const found = await findHealth(admin, { controllers, quorum: quorum([]) }, propose);

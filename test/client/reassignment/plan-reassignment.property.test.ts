@@ -15,10 +15,10 @@ function brokersOf(racks: readonly (string | null)[]): readonly BrokerPlace[] {
 }
 
 /** Partitions on brokers 101 to 101 + `known` − 1, some of which may have gone since. */
-function partitions(known: number, max: number, most: number): fc.Arbitrary<readonly PartitionReplicas[]> {
+function partitions(known: number, max: number, limit: number): fc.Arbitrary<readonly PartitionReplicas[]> {
   const ids = Array.from({ length: known }, (_, index) => 101 + index);
   return fc
-    .array(fc.shuffledSubarray(ids, { minLength: 1, maxLength: most }), { minLength: 1, maxLength: max })
+    .array(fc.shuffledSubarray(ids, { minLength: 1, maxLength: limit }), { minLength: 1, maxLength: max })
     .map((lists) => lists.map((replicas, partition) => ({ topic: 't', partition, replicas })));
 }
 
@@ -40,7 +40,7 @@ function subsets(ids: readonly number[], size: number): readonly (readonly numbe
 
 function choices<T>(options: readonly (readonly T[])[]): readonly (readonly T[])[] {
   return options.reduce<readonly (readonly T[])[]>(
-    (sofar, next) => sofar.flatMap((chosen) => next.map((one) => [...chosen, one])),
+    (prefix, next) => prefix.flatMap((chosen) => next.map((one) => [...chosen, one])),
     [[]],
   );
 }
@@ -55,8 +55,8 @@ describe('a reassignment plan', () => {
         const ways = choices(before.map(({ replicas }) => subsets(ids, replicas.length)));
         const scored = ways.map((way) => [squares(loadsOf(way, brokers)), copies(before, way)] as const);
         const evenest = Math.min(...scored.map(([unevenness]) => unevenness));
-        const fewest = Math.min(...scored.flatMap(([unevenness, moved]) => (unevenness === evenest ? [moved] : [])));
-        expect([squares(loadsOf(after, brokers)), copies(before, after)]).toEqual([evenest, fewest]);
+        const min = Math.min(...scored.flatMap(([unevenness, moved]) => (unevenness === evenest ? [moved] : [])));
+        expect([squares(loadsOf(after, brokers)), copies(before, after)]).toEqual([evenest, min]);
       }),
       { numRuns: 150 },
     );

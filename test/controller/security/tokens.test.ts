@@ -79,10 +79,10 @@ test.each([
   [5_000, EXPIRY_MS, 5_000],
   [MAX_MS + 1, EXPIRY_MS, MAX_MS],
   [null, EXPIRY_MS, MAX_MS],
-])('a token requested for %s ms expires after %s ms and can be renewed up to %s ms', (maxLifetimeMs, expiry, most) => {
+])('a token requested for %s ms expires after %s ms and can be renewed up to %s ms', (maxLifetimeMs, expiry, max) => {
   const { token } = created({ maxLifetimeMs });
   expect(token.expiryTimestampMs - token.issueTimestampMs).toBe(expiry);
-  expect(token.maxTimestampMs - token.issueTimestampMs).toBe(most);
+  expect(token.maxTimestampMs - token.issueTimestampMs).toBe(max);
 });
 
 test('a token created for another user belongs to that user and records the requester', () => {

@@ -20,8 +20,8 @@ class NaiveBucket {
 
   /** Whether it is given, and how long the client is to wait. */
   take(partitions: number, isStrict: boolean, nowMs: number): readonly [given: boolean, waitMs: number] {
-    const most = this.#rate * BURST_SECONDS;
-    for (; this.#atMs < nowMs; this.#atMs++) this.#tokens = Math.min(most, this.#tokens + this.#rate / 1000);
+    const max = this.#rate * BURST_SECONDS;
+    for (; this.#atMs < nowMs; this.#atMs++) this.#tokens = Math.min(max, this.#tokens + this.#rate / 1000);
     if (isStrict && this.#waitMs >= 0.5) return [false, this.#waitMs];
     this.#tokens -= partitions;
     return [true, isStrict ? 0 : this.#waitMs];

@@ -32,14 +32,14 @@ test('raises a feature level once all controllers have fetched', () => {
 
 test("trusts only members' feature ranges from the current epoch, and assumes level 21 if none is sent", () => {
   const raft = raftOf(1, restored([1, 2, 3]));
-  const told = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
+  const reported = { ledEpoch: fetchRequest(2).epoch, describe: (nowMs: number) => raft.describe(nowMs) };
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };
   const raftOptions = resolveRaftOptions({
     self: { id: 1, directoryId: directoryOf(1) },
     clusterId: 'c',
     endpoints: [],
   });
-  const levels = new ControllerLevels({ ...defaultDependencies(), raftOptions, raft: told, clock });
+  const levels = new ControllerLevels({ ...defaultDependencies(), raftOptions, raft: reported, clock });
   const newest = (): unknown => levels.others().map(({ id, newestMetadataVersion }) => [id, newestMetadataVersion]);
   levels.heard(fetchRequest(2, { newestMetadataVersion: 33, newestQuorateVersion: 1 }));
   levels.heard(fetchRequest(3));
@@ -49,7 +49,7 @@ test("trusts only members' feature ranges from the current epoch, and assumes le
     [3, 21],
   ]);
   expect(levels.others().map(({ newestQuorateVersion }) => newestQuorateVersion)).toEqual([1, 0]);
-  told.ledEpoch++;
+  reported.ledEpoch++;
   expect(newest()).toEqual([
     [2, null],
     [3, null],

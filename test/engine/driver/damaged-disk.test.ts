@@ -69,7 +69,7 @@ describe('corruption in the log of a running node', () => {
     // Only an append makes the older ones leave memory.
     harness.append();
     damageFirstBatch(disk);
-    let answers = 0;
+    let responses = 0;
     const errors: Error[] = [];
     const clock = { monotonicMs: () => 0, wallMs: () => 0 };
     const context = {
@@ -77,13 +77,13 @@ describe('corruption in the log of a running node', () => {
       disk,
       log,
       clock,
-      transport: { request: () => {}, respond: () => answers++ },
+      transport: { request: () => {}, respond: () => responses++ },
       isStopped: () => false,
       fatal: (error: Error) => errors.push(error),
       raft: { snapshotWritten: () => {} },
     };
-    const answering = new RaftResponses(context, new SnapshotStore(context, []));
-    answering.respond(
+    const reachable = new RaftResponses(context, new SnapshotStore(context, []));
+    reachable.respond(
       1 as ReplyTo,
       fetchResponse({
         highWatermark: log.endOffset,
@@ -91,7 +91,7 @@ describe('corruption in the log of a running node', () => {
       }),
     );
     disk.pump();
-    expect(answers).toBe(0);
+    expect(responses).toBe(0);
     expect(errors).toMatchObject([{ code: 'CORRUPT' }]);
   });
 });

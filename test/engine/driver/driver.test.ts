@@ -7,12 +7,12 @@ import type { RegisterBrokerCommand } from '../../../src/schema/commands/command
 import { registerCommand } from '../../fixtures/records.ts';
 import { create, nodeWithBroker, SingleNode } from './single-node.ts';
 
-/** Writes down what it is sent; takes `room` pieces before it says that it is full. */
+/** Writes down what it is sent; takes `capacity` pieces before it says that it is full. */
 class Recorder implements FollowSink {
   readonly seen: string[] = [];
   readonly snapshot: Uint8Array[] = [];
   position = 0;
-  room = Number.POSITIVE_INFINITY;
+  capacity = Number.POSITIVE_INFINITY;
 
   snapshotBegin(id: { readonly offset: number }, sizeBytes: number): boolean {
     this.position = id.offset;
@@ -39,7 +39,7 @@ class Recorder implements FollowSink {
   }
   #note(what: string): boolean {
     this.seen.push(what);
-    return this.seen.length < this.room;
+    return this.seen.length < this.capacity;
   }
 }
 
@@ -143,11 +143,11 @@ test.each([
   const recorder = new Recorder();
   recorder.position = stableOffset;
   node.driver.follow({ position: { offset: from, epoch: now }, followerName: 'good' }, recorder);
-  const stranger = new Recorder();
-  node.driver.follow({ position: { offset: from, epoch: epoch(now + 7) }, followerName: 'bad' }, stranger);
+  const outsider = new Recorder();
+  node.driver.follow({ position: { offset: from, epoch: epoch(now + 7) }, followerName: 'bad' }, outsider);
   node.settle();
   expect(recorder.position).toBe(node.driver.status().stableOffset);
-  expect(stranger.seen).toEqual(['failed POSITION_OUT_OF_RANGE']);
+  expect(outsider.seen).toEqual(['failed POSITION_OUT_OF_RANGE']);
 });
 
 test('a new broker of a long log receives a fresh snapshot, and then the log after it', () => {
@@ -171,12 +171,12 @@ test('a new broker of a long log receives a fresh snapshot, and then the log aft
 test('sends nothing to a broker whose stream is full until it drains', () => {
   const node = nodeWithBroker();
   const recorder = new Recorder();
-  recorder.room = 1;
+  recorder.capacity = 1;
   const handle = node.driver.follow({ position: null, followerName: 'slow' }, recorder);
   node.settle();
   node.run(create('t', 1));
   expect(recorder.seen).toHaveLength(1);
-  recorder.room = Number.POSITIVE_INFINITY;
+  recorder.capacity = Number.POSITIVE_INFINITY;
   handle.resume();
   node.settle();
   expect(recorder.position).toBe(node.driver.status().stableOffset);

@@ -20,8 +20,8 @@ function create(name: string): Command {
 
 const LIST_HERE: Command = { kind: 'ListTopics', consistency: 'local' };
 
-function boundOf(node: SingleNode, name: string): Omit<BoundUse, 'name'> {
-  const found = node.driver.bounds().find((bound) => bound.name === name);
+function limitUseOf(node: SingleNode, name: string): Omit<BoundUse, 'name'> {
+  const found = node.driver.bounds().find((use) => use.name === name);
   if (found === undefined) throw new Error(`no bound ${name}`);
   const { name: _, ...use } = found;
   return use;
@@ -79,11 +79,11 @@ const CASES: readonly Case[] = [
 test.each(CASES)('$name rejects and counts the requests beyond its limit', ({ name, limits, ask, code }) => {
   const node = nodeWithBroker(limits);
   const heartbeat = node.registerBroker(102);
-  expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 0 });
+  expect(limitUseOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 0 });
   const asked = Array.from({ length: 5 }, (_, index) => ask(node, index, heartbeat));
-  expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 2 });
+  expect(limitUseOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 2 });
   node.settle();
-  expect(asked.map((told) => told()).filter((told) => told === code)).toHaveLength(2);
+  expect(asked.map((report) => report()).filter((reported) => reported === code)).toHaveLength(2);
 });
 
 test.each(['waiting_commands', 'waiting_heartbeats'])(
@@ -99,9 +99,9 @@ test.each(['waiting_commands', 'waiting_heartbeats'])(
     const refused = node.submit(one(4));
     node.settleWithoutDisk();
     expect(codeOf(refused[0])).toBe('OVERLOADED');
-    expect(boundOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 1 });
+    expect(limitUseOf(node, name)).toEqual({ inUse: 3, limit: 3, refused: 1 });
     node.settle();
-    expect(boundOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 1 });
+    expect(limitUseOf(node, name)).toEqual({ inUse: 0, limit: 3, refused: 1 });
     expect(codeOf(node.submit(one(5))[0])).toBe('nothing yet');
   },
 );
@@ -109,10 +109,10 @@ test.each(['waiting_commands', 'waiting_heartbeats'])(
 test('rejects and counts a command that does not fit the uncommitted tail, and keeps the count later', () => {
   const limit = 1_000;
   const node = nodeWithBroker({ maxBatchBytes: limit, maxUncommittedBytes: limit });
-  expect(boundOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused: 0 });
+  expect(limitUseOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused: 0 });
   const results = Array.from({ length: 40 }, (_, index) => node.submit(create(`topic-${index}`)));
   node.settleWithoutDisk();
-  const { inUse, refused } = boundOf(node, 'uncommitted_bytes');
+  const { inUse, refused } = limitUseOf(node, 'uncommitted_bytes');
   expect(inUse).toBeGreaterThan(limit / 2);
   expect(inUse).toBeLessThanOrEqual(limit);
   node.settle();
@@ -124,14 +124,14 @@ test('rejects and counts a command that does not fit the uncommitted tail, and k
   node.disk.fault = () => ({ code: 'NO_SPACE', message: 'full' });
   while (node.driver.status().role === 'leader' && node.disk.pumpOne()) node.settleWithoutDisk();
   expect(node.driver.status().role).not.toBe('leader');
-  expect(boundOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused });
+  expect(limitUseOf(node, 'uncommitted_bytes')).toEqual({ inUse: 0, limit, refused });
 });
 
 test('a transaction waits for space in the uncommitted tail instead of failing', () => {
   const node = nodeWithBroker({ maxBatchBytes: 8_000, maxUncommittedBytes: 20_000 });
   const topic = { name: 'large', partitions: 60_000, replicationFactor: 1, assignments: null, configs: [] };
   node.run({ kind: 'CreateTopics', topics: [topic], validateOnly: false });
-  expect(boundOf(node, 'uncommitted_bytes').refused).toBe(0);
+  expect(limitUseOf(node, 'uncommitted_bytes').refused).toBe(0);
 });
 
 test('rejects and counts snapshot chunk requests beyond the limit until earlier reads finish', () => {
@@ -152,8 +152,8 @@ test('rejects and counts snapshot chunk requests beyond the limit until earlier 
     isStopped: () => false,
     fatal: (error: Error) => expect.unreachable(error.message),
   };
-  const answers = new RaftResponses(context, store);
-  const { limit } = answers.limitUse();
+  const responses = new RaftResponses(context, store);
+  const { limit } = responses.limitUse();
   const response: FetchSnapshotResponse = {
     kind: 'FetchSnapshot',
     error: 'NONE',
@@ -161,12 +161,12 @@ test('rejects and counts snapshot chunk requests beyond the limit until earlier 
     leader: null,
     content: { kind: 'slice', snapshotId, position: 0, maxBytes: 10 },
   };
-  for (let i = 0; i < limit + 2; i++) answers.respond(i as ReplyTo, response);
+  for (let i = 0; i < limit + 2; i++) responses.respond(i as ReplyTo, response);
   expect(errors).toEqual(['OVERLOADED', 'OVERLOADED']);
-  expect(answers.limitUse()).toEqual({ name: 'snapshot_pieces', inUse: limit, limit, refused: 2 });
+  expect(responses.limitUse()).toEqual({ name: 'snapshot_pieces', inUse: limit, limit, refused: 2 });
   disk.pump();
   expect(errors.filter((error) => error === 'NONE')).toHaveLength(limit);
-  expect(answers.limitUse().inUse).toBe(0);
+  expect(responses.limitUse().inUse).toBe(0);
 });
 
 test('lists each limit once, and the same limits in every role', () => {

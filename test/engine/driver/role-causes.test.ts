@@ -9,7 +9,7 @@ const SCRIPTS = join(import.meta.dirname, '..', '..', 'raft', 'scripts');
 /** What only the driver can know; its stories are below. That a record of its own cannot be applied would be a bug. */
 const OF_THE_DRIVER = ['no-space', 'not-writable'];
 
-function told(node: SingleNode): string[] {
+function reported(node: SingleNode): string[] {
   return node.roleChanges.map(({ from, to, cause }) => `${from} -> ${to}: ${cause}`);
 }
 
@@ -27,7 +27,7 @@ test('every cause of a role change in raft appears in a golden script', () => {
 
 test('reports the first election with its wall time, epoch and leader', () => {
   const node = new SingleNode();
-  expect(told(node)).toEqual([
+  expect(reported(node)).toEqual([
     'unattached -> prospective: no-leader',
     'prospective -> candidate: pre-vote-won',
     'candidate -> leader: election-won',
@@ -78,7 +78,7 @@ test('a sole controller keeps leading when its disk stalls', () => {
   node.submit(create('t'));
   node.settleWithoutDisk();
   node.advanceWithoutDisk(10_000);
-  expect(told(node)).toEqual([]);
+  expect(reported(node)).toEqual([]);
   expect(node.events).toContain('flush-stalled');
 });
 
@@ -91,6 +91,6 @@ test('a leader whose disk is full resigns with the cause no-space', () => {
     node.submit(create(`t${n}`));
     node.settle();
   }
-  expect(told(node)[0]).toBe('leader -> resigned: no-space');
+  expect(reported(node)[0]).toBe('leader -> resigned: no-space');
   expect(node.driver.status().diskIsFull).toBe(true);
 });

@@ -4,12 +4,12 @@ import { RoleChangeWatch } from '../../../src/engine/driver/role-changes.ts';
 import type { RoleChange } from '../../../src/schema/descriptions.ts';
 
 type Change = Pick<RoleChange, 'from' | 'to' | 'epoch' | 'reason'>;
-const STANDS: Change = { from: 'unattached', to: 'prospective', epoch: 3 as Epoch, reason: 'no leader' };
+const CAMPAIGNS: Change = { from: 'unattached', to: 'prospective', epoch: 3 as Epoch, reason: 'no leader' };
 const LOSES: Change = { from: 'prospective', to: 'unattached', epoch: 3 as Epoch, reason: 'refused' };
 
 test('treats a role change as new only once while the same cycle repeats', () => {
   const watch = new RoleChangeWatch();
-  expect([STANDS, LOSES, STANDS, LOSES, STANDS].map((change) => watch.isNew(change))).toEqual([
+  expect([CAMPAIGNS, LOSES, CAMPAIGNS, LOSES, CAMPAIGNS].map((change) => watch.isNew(change))).toEqual([
     true,
     true,
     false,
@@ -28,7 +28,7 @@ test('treats a role change with another reason or role as new', () => {
 
 test('treats every role change as new in a new epoch', () => {
   const watch = new RoleChangeWatch();
-  watch.isNew(STANDS);
-  expect(watch.isNew({ ...STANDS, epoch: 4 as Epoch })).toBe(true);
-  expect(watch.isNew({ ...STANDS, epoch: 4 as Epoch })).toBe(false);
+  watch.isNew(CAMPAIGNS);
+  expect(watch.isNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(true);
+  expect(watch.isNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(false);
 });

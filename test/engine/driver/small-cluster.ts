@@ -204,14 +204,14 @@ export class SmallCluster {
   }
 
   describe(): QuorumDescription {
-    const answers: QuorumDescription[] = [];
+    const responses: QuorumDescription[] = [];
     this.until('a leader', () => this.leader !== null);
-    this.driver(this.leader ?? 0).describeQuorum((answer) => {
-      if ('code' in answer) throw new Error(answer.message);
-      answers.push(answer);
+    this.driver(this.leader ?? 0).describeQuorum((response) => {
+      if ('code' in response) throw new Error(response.message);
+      responses.push(response);
     });
-    this.until('a description', () => answers.length > 0);
-    return answers[0] as QuorumDescription;
+    this.until('a description', () => responses.length > 0);
+    return responses[0] as QuorumDescription;
   }
 
   /** Writes until the log has grown by so many records. */
@@ -267,8 +267,8 @@ export class SmallCluster {
             return;
           }
           const replyTo = this.#nextReply++;
-          this.#replies.set(replyTo, (answer) => {
-            sender()?.inbox.response(to, correlationId as CorrelationId, decodeRaftResponse(answer));
+          this.#replies.set(replyTo, (response) => {
+            sender()?.inbox.response(to, correlationId as CorrelationId, decodeRaftResponse(response));
           });
           receiver.driver.inbox.request(replyTo as ReplyTo, decodeRaftRequest(bytes));
         });

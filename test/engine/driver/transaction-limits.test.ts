@@ -7,7 +7,7 @@ import { codeOf, create, nodeWithBroker, SingleNode } from './single-node.ts';
 import { undoneCreation } from './undone-creation.ts';
 
 const MAX_BATCH_BYTES = 8_000;
-const FLUSH_BOUND_MS = 300;
+const FLUSH_LIMIT_MS = 300;
 
 const TOO_LARGE = undoneCreation(MAX_BATCH_BYTES);
 
@@ -34,11 +34,11 @@ test('the end marker of a transaction waits for space in the uncommitted tail', 
 });
 
 test('an abort marker waits for space, and the next transaction waits behind it', () => {
-  const roomy = new SingleNode({ maxBatchBytes: MAX_BATCH_BYTES });
-  roomy.addBroker(101);
-  roomy.submit(TOO_LARGE);
-  roomy.settleWithoutDisk();
-  const { uncommittedBytes } = roomy.driver.load();
+  const large = new SingleNode({ maxBatchBytes: MAX_BATCH_BYTES });
+  large.addBroker(101);
+  large.submit(TOO_LARGE);
+  large.settleWithoutDisk();
+  const { uncommittedBytes } = large.driver.load();
   expect(uncommittedBytes).toBeGreaterThan(MAX_BATCH_BYTES);
 
   const node = nodeWithBroker({ maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: uncommittedBytes - 1 });
@@ -68,11 +68,11 @@ test('fails the command of a transaction if leadership is lost before its end', 
 test('a transaction continues after its command times out, and the caller gets one response', () => {
   const node = nodeWithBroker(
     { maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 },
-    { commandTimeoutMs: FLUSH_BOUND_MS / 2 },
+    { commandTimeoutMs: FLUSH_LIMIT_MS / 2 },
   );
   const created = node.submit(create('large', 60_000));
   node.settleWithoutDisk();
-  node.advanceWithoutDisk(FLUSH_BOUND_MS / 2);
+  node.advanceWithoutDisk(FLUSH_LIMIT_MS / 2);
   expect(created.map(codeOf)).toEqual(['OUTCOME_UNKNOWN']);
   node.settle();
   expect(created).toHaveLength(1);
@@ -82,14 +82,14 @@ test('a transaction continues after its command times out, and the caller gets o
 test('a heartbeat that times out behind a transaction fails on time and is not applied', () => {
   const node = nodeWithBroker(
     { maxBatchBytes: MAX_BATCH_BYTES, maxUncommittedBytes: 20_000 },
-    { commandTimeoutMs: FLUSH_BOUND_MS / 2 },
+    { commandTimeoutMs: FLUSH_LIMIT_MS / 2 },
   );
   const unfence = node.registerBroker(102);
   node.submit(create('large', 60_000));
   node.settleWithoutDisk();
   const heartbeat = node.submit(unfence);
   node.settleWithoutDisk();
-  node.advanceWithoutDisk(FLUSH_BOUND_MS / 2);
+  node.advanceWithoutDisk(FLUSH_LIMIT_MS / 2);
   expect(heartbeat.map(codeOf)).toEqual(['REQUEST_TIMED_OUT']);
   node.settle();
   expect(heartbeat).toHaveLength(1);
@@ -110,8 +110,8 @@ test('limits the heartbeats that wait behind a transaction like waiting commands
     node.settleWithoutDisk();
     return results;
   });
-  const answered = heartbeats.flat();
-  expect(answered.map(codeOf)).toEqual(Array.from({ length: 30 }, () => 'OVERLOADED'));
+  const responded = heartbeats.flat();
+  expect(responded.map(codeOf)).toEqual(Array.from({ length: 30 }, () => 'OVERLOADED'));
   node.settle();
   expect(heartbeats.every((results) => results.length === 1)).toBe(true);
   expect(node.driver.status().stableOffset).toBe(offset(node.driver.status().logEndOffset));

@@ -10,7 +10,14 @@ import {
   QUORUM_STATE,
 } from '../../../src/engine/storage/layout.ts';
 import type { MemoryDisk } from './memory-disk.ts';
-import { judge, STEP, type Stored, type Verdict, type WholeDirectory, wholeDirectory } from './whole-directory.ts';
+import {
+  checkDamage,
+  STEP,
+  type Stored,
+  type Verdict,
+  type WholeDirectory,
+  wholeDirectory,
+} from './whole-directory.ts';
 
 /** The fields of a batch header: name, first byte, size (src/schema/bytes/batch.ts). */
 const FIELDS: readonly (readonly [string, number, number])[] = [
@@ -49,7 +56,7 @@ afterAll(() => {
 function attempt(whole: WholeDirectory, file: string, what: string, damage: (disk: MemoryDisk) => void): Verdict {
   const disk = whole.disk.clone();
   damage(disk);
-  const verdict = judge(whole, disk, file, what);
+  const verdict = checkDamage(whole, disk, file, what);
   tried.set(verdict, (tried.get(verdict) ?? 0) + 1);
   return verdict;
 }

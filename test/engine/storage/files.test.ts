@@ -63,25 +63,25 @@ function id(offset: number, epoch: number): OffsetAndEpoch {
   return { offset: offset as Offset, epoch: epoch as Epoch };
 }
 
-/** `told`: the versions that were saved, and what went wrong. */
+/** `reported`: the versions that were saved, and what went wrong. */
 function stateFile(disk: MemoryDisk) {
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   const file = new QuorumStateFile(disk, {
-    onSaved: (version) => told.push(version),
-    onError: (error) => told.push(error),
-    onNoSpace: () => told.push('no space'),
+    onSaved: (version) => reported.push(version),
+    onError: (error) => reported.push(error),
+    onNoSpace: () => reported.push('no space'),
   });
-  return { file, told };
+  return { file, reported };
 }
 
 describe('quorum state file', () => {
   it("saves the state in Kafka's format with a checksum, and loads it again", () => {
     const disk = newDisk();
-    const { file, told } = stateFile(disk);
+    const { file, reported } = stateFile(disk);
     expect(loadQuorumState(disk)).toBeNull();
     file.save(1, VOTED);
     disk.pump();
-    expect(told).toEqual([1]);
+    expect(reported).toEqual([1]);
     expect(loadQuorumState(disk.crash(null))).toEqual(VOTED);
     expect(new TextDecoder().decode(disk.raw(QUORUM_STATE))).toBe(
       `{"leaderId":-1,"leaderEpoch":7,"votedId":2,"votedDirectoryId":"${DIRECTORY}","data_version":1,"crc32c":"953f547e"}\n`,
@@ -95,31 +95,31 @@ describe('quorum state file', () => {
 
   it('writes only the latest of the states saved during a write', () => {
     const disk = newDisk();
-    const { file, told } = stateFile(disk);
+    const { file, reported } = stateFile(disk);
     for (let version = 1; version <= 5; version++) file.save(version, { ...VOTED, leaderEpoch: version as Epoch });
     disk.pump();
-    expect(told).toEqual([1, 5]);
+    expect(reported).toEqual([1, 5]);
     expect(loadQuorumState(disk)?.leaderEpoch).toBe(5);
   });
 
   it('saves nothing on a full disk, and saves the latest state on retry', () => {
     const disk = newDisk();
-    const { file, told } = stateFile(disk);
+    const { file, reported } = stateFile(disk);
     disk.fault = (op) => (op.kind === 'write' ? { code: 'NO_SPACE', message: 'full' } : null);
     file.save(1, { ...VOTED, leaderEpoch: 1 as Epoch });
     disk.pump();
     file.save(2, { ...VOTED, leaderEpoch: 2 as Epoch });
     disk.pump();
-    expect(told).toEqual(['no space']);
+    expect(reported).toEqual(['no space']);
     expect(file.hasSpace).toBe(false);
     file.retrySpace();
     disk.pump();
-    expect(told).toEqual(['no space', 'no space']);
+    expect(reported).toEqual(['no space', 'no space']);
     expect(loadQuorumState(disk)).toBeNull();
     disk.fault = () => null;
     file.retrySpace();
     disk.pump();
-    expect(told).toEqual(['no space', 'no space', 2]);
+    expect(reported).toEqual(['no space', 'no space', 2]);
     expect(file.hasSpace).toBe(true);
     expect(loadQuorumState(disk)?.leaderEpoch).toBe(2);
   });
@@ -128,13 +128,13 @@ describe('quorum state file', () => {
     for (let ops = 0; ops < 12; ops++) {
       for (let seed = 0; seed < 20; seed++) {
         const disk = newDisk();
-        const { file, told } = stateFile(disk);
+        const { file, reported } = stateFile(disk);
         file.save(1, { ...VOTED, leaderEpoch: 1 as Epoch });
         file.save(2, { ...VOTED, leaderEpoch: 2 as Epoch });
         for (let i = 0; i < ops; i++) disk.pumpOne();
         const leaderEpoch = loadQuorumState(disk.crash(new SeededRandom(seed)))?.leaderEpoch ?? 0;
         expect([0, 1, 2]).toContain(leaderEpoch);
-        expect(leaderEpoch).toBeGreaterThanOrEqual(Number(told.at(-1) ?? 0));
+        expect(leaderEpoch).toBeGreaterThanOrEqual(Number(reported.at(-1) ?? 0));
       }
     }
   });

@@ -156,7 +156,7 @@ export type Verdict = 'refused' | 'reported' | 'cut' | 'unharmed';
  * Starts on the damaged disk and checks what comes of it: nothing that was known durable is missing or altered. `file` is
  * what an error has to name.
  */
-export function judge(whole: WholeDirectory, damaged: MemoryDisk, file: string, what: string): Verdict {
+export function checkDamage(whole: WholeDirectory, damaged: MemoryDisk, file: string, what: string): Verdict {
   const looked = verifyDirectory(damaged.clone());
   const proven = provenEnd(whole, damaged);
   const found = start(damaged);

@@ -43,7 +43,7 @@ export class BrokerProcess {
   isCut = false;
   isDeaf = false;
   /** The next response to an ISR change is lost, together with the connection. */
-  losesNextAnswer = false;
+  losesNextResponse = false;
   readonly #options: BrokerProcessOptions;
   readonly #asked = new Map<number, { readonly leader: Leader; readonly wanted: string; readonly name: string }>();
   #inbox: BrokerEvent[] = [];
@@ -146,7 +146,7 @@ export class BrokerProcess {
   }
 
   #carryOut(effect: BrokerEffect, altered: (() => void)[]): void {
-    const { ended, nowMs, report: say } = this.#options;
+    const { ended, nowMs, report } = this.#options;
     switch (effect.kind) {
       case 'openLink':
         this.#link = effect.link;
@@ -168,12 +168,12 @@ export class BrokerProcess {
       }
       case 'becomeLeader':
         this.#replica(effect.partition).becomeLeader(effect, nowMs());
-        say(`leads ${this.#name(effect.partition)} in epoch ${effect.leaderEpoch}`);
+        report(`leads ${this.#name(effect.partition)} in epoch ${effect.leaderEpoch}`);
         break;
       case 'becomeFollower': {
         const whom = effect.leader < 0 ? 'nobody' : effect.leader;
         this.#replica(effect.partition).becomeFollower(effect.leader, effect.leaderEpoch);
-        say(`follows ${whom} on ${this.#name(effect.partition)} in epoch ${effect.leaderEpoch}`);
+        report(`follows ${whom} on ${this.#name(effect.partition)} in epoch ${effect.leaderEpoch}`);
         break;
       }
       case 'leaderUpdated':
@@ -186,7 +186,7 @@ export class BrokerProcess {
       case 'fatal':
         this.#isOver = true;
         for (const replica of this.replicas.values()) replica.stop();
-        say(effect.kind === 'stopped' ? 'has shut down' : `ends: ${effect.failure.code}`);
+        report(effect.kind === 'stopped' ? 'has shut down' : `ends: ${effect.failure.code}`);
         ended(effect.kind === 'stopped' && effect.clean ? this.brokerEpoch : null);
         break;
       case 'stopReplica':
@@ -202,8 +202,8 @@ export class BrokerProcess {
     if (this.isCut) return;
     const result = this.#options.controlPlane.run(command);
     const reply: BrokerEvent = { kind: 'reply', link, correlationId, result };
-    if (command.kind === 'AlterPartition' && this.losesNextAnswer) {
-      this.losesNextAnswer = false;
+    if (command.kind === 'AlterPartition' && this.losesNextResponse) {
+      this.losesNextResponse = false;
       this.#loseLink();
     } else if (this.isDeaf) this.#unheard.push(reply);
     else this.#inbox.push(reply);

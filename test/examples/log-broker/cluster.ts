@@ -42,11 +42,11 @@ export interface Order {
   readonly acks: Acks;
   /** The broker that received it; null: none did. */
   readonly to: BrokerProcess | null;
-  readonly answers: (Produced | LogFailure)[];
+  readonly responses: (Produced | LogFailure)[];
 }
 
 /** `isRoutine`: the event is frequent, such as a pull. */
-export type Say = (who: string, text: string, isRoutine?: boolean) => void;
+export type Report = (who: string, text: string, isRoutine?: boolean) => void;
 
 /** How often brokers pull and tick. Real brokers are faster, which would change only the amount of output. */
 const BEAT_MS = 100;
@@ -72,11 +72,11 @@ export const MACHINE_EVENTS = {
   pause: setFlag('isPaused', true),
   resume: setFlag('isPaused', false),
   deafen: setFlag('isDeaf', true),
-  lose: setFlag('losesNextAnswer', true),
+  lose: setFlag('losesNextResponse', true),
 } satisfies Record<string, (machine: Machine, cluster: Cluster) => void>;
 export type MachineEvent = keyof typeof MACHINE_EVENTS;
 
-function setFlag(flag: 'isPaused' | 'isDeaf' | 'losesNextAnswer', value: boolean) {
+function setFlag(flag: 'isPaused' | 'isDeaf' | 'losesNextResponse', value: boolean) {
   return ({ process }: Machine): void => {
     if (process !== null) process[flag] = value;
   };
@@ -90,20 +90,20 @@ export class Cluster {
   readonly minInsyncReplicas: number;
   nowMs = 0;
   readonly #options: ClusterOptions;
-  readonly #say: Say;
+  readonly #report: Report;
   #nextBeatMs = BEAT_MS;
-  readonly #told = new Map<number, string>();
+  readonly #reported = new Map<number, string>();
 
   /** `report` receives a line for each event. */
-  constructor(options: ClusterOptions, say: Say = () => undefined) {
+  constructor(options: ClusterOptions, report: Report = () => undefined) {
     this.#options = options;
-    this.#say = say;
+    this.#report = report;
     this.minInsyncReplicas = options.minInsyncReplicas ?? 1;
     this.controlPlane = new ControlPlane(options.controller ?? {}, (records) => this.#decided(records));
     this.network = new PullNetwork({
       nowMs: () => this.nowMs,
       processOf: (id) => this.machines.get(id)?.process ?? null,
-      report: (id, text, isRoutine) => this.#say(String(id), text, isRoutine),
+      report: (id, text, isRoutine) => this.#report(String(id), text, isRoutine),
     });
     for (const id of [...new Set(options.assignments.flat())].sort((a, b) => a - b)) {
       const logs = options.assignments.map(() => new MemoryLog());
@@ -137,7 +137,7 @@ export class Cluster {
       controlPlane: this.controlPlane,
       nowMs: () => this.nowMs,
       logOf: (partition) => machine.logs[partition] as MemoryLog,
-      report: (text) => this.#say(String(brokerId), text),
+      report: (text) => this.#report(String(brokerId), text),
       ended: (cleanEpoch) => {
         if (machine.process !== process) return;
         machine.process = null;
@@ -161,20 +161,20 @@ export class Cluster {
     this.kill(brokerId);
   }
 
-  produce(order: Omit<Order, 'to' | 'answers'>, to: number, timeoutMs: number): Order {
+  produce(order: Omit<Order, 'to' | 'responses'>, to: number, timeoutMs: number): Order {
     const { process } = this.machine(to);
     const replica = process?.isPaused === false ? process.replicas.get(order.partition) : undefined;
-    const made: Order = { ...order, to: replica === undefined ? null : process, answers: [] };
+    const made: Order = { ...order, to: replica === undefined ? null : process, responses: [] };
     this.orders.push(made);
     if (replica === undefined) return made;
     const messages = order.texts.map((text) => ({ key: null, value: Buffer.from(text) }));
-    const reply = (answer: Produced | LogFailure): void => {
-      made.answers.push(answer);
+    const reply = (response: Produced | LogFailure): void => {
+      made.responses.push(response);
       const text =
-        'code' in answer
-          ? `${answer.code}${answer.maybeAppended ? ', may be appended' : ''}`
-          : `acknowledged (acks=${order.acks === -1 ? 'all' : order.acks}) at offset ${answer.baseOffset}`;
-      this.#say('producer', `${order.texts.join(' ')}: ${text}`);
+        'code' in response
+          ? `${response.code}${response.maybeAppended ? ', may be appended' : ''}`
+          : `acknowledged (acks=${order.acks === -1 ? 'all' : order.acks}) at offset ${response.baseOffset}`;
+      this.#report('producer', `${order.texts.join(' ')}: ${text}`);
     };
     const { acks } = order;
     const deadlineMs = this.nowMs + timeoutMs;
@@ -271,22 +271,23 @@ export class Cluster {
   #decided(records: readonly MetadataRecord[]): void {
     for (const record of records) {
       if (record.kind === 'RegisterBroker') {
-        this.#say('controller', `broker ${record.brokerId} is registered`);
+        this.#report('controller', `broker ${record.brokerId} is registered`);
       } else if (record.kind === 'BrokerRegistrationChange') {
         const { fenced, inControlledShutdown, brokerId } = record;
-        if (fenced !== null) this.#say('controller', `broker ${brokerId} is ${fenced ? 'fenced' : 'unfenced'}`);
-        if (inControlledShutdown === true) this.#say('controller', `broker ${brokerId} is shutting down`);
+        if (fenced !== null) this.#report('controller', `broker ${brokerId} is ${fenced ? 'fenced' : 'unfenced'}`);
+        if (inControlledShutdown === true) this.#report('controller', `broker ${brokerId} is shutting down`);
       }
     }
     if (!records.some(({ kind }) => kind === 'PartitionChange' || kind === 'PartitionChanges')) return;
-    for (let partition = 0; partition < this.controlPlane.partitionCount; partition++) this.#tellPartition(partition);
+    for (let partition = 0; partition < this.controlPlane.partitionCount; partition++)
+      this.#publishPartition(partition);
   }
 
   /** Reports the changes of a partition that have taken effect. */
-  #tellPartition(partition: number): void {
+  #publishPartition(partition: number): void {
     const { leader, leaderEpoch, isr } = this.controlPlane.partition(partition);
     const text = `t-${partition} has leader ${leader < 0 ? 'nobody' : leader} (epoch ${leaderEpoch}), ISR ${isr}`;
-    if (this.#told.get(partition) !== text) this.#say('controller', text);
-    this.#told.set(partition, text);
+    if (this.#reported.get(partition) !== text) this.#report('controller', text);
+    this.#reported.set(partition, text);
   }
 }

@@ -16,12 +16,12 @@ export const TOPIC = 't';
 export class ControlPlane {
   readonly world: World;
   readonly batches: RecordBatch[] = [];
-  readonly #told: (records: readonly MetadataRecord[]) => void;
+  readonly #report: (records: readonly MetadataRecord[]) => void;
 
   /** The callback receives each decision when it takes effect. */
-  constructor(options: Partial<ControllerOptions>, told: (records: readonly MetadataRecord[]) => void) {
+  constructor(options: Partial<ControllerOptions>, report: (records: readonly MetadataRecord[]) => void) {
     this.world = new World(options);
-    this.#told = told;
+    this.#report = report;
     for (const batch of this.world.activate()) this.#note(batch);
   }
 
@@ -61,7 +61,7 @@ export class ControlPlane {
 
   #take(done: Done): Done {
     for (const batch of done.batches) this.#note(batch);
-    if (done.batches.length > 0) this.#told(done.batches.flat());
+    if (done.batches.length > 0) this.#report(done.batches.flat());
     return done;
   }
 

@@ -22,13 +22,13 @@ function open(path: string, flush: FlushPolicy = 'os', onFlushed: () => void = (
 
 /** A log under the policy `always`, and a way to wait for its flushes. */
 function openFlushing(path: string): { readonly log: DiskLog; readonly nextFlush: () => Promise<void> } {
-  let told: (() => void)[] = [];
+  let reported: (() => void)[] = [];
   const log = open(path, 'always', () => {
-    const waiting = told;
-    told = [];
-    for (const tell of waiting) tell();
+    const waiting = reported;
+    reported = [];
+    for (const notify of waiting) notify();
   });
-  return { log, nextFlush: () => new Promise((resolve) => told.push(resolve)) };
+  return { log, nextFlush: () => new Promise((resolve) => reported.push(resolve)) };
 }
 
 function message(text: string, key: string | null = null) {
@@ -153,9 +153,9 @@ test('truncating below the flushed end offset lowers that offset', async () => {
 });
 
 test('calls no callback after it is closed during a flush', async () => {
-  let told = 0;
+  let reported = 0;
   const path = newPath();
-  const log = open(path, 'always', () => told++);
+  const log = open(path, 'always', () => reported++);
   log.append([message('a')], 1, 1);
   log.close();
   log.close();
@@ -163,7 +163,7 @@ test('calls no callback after it is closed during a flush', async () => {
   const { log: other, nextFlush } = openFlushing(path);
   other.append([message('b')], 1, 1);
   await nextFlush();
-  expect(told).toBe(0);
+  expect(reported).toBe(0);
   expect(textsOf(other.read(0, 9, 1000))).toEqual(['0/1:a', '1/1:b']);
   other.close();
 });

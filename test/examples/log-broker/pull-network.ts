@@ -17,7 +17,7 @@ export interface PullOnTheWay {
   readonly follower: Follower;
   readonly pull: Pull;
   /** null: the request is on the way. */
-  readonly answer: PullResult | null;
+  readonly response: PullResult | null;
   readonly arrivesMs: number;
 }
 
@@ -62,7 +62,7 @@ export class PullNetwork {
       if (leader < 0 || position === null || this.#onTheWay.some((one) => one.follower === follower)) continue;
       const pull = { brokerId, brokerEpoch: sender.brokerEpoch, leaderEpoch, ...position };
       this.#newest.set(follower, pull);
-      this.#send({ sender, leader, partition, replica, follower, pull, answer: null, arrivesMs: 0 });
+      this.#send({ sender, leader, partition, replica, follower, pull, response: null, arrivesMs: 0 });
     }
     this.run();
   }
@@ -71,7 +71,7 @@ export class PullNetwork {
   giveUp(brokerId: number): void {
     const own = (one: PullOnTheWay): boolean => one.pull.brokerId === brokerId;
     for (const one of this.#onTheWay) if (own(one)) this.#newest.delete(one.follower);
-    this.#late.push(...this.#onTheWay.filter((one) => own(one) && one.answer === null));
+    this.#late.push(...this.#onTheWay.filter((one) => own(one) && one.response === null));
     this.#onTheWay = this.#onTheWay.filter((one) => !own(one));
   }
 
@@ -106,8 +106,8 @@ export class PullNetwork {
   }
 
   /** A paused process receives nothing. */
-  #reached({ answer, sender, leader }: PullOnTheWay): boolean {
-    return answer === null ? this.#host.processOf(leader)?.isPaused !== true : !sender.isPaused;
+  #reached({ response, sender, leader }: PullOnTheWay): boolean {
+    return response === null ? this.#host.processOf(leader)?.isPaused !== true : !sender.isPaused;
   }
 
   #send(one: PullOnTheWay): void {
@@ -116,15 +116,15 @@ export class PullNetwork {
   }
 
   #deliver(one: PullOnTheWay): void {
-    if (one.answer !== null) this.#takeAnswer(one, one.answer);
+    if (one.response !== null) this.#handleResponse(one, one.response);
     else {
       const leader = this.#host.processOf(one.leader);
       if (leader === null) return;
-      this.#send({ ...one, answer: this.#answer(leader, one) });
+      this.#send({ ...one, response: this.#response(leader, one) });
     }
   }
 
-  #answer(leader: BrokerProcess, { pull, partition }: PullOnTheWay): PullResult {
+  #response(leader: BrokerProcess, { pull, partition }: PullOnTheWay): PullResult {
     const replica = leader.replicas.get(partition);
     if (replica === undefined) {
       const text = `this broker has no replica of t-${partition} yet`;
@@ -134,32 +134,32 @@ export class PullNetwork {
     return failure === null ? replica.handlePull(pull) : { kind: 'refused', failure };
   }
 
-  #takeAnswer({ sender, replica, follower, pull, leader }: PullOnTheWay, answer: PullResult): void {
+  #handleResponse({ sender, replica, follower, pull, leader }: PullOnTheWay, response: PullResult): void {
     const { brokerId, offset } = pull;
     const { role } = replica;
     const isOver = role.kind !== 'follower' || role.follower !== follower || this.#newest.get(follower) !== pull;
     if (isOver || this.#host.processOf(brokerId) !== sender) return;
     const asks = `pulls ${replica.name} from ${leader} at ${offset}`;
-    switch (answer.kind) {
+    switch (response.kind) {
       case 'refused':
-        this.#host.report(brokerId, `${asks}: refused, ${answer.failure.code}`, true);
+        this.#host.report(brokerId, `${asks}: refused, ${response.failure.code}`, true);
         break;
       case 'diverging': {
-        const { endOffset, lostCommitted } = follower.cut(answer.end);
+        const { endOffset, lostCommitted } = follower.cut(response.end);
         this.cuts++;
-        const where = `the leader's epoch ${answer.end.epoch} ends at ${answer.end.endOffset}`;
+        const where = `the leader's epoch ${response.end.epoch} ends at ${response.end.endOffset}`;
         const loss = lostCommitted ? ', COMMITTED MESSAGES ARE LOST' : '';
         this.#host.report(brokerId, `${asks}: the logs differ, ${where}; cuts its log to ${endOffset}${loss}`, false);
         break;
       }
       case 'entries': {
         const before = follower.highWatermark;
-        follower.takeEntries(answer.entries, answer.highWatermark);
-        const texts = decodeEntries(answer.entries).map(({ value }) => Buffer.from(value).toString());
+        follower.takeEntries(response.entries, response.highWatermark);
+        const texts = decodeEntries(response.entries).map(({ value }) => Buffer.from(value).toString());
         const got = texts.length === 0 ? 'nothing new' : texts.join(' ');
         const isNews = texts.length > 0 || before !== follower.highWatermark;
-        const told = `high watermark ${answer.highWatermark}`;
-        this.#host.report(brokerId, isNews ? `${asks}: ${got}, ${told}` : `${asks}: nothing new`, true);
+        const reported = `high watermark ${response.highWatermark}`;
+        this.#host.report(brokerId, isNews ? `${asks}: ${got}, ${reported}` : `${asks}: nothing new`, true);
         break;
       }
     }

@@ -1,7 +1,7 @@
 /** Random runs of a cluster, checked after every step. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Laws } from './laws.ts';
+import { InvariantChecks } from './invariants.ts';
 import { BROKERS, heal, perform, randomCluster, step } from './random-cluster.ts';
 
 const RUNS = Number(process.env.RUNS ?? 40);
@@ -14,23 +14,23 @@ test('the invariants of replication hold after every random step, and the cluste
       fc.constantFrom(1, 2),
       (steps, minInsyncReplicas) => {
         const cluster = randomCluster(minInsyncReplicas);
-        const laws = new Laws(cluster);
+        const invariants = new InvariantChecks(cluster);
         steps.forEach((action, number) => {
           perform(cluster, action, number);
-          laws.check();
+          invariants.check();
           if (cluster.controlPlane.partition(0).isr.length < BROKERS.length) reached.smallIsrs++;
         });
         heal(cluster);
-        laws.check();
-        laws.checkHealed();
+        invariants.check();
+        invariants.checkHealed();
         reached.leaderEpochs += cluster.controlPlane.partition(0).leaderEpoch;
         reached.cuts += cluster.network.cuts;
         reached.restarts += BROKERS.reduce((sum, id) => sum + cluster.machine(id).starts - 1, 0);
-        const answers = cluster.orders
+        const responses = cluster.orders
           .filter(({ acks }) => acks === -1)
-          .flatMap(({ answers: [answer] }) => answer ?? []);
-        reached.acknowledged += answers.filter((answer) => !('code' in answer)).length;
-        reached.refused += answers.filter((answer) => 'code' in answer).length;
+          .flatMap(({ responses: [response] }) => response ?? []);
+        reached.acknowledged += responses.filter((response) => !('code' in response)).length;
+        reached.refused += responses.filter((response) => 'code' in response).length;
       },
     ),
     { numRuns: RUNS },

@@ -40,11 +40,11 @@ beforeEach(() => {
 
 /** Produces messages, and returns all responses. */
 function produce(texts: readonly string[], acks: Acks = -1, minInsyncReplicas = 1): (Produced | LogFailure)[] {
-  const answers: (Produced | LogFailure)[] = [];
+  const responses: (Produced | LogFailure)[] = [];
   const messages = texts.map((text) => ({ key: null, value: Buffer.from(text) }));
-  const reply = (answer: Produced | LogFailure): number => answers.push(answer);
+  const reply = (response: Produced | LogFailure): number => responses.push(response);
   replica.produce({ messages, wallMs: WALL_MS, acks, minInsyncReplicas, deadlineMs: 500, reply }, 0);
-  return answers;
+  return responses;
 }
 
 function flush(): void {
@@ -81,16 +81,16 @@ test('stamps messages with the wall clock, not the monotonic clock', () => {
 
 test('rejects a pull with another leader epoch, and does not count it as an acknowledgement', () => {
   replica.becomeLeader(PARTITION, 0);
-  const answers = produce(['a']);
+  const responses = produce(['a']);
   flush();
-  const vouching = { ...PULL, offset: 1, lastEpoch: 5 };
-  expect(replica.notePull({ ...vouching, leaderEpoch: 4 }, 0)).toMatchObject({ code: 'FENCED_LEADER_EPOCH' });
-  expect(replica.notePull({ ...vouching, leaderEpoch: 6 }, 0)).toMatchObject({ code: 'UNKNOWN_LEADER_EPOCH' });
-  expect(replica.handlePull({ ...vouching, leaderEpoch: 4 })).toMatchObject({ kind: 'refused' });
+  const acknowledging = { ...PULL, offset: 1, lastEpoch: 5 };
+  expect(replica.notePull({ ...acknowledging, leaderEpoch: 4 }, 0)).toMatchObject({ code: 'FENCED_LEADER_EPOCH' });
+  expect(replica.notePull({ ...acknowledging, leaderEpoch: 6 }, 0)).toMatchObject({ code: 'UNKNOWN_LEADER_EPOCH' });
+  expect(replica.handlePull({ ...acknowledging, leaderEpoch: 4 })).toMatchObject({ kind: 'refused' });
   expect(replica.highWatermark).toBe(0);
-  expect(replica.notePull(vouching, 0)).toBeNull();
+  expect(replica.notePull(acknowledging, 0)).toBeNull();
   expect(replica.highWatermark).toBe(1);
-  expect(answers).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
+  expect(responses).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
 });
 
 test('ignores a role change with the same or an older leader epoch', () => {
@@ -122,10 +122,10 @@ describe('produce', () => {
 
   test('responds before the flush with acks=0, and after it with acks=1', () => {
     expect(produce(['a'], 0)).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
-    const answers = produce(['b', 'c'], 1);
-    expect(answers).toEqual([]);
+    const responses = produce(['b', 'c'], 1);
+    expect(responses).toEqual([]);
     flush();
-    expect(answers).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
+    expect(responses).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
   });
 
   test('rejects an invalid write as not appended, and keeps it out of the log', () => {
@@ -140,13 +140,13 @@ describe('produce', () => {
   });
 
   test('fails a write that times out once, as possibly appended', () => {
-    const answers = produce(['a']);
+    const responses = produce(['a']);
     flush();
     replica.tick(499);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
     replica.tick(500);
     replica.notePull({ ...PULL, offset: 1, lastEpoch: 5 }, 501);
-    expect(answers).toMatchObject([{ code: 'REQUEST_TIMED_OUT', maybeAppended: true }]);
+    expect(responses).toMatchObject([{ code: 'REQUEST_TIMED_OUT', maybeAppended: true }]);
   });
 });
 
@@ -231,9 +231,9 @@ test('neither adds a fenced or stopping broker to the ISR nor waits for it', () 
   dead = [2];
   replica.notePull(PULL, 0);
   expect(asked).toEqual([]);
-  const answers = produce(['a']);
+  const responses = produce(['a']);
   flush();
-  expect(answers).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
+  expect(responses).toEqual([{ baseOffset: 0, leaderEpoch: 5 }]);
 });
 
 test('does not wait for a restarted broker that has much to copy', () => {
@@ -243,9 +243,9 @@ test('does not wait for a restarted broker that has much to copy', () => {
   replica.notePull({ ...PULL, offset: 1, lastEpoch: 5 }, 0);
   leader().isrRefused(0);
   replica.notePull({ ...PULL, brokerEpoch: 41 }, 10);
-  const answers = produce(['b']);
+  const responses = produce(['b']);
   flush();
-  expect(answers).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
+  expect(responses).toEqual([{ baseOffset: 1, leaderEpoch: 5 }]);
 });
 
 test('does not add a broker to the ISR until it keeps up with the leader', () => {

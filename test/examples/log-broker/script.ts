@@ -30,7 +30,7 @@ const NUMBERED = /^m\d+: acknowledged/;
 
 export class Script {
   #cluster: Cluster | null = null;
-  #told: string[] = [];
+  #reported: string[] = [];
   /** When the current command began. */
   #startedMs = 0;
   #numbered = 0;
@@ -38,13 +38,13 @@ export class Script {
   run(line: string): string[] {
     const [name = '', ...rest] = line.split(' ').filter((word) => word !== '');
     const words = new Words(rest);
-    this.#told = [];
+    this.#reported = [];
     if (name === 'cluster') {
       this.#begin(words);
-      return this.#told;
+      return this.#reported;
     }
     const shown = this.#execute(name, words);
-    return [...this.#told, ...shown];
+    return [...this.#reported, ...shown];
   }
 
   get #world(): Cluster {
@@ -62,7 +62,7 @@ export class Script {
       const isNow = at === this.#startedMs;
       // Omit routine events while time passes.
       if (!isNow && (isRoutine || NUMBERED.test(text))) return;
-      this.#told.push(`${isNow ? '' : `${at} ms: `}${who}${Number.isNaN(Number(who)) ? ': ' : ' '}${text}`);
+      this.#reported.push(`${isNow ? '' : `${at} ms: `}${who}${Number.isNaN(Number(who)) ? ': ' : ' '}${text}`);
     });
   }
 
@@ -114,7 +114,7 @@ export class Script {
     const { leader } = this.#world.controlPlane.partition(partition);
     const to = words.number('to', leader);
     if (to < 0 || this.#world.machine(to).process === null) {
-      this.#told.push(`producer: ${texts.join(' ')}: nobody can be reached`);
+      this.#reported.push(`producer: ${texts.join(' ')}: nobody can be reached`);
       return;
     }
     const acks = ACKS[words.text('acks') ?? 'all'] ?? -1;

@@ -37,8 +37,8 @@ export function textOf({ value }: Pick<Entry, 'value'>): string {
   return Buffer.from(value).toString();
 }
 
-function isWaiting(cluster: Cluster, { answers, to }: Cluster['orders'][number]): boolean {
-  return answers.length === 0 && to !== null && [...cluster.machines.values()].some(({ process }) => process === to);
+function isWaiting(cluster: Cluster, { responses, to }: Cluster['orders'][number]): boolean {
+  return responses.length === 0 && to !== null && [...cluster.machines.values()].some(({ process }) => process === to);
 }
 
 function rowOf({ brokerId, logs, process }: Machine, partition: number): string[] {

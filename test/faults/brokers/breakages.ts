@@ -1,7 +1,7 @@
 /**
  * Ways to break a valid history, each with the invariant that the checker must then report. For tests of the checker.
  */
-import type { Law } from '../laws.ts';
+import type { Invariant } from '../invariants.ts';
 import type { FinalTopic, History, ProduceAttempt, Reading } from './history.ts';
 
 /** `at`: any whole number from 0, which selects the place. Returns undefined if this history cannot be broken in this way. */
@@ -101,7 +101,7 @@ const inTopic =
 const inPartitions = (change: Partial<FinalTopic['partitions'][number]>): Breaking =>
   inTopic((topic) => ({ ...topic, partitions: topic.partitions.map((partition) => ({ ...partition, ...change })) }));
 
-export const BREAKAGES: readonly (readonly [Law, string, Breaking])[] = [
+export const BREAKAGES: readonly (readonly [Invariant, string, Breaking])[] = [
   [
     'acked message kept',
     'an acknowledged message that no reader sees',

@@ -62,12 +62,12 @@ function run(options: RunOptions): Promise<RunOutcome> {
   });
 }
 
-async function applyFaults({ seed, minutes, nowMs, say }: RunOptions, injector: FaultInjector): Promise<void> {
+async function applyFaults({ seed, minutes, nowMs, report }: RunOptions, injector: FaultInjector): Promise<void> {
   const endMs = nowMs() + minutes * 60_000;
   const faults = drawSchedule(seed, Math.ceil(minutes * FAULTS_PER_MINUTE), TIMEOUTS, TARGETS);
   for (const [i, fault] of faults.entries()) {
     await injector.await(fault);
     if (nowMs() >= endMs) return;
-    say(`${i + 1}. ${await injector.apply(fault)}`);
+    report(`${i + 1}. ${await injector.apply(fault)}`);
   }
 }

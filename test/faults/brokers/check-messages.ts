@@ -1,5 +1,5 @@
 /** Checks the messages that were sent against the final logs, and against what consumers read. */
-import type { Findings } from '../laws.ts';
+import type { Findings } from '../invariants.ts';
 import { seconds } from '../scenario.ts';
 import type { History, PartitionName, ProduceAttempt, Reading } from './history.ts';
 

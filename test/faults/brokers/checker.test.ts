@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { LAWS, type Law } from '../laws.ts';
+import { INVARIANTS, type Invariant } from '../invariants.ts';
 import type { ProcessEnd } from '../supervised-process.ts';
 import { BREAKAGES } from './breakages.ts';
 import { check, type Enough } from './checker.ts';
@@ -17,8 +17,8 @@ const ENOUGH: Enough = {
   partitionsThatMoved: 0,
 };
 
-function lawsBroken(history: History, enough = ENOUGH): ReadonlySet<Law> {
-  return new Set(check(history, enough).map(({ law }) => law));
+function brokenInvariants(history: History, enough = ENOUGH): ReadonlySet<Invariant> {
+  return new Set(check(history, enough).map(({ invariant }) => invariant));
 }
 
 function aGoodHistory(seed = 1): History {
@@ -36,15 +36,15 @@ test('finds no violation in valid histories', () => {
   );
 });
 
-for (const [law, name, apply] of BREAKAGES) {
-  test(`reports a violation of '${law}' for ${name}`, () => {
+for (const [invariant, name, apply] of BREAKAGES) {
+  test(`reports a violation of '${invariant}' for ${name}`, () => {
     let broken = 0;
     fc.assert(
       fc.property(goodHistory, fc.nat(), (history, at) => {
         const bad = apply(history, at);
         if (bad === undefined) return;
         broken++;
-        expect(lawsBroken(bad)).toContain(law);
+        expect(brokenInvariants(bad)).toContain(invariant);
       }),
     );
     // A breakage that never applies tests nothing.
@@ -53,9 +53,10 @@ for (const [law, name, apply] of BREAKAGES) {
 }
 
 test('every violation comes with evidence that names what is affected', () => {
-  const lost = BREAKAGES.find(([law]) => law === 'acked message kept');
+  const lost = BREAKAGES.find(([invariant]) => invariant === 'acked message kept');
   const bad = lost?.[2](aGoodHistory(), 0);
-  const [violation] = bad === undefined ? [] : check(bad, ENOUGH).filter(({ law }) => law === 'acked message kept');
+  const [violation] =
+    bad === undefined ? [] : check(bad, ENOUGH).filter(({ invariant }) => invariant === 'acked message kept');
   expect(violation?.evidence).toMatch(
     /message \d+ of p\d to t\/\d, sent at .* acknowledged .* offset \d+ in epoch \d+/,
   );
@@ -72,9 +73,9 @@ test('reports a few of a thousand equal violations, and counts the rest', () => 
     outcome: 'acked' as const,
     code: '',
   }));
-  const told = check({ ...history, creations: [...history.creations, ...creations] }, ENOUGH);
-  expect(told.length).toBeLessThan(20);
-  expect(told.at(-1)?.evidence).toBe('and 992 more of this kind');
+  const reported = check({ ...history, creations: [...history.creations, ...creations] }, ENOUGH);
+  expect(reported.length).toBeLessThan(20);
+  expect(reported.at(-1)?.evidence).toBe('and 992 more of this kind');
 });
 
 test('allows the loss of a message that only the leader has acknowledged', () => {
@@ -86,7 +87,7 @@ test('allows the loss of a message that only the leader has acknowledged', () =>
       expect(check(history, ENOUGH)).toEqual([]);
       // If the whole ISR had the message, the same loss violates the invariant.
       const attempts = history.attempts.map((a) => (a === lost[0] ? { ...a, acks: 'all' as const } : a));
-      expect(lawsBroken({ ...history, attempts })).toContain('acked message kept');
+      expect(brokenInvariants({ ...history, attempts })).toContain('acked message kept');
     }),
   );
 });
@@ -101,13 +102,13 @@ test('reports a process that exited by itself, unless its reason is allowed', ()
     excused: false,
     lastWords: 'invariant 3',
   };
-  expect(lawsBroken({ ...aGoodHistory(), ends: [end] })).toEqual(new Set(['processes stay up']));
-  expect(lawsBroken({ ...aGoodHistory(), ends: [{ ...end, excused: true }] })).toEqual(new Set());
+  expect(brokenInvariants({ ...aGoodHistory(), ends: [end] })).toEqual(new Set(['processes stay up']));
+  expect(brokenInvariants({ ...aGoodHistory(), ends: [{ ...end, excused: true }] })).toEqual(new Set());
 });
 
 test('reports anything that did not recover after the faults', () => {
   const stuck = [{ what: 'full ISRs', state: 't/0: leader -1' }];
-  expect(lawsBroken({ ...aGoodHistory(), stuck })).toEqual(new Set(['progress after faults']));
+  expect(brokenInvariants({ ...aGoodHistory(), stuck })).toEqual(new Set(['progress after faults']));
 });
 
 test('gives no verdict if a message id was sent twice', () => {
@@ -130,7 +131,7 @@ describe('void runs', () => {
 
   test('a run in which nothing happened misses every minimum', () => {
     const enough = { ...ENOUGH, partitionsThatMoved: 1 };
-    expect(check(empty, enough).map(({ law }) => law)).toEqual(new Array(8).fill('run not void'));
+    expect(check(empty, enough).map(({ invariant }) => invariant)).toEqual(new Array(8).fill('run not void'));
   });
 
   test('a run is void if it misses any one minimum', () => {
@@ -145,23 +146,25 @@ describe('void runs', () => {
       { partitionsThatMoved: 3 },
     ];
     for (const more of minima) {
-      expect(lawsBroken(history, { ...ENOUGH, ...more }), JSON.stringify(more)).toEqual(new Set(['run not void']));
+      expect(brokenInvariants(history, { ...ENOUGH, ...more }), JSON.stringify(more)).toEqual(
+        new Set(['run not void']),
+      );
     }
   });
 
   test('a run is void if messages were acknowledged only before and after the faults', () => {
     const history = aGoodHistory();
     const faults = [{ kind: 'kill', detail: 'broker 1', startedMs: 0, endedMs: 1 }];
-    expect(lawsBroken({ ...history, faults })).toEqual(new Set(['run not void']));
+    expect(brokenInvariants({ ...history, faults })).toEqual(new Set(['run not void']));
   });
 });
 
 test('every invariant is violated by some test', () => {
   const broken = new Set<string>([
-    ...BREAKAGES.map(([law]) => law),
+    ...BREAKAGES.map(([invariant]) => invariant),
     ...['processes stay up', 'progress after faults', 'run not void'],
     // Invariants of other scenarios: see ../quorum.
     ...['client histories', 'observer streams', 'equal metadata', 'rest after a pause'],
   ]);
-  expect(Object.keys(LAWS).filter((law) => !broken.has(law))).toEqual([]);
+  expect(Object.keys(INVARIANTS).filter((invariant) => !broken.has(invariant))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Checks a history. Pure and exact: it trusts no counter.  A history that could not have shown a loss is rejected. */
-import { Findings, type Violation } from '../laws.ts';
+import { Findings, type Violation } from '../invariants.ts';
 import { seconds } from '../scenario.ts';
 import { checkMessages, checkReadings, SentMessages } from './check-messages.ts';
 import type { FinalTopic, History, ProduceAttempt, TopicCreation } from './history.ts';

@@ -19,14 +19,14 @@ export class ClusterView {
   }
 
   async partition({ topic, partition }: WorkloadPartition): Promise<PartitionDescription | null> {
-    const reply = await answerOf(this.#admin.describeTopics([{ name: topic }], { timeoutMs: TIMEOUT_MS }));
+    const reply = await resultOf(this.#admin.describeTopics([{ name: topic }], { timeoutMs: TIMEOUT_MS }));
     const described = reply?.topics[0];
     if (described === undefined || 'code' in described) return null;
     return described.partitions.find((one) => one.partition === partition) ?? null;
   }
 
   async topics(): Promise<readonly FinalTopic[] | null> {
-    const reply = await answerOf(this.#admin.describeTopics(null, { timeoutMs: TIMEOUT_MS }));
+    const reply = await resultOf(this.#admin.describeTopics(null, { timeoutMs: TIMEOUT_MS }));
     if (reply === null) return null;
     return reply.topics
       .filter((topic): topic is TopicDescription => 'partitions' in topic)
@@ -37,13 +37,13 @@ export class ClusterView {
   }
 
   async unfencedBrokers(): Promise<readonly number[]> {
-    const reply = await answerOf(this.#admin.describeBrokers(null, { timeoutMs: TIMEOUT_MS }));
+    const reply = await resultOf(this.#admin.describeBrokers(null, { timeoutMs: TIMEOUT_MS }));
     return (reply?.brokers ?? []).flatMap((broker) => ('fenced' in broker && !broker.fenced ? [broker.brokerId] : []));
   }
 
   /** The brokers according to the active controller, as text. */
   async brokers(): Promise<string> {
-    const reply = await answerOf(this.#admin.describeBrokers(null, { timeoutMs: TIMEOUT_MS }));
+    const reply = await resultOf(this.#admin.describeBrokers(null, { timeoutMs: TIMEOUT_MS }));
     if (reply === null) return 'no controller answers';
     return reply.brokers
       .map((broker) =>
@@ -56,9 +56,9 @@ export class ClusterView {
 }
 
 /** null: the cluster did not answer, which is normal during faults. */
-async function answerOf<T>(answer: Promise<T>): Promise<T | null> {
+async function resultOf<T>(response: Promise<T>): Promise<T | null> {
   try {
-    return await answer;
+    return await response;
   } catch (thrown) {
     if (thrown instanceof QuorateError) return null;
     throw thrown;
@@ -66,7 +66,7 @@ async function answerOf<T>(answer: Promise<T>): Promise<T | null> {
 }
 
 /** Describes partitions without a leader or with replicas out of sync; empty: there are none. */
-export function unwell(topics: readonly FinalTopic[]): readonly string[] {
+export function unhealthy(topics: readonly FinalTopic[]): readonly string[] {
   return topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ leader, replicas, isr }) => leader < 0 || isr.length < replicas.length)

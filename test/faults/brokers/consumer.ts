@@ -53,10 +53,10 @@ async function readOn(
   reading: GrowingReading,
   maxWaitMs: number,
 ): Promise<{ readonly count: number; readonly highWatermark: number }> {
-  const answer = await client.consume(topic, partition, reading.position, {
+  const response = await client.consume(topic, partition, reading.position, {
     maxBytes: MAX_BYTES,
     maxWaitMs,
   });
-  for (const message of answer.messages) reading.add(message);
-  return { count: answer.messages.length, highWatermark: answer.highWatermark };
+  for (const message of response.messages) reading.add(message);
+  return { count: response.messages.length, highWatermark: response.highWatermark };
 }

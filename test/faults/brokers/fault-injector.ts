@@ -4,7 +4,7 @@ import type { PartitionDescription } from '../../../src/schema/commands/commands
 import { pause } from '../../e2e/until.ts';
 import type { FaultCluster } from '../cluster.ts';
 import type { SupervisedProcess } from '../supervised-process.ts';
-import { type ClusterView, unwell, type WorkloadPartition } from './cluster-view.ts';
+import { type ClusterView, unhealthy, type WorkloadPartition } from './cluster-view.ts';
 import { type Fault, faultName, type Strike, type Target } from './fault.ts';
 import type { Recorder } from './recorder.ts';
 import { WORKLOAD_PARTITIONS } from './workload.ts';
@@ -38,7 +38,7 @@ export class FaultInjector {
     const deadline = this.#recorder.nowMs() + PREPARE_MS;
     while (fromHealth && this.#recorder.nowMs() < deadline) {
       const topics = await this.#view.topics();
-      if (topics !== null && unwell(topics).length === 0) return;
+      if (topics !== null && unhealthy(topics).length === 0) return;
       await pause(POLL_MS);
     }
   }

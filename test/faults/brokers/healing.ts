@@ -1,7 +1,7 @@
 /** Restarts everything after the faults, and checks that the cluster recovers within a time limit. Then reads the logs. */
 import { pause, until } from '../../e2e/until.ts';
 import type { FaultCluster } from '../cluster.ts';
-import { type ClusterView, unwell } from './cluster-view.ts';
+import { type ClusterView, unhealthy } from './cluster-view.ts';
 import { readToEnd } from './consumer.ts';
 import { type FinalTopic, partitionName } from './history.ts';
 import type { Recorder } from './recorder.ts';
@@ -51,7 +51,7 @@ export class Healing {
       const topics = await this.#view.topics();
       if (topics !== null) {
         this.#recorder.topics = topics;
-        problems = unwell(topics);
+        problems = unhealthy(topics);
         if (problems.length === 0) return topics;
       }
       await pause(POLL_MS);

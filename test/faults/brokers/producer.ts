@@ -58,10 +58,10 @@ async function send(options: ProducerOptions, recorder: Recorder, size: number):
 }
 
 async function outcomeOf(
-  answer: Promise<{ readonly baseOffset: number | null; readonly leaderEpoch: number }>,
+  response: Promise<{ readonly baseOffset: number | null; readonly leaderEpoch: number }>,
 ): Promise<ProduceOutcome> {
   try {
-    const { baseOffset, leaderEpoch } = await answer;
+    const { baseOffset, leaderEpoch } = await response;
     if (baseOffset === null) throw new Error('an acknowledgement without an offset');
     return { kind: 'acked', baseOffset, leaderEpoch };
   } catch (thrown) {

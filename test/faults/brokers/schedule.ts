@@ -119,10 +119,10 @@ class FaultDraw extends Draw {
       case 'pause a partition leader':
         return [this.#pause(this.#leader())];
       case 'several at once': {
-        const anyone = (): Target =>
+        const anyNode = (): Target =>
           this.pick([this.#controller(), this.#broker(), { kind: 'active controller' } as const, this.#leader()]);
         return Array.from({ length: 2 + this.below(3) }, () =>
-          this.chance(2) ? this.#pause(anyone()) : this.#restart(anyone(), this.chance(3) ? 'SIGTERM' : 'SIGKILL'),
+          this.chance(2) ? this.#pause(anyNode()) : this.#restart(anyNode(), this.chance(3) ? 'SIGTERM' : 'SIGKILL'),
         );
       }
       case 'all controllers':

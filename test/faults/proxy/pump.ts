@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Link } from './link.ts';
 
 /** The sender must wait while this many bytes are waiting here. */
-const MOST_WAITING_BYTES = 256 * 1024;
+const MAX_WAITING_BYTES = 256 * 1024;
 
 type Item =
   | { readonly kind: 'bytes'; bytes: Buffer; readonly atMs: number; readonly draw: number }
@@ -53,7 +53,7 @@ export class Pump {
     if (this.#over) return;
     this.#waiting.push(item);
     if (item.kind === 'bytes') this.#waitingBytes += item.bytes.length;
-    if (this.#waitingBytes > MOST_WAITING_BYTES) this.#source.pause();
+    if (this.#waitingBytes > MAX_WAITING_BYTES) this.#source.pause();
     this.#run();
   }
 
@@ -95,7 +95,7 @@ export class Pump {
         item.bytes = item.bytes.subarray(size);
         if (item.bytes.length === 0) this.#waiting.shift();
         this.#waitingBytes -= size;
-        if (this.#waitingBytes <= MOST_WAITING_BYTES) this.#source.resume();
+        if (this.#waitingBytes <= MAX_WAITING_BYTES) this.#source.resume();
         if (!this.#sink.destroyed && !this.#sink.write(now)) this.#isBlocked = true;
         return;
       }

@@ -23,13 +23,13 @@ class Scripted {
   #nowMs = 0;
 
   /** Sends a command at one time, and gets the reply or error code at another. */
-  async ask(command: Command, askedMs: number, answer: Reply | ErrorCode, answeredMs: number) {
+  async ask(command: Command, receivedMs: number, response: Reply | ErrorCode, completedMs: number) {
     const execute = (): Promise<never> => {
-      this.#nowMs = answeredMs;
-      if (typeof answer === 'string') return Promise.reject(new QuorateError(answer, 'test'));
-      return Promise.resolve(answer as never);
+      this.#nowMs = completedMs;
+      if (typeof response === 'string') return Promise.reject(new QuorateError(response, 'test'));
+      return Promise.resolve(response as never);
     };
-    this.#nowMs = askedMs;
+    this.#nowMs = receivedMs;
     await this.history.execute({ execute } as Pick<AdminClient, 'execute'>, 1, command);
   }
 }

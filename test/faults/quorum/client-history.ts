@@ -41,17 +41,17 @@ export class ClientHistory {
     command: C,
   ): Promise<Replies[C['kind']] | null> {
     const calledMs = this.#nowMs();
-    const question = { number: ++this.#number, client, controller: 0, command, askedMs: calledMs };
-    this.#oracle.asked(question);
+    const received = { number: ++this.#number, client, controller: 0, command, receivedMs: calledMs };
+    this.#oracle.asked(received);
     const result = await resultOf(admin, command);
-    const answeredMs = this.#nowMs();
-    this.#oracle.answered({ ...question, result, answeredMs });
+    const completedMs = this.#nowMs();
+    this.#oracle.completed({ ...received, result, completedMs });
     if (result.kind === 'failed') {
       const { code } = result.failure;
       this.failures.set(code, (this.failures.get(code) ?? 0) + 1);
       return null;
     }
-    this.succeeded.push({ atMs: answeredMs, client, isWrite: !isRead(command) });
+    this.succeeded.push({ atMs: completedMs, client, isWrite: !isRead(command) });
     return result.reply as Replies[C['kind']];
   }
 

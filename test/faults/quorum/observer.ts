@@ -16,7 +16,7 @@ const START = { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
 /** After about this time, the observer changes to another controller. */
 const STAY_MS = 4_000;
 /** If a stream resumes, these errors mean that the log has lost something. */
-const TELLING: ReadonlySet<string> = new Set(['POSITION_OUT_OF_RANGE', 'MALFORMED_MESSAGE', 'CORRUPT']);
+const POSITION_ERRORS: ReadonlySet<string> = new Set(['POSITION_OUT_OF_RANGE', 'MALFORMED_MESSAGE', 'CORRUPT']);
 
 export class Observer {
   readonly seen: SeenStream;
@@ -99,7 +99,7 @@ async function followAt(
   } catch (thrown) {
     const failure =
       thrown instanceof QuorateError ? thrown : callFailureOf(thrown as Parameters<typeof callFailureOf>[0]).failure;
-    if (TELLING.has(failure.code)) seen.failed(failure.code, failure.message);
+    if (POSITION_ERRORS.has(failure.code)) seen.failed(failure.code, failure.message);
   } finally {
     ended();
     following.on('error', () => undefined);

@@ -4,7 +4,7 @@
  */
 import { pause, until } from '../../e2e/until.ts';
 import { CONTROLLERS, FaultCluster } from '../cluster.ts';
-import { Findings, type Law } from '../laws.ts';
+import { Findings, type Invariant } from '../invariants.ts';
 import type { RunOptions, RunOutcome, Scenario } from '../scenario.ts';
 import { ClientHistory } from './client-history.ts';
 import { FaultInjector } from './fault-injector.ts';
@@ -75,7 +75,7 @@ class QuorumRun {
         await this.#heal();
         for (const observer of this.#observers) observer.stop();
         await observing;
-        await this.#judgeLogs();
+        await this.#checkLogs();
       };
       await Promise.race([work(), this.#workload.failure]);
     } finally {
@@ -88,13 +88,13 @@ class QuorumRun {
   }
 
   async #disturb(): Promise<void> {
-    const { seed, nowMs, say } = this.#options;
+    const { seed, nowMs, report } = this.#options;
     await pause(CALM_MS);
     // A busy machine takes longer, but there is a time limit.
     await this.#expect('run not void', ENOUGH_MS, `${ENOUGH_OPERATIONS} operations`, () => {
       return this.#history.succeeded.length >= ENOUGH_OPERATIONS;
     });
-    const injector = new FaultInjector(this.#cluster, seed, say);
+    const injector = new FaultInjector(this.#cluster, seed, report);
     for (const window of drawWindows(seed, CONTROLLERS, FETCH_TIMEOUT_MS)) {
       await pause(window.afterMs);
       this.#firstFaultMs ??= nowMs();
@@ -105,7 +105,7 @@ class QuorumRun {
 
   /** Restarts everything, and checks that the quorum recovers within the time limits. */
   async #heal(): Promise<void> {
-    const { nowMs, say } = this.#options;
+    const { nowMs, report } = this.#options;
     const cluster = this.#cluster;
     cluster.startAll();
     // The start of a process may take longer, because it depends on the machine.
@@ -115,16 +115,16 @@ class QuorumRun {
     const healedMs = nowMs();
     const progress = 'progress after faults';
     await this.#expect(progress, LEADER_MS, 'a leader', async () => (await cluster.leader()) !== null);
-    say('a leader after the faults');
+    report('a leader after the faults');
     const written = (): number =>
       new Set(this.#history.succeeded.filter((op) => op.isWrite && op.atMs > healedMs).map((op) => op.client)).size;
     await this.#expect(progress, PROGRESS_MS, 'a success of each writer', () => written() === WRITERS);
-    say('each writer has written after the faults');
+    report('each writer has written after the faults');
     await pause(Math.max(0, healedMs + HEAL_MS - nowMs()));
     await this.#workload.stop();
   }
 
-  async #judgeLogs(): Promise<void> {
+  async #checkLogs(): Promise<void> {
     const { controllers } = this.#cluster;
     let end = 0;
     await this.#expect('equal metadata', SETTLE_MS, 'equal stable ends', async () => {
@@ -150,9 +150,14 @@ class QuorumRun {
     for (const what of checkStreams(first, seen)) this.#findings.add('observer streams', what);
   }
 
-  async #expect(law: Law, timeoutMs: number, what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+  async #expect(
+    invariant: Invariant,
+    timeoutMs: number,
+    what: string,
+    condition: () => boolean | Promise<boolean>,
+  ): Promise<void> {
     await until(condition, what, timeoutMs).catch(async (thrown: unknown) => {
-      this.#findings.add(law, `${thrown}\n${JSON.stringify(await this.#cluster.statuses())}`);
+      this.#findings.add(invariant, `${thrown}\n${JSON.stringify(await this.#cluster.statuses())}`);
     });
   }
 

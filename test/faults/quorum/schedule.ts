@@ -58,7 +58,7 @@ class WindowDraw extends Draw {
       case 'isolation':
         return { kind, who: { kind: 'leader' }, clientsToo: this.chance(3) };
       case 'bridge':
-        return { kind, middle: this.pick([this.#anyone(), { kind: 'leader' } as const]) };
+        return { kind, middle: this.pick([this.#anyNode(), { kind: 'leader' } as const]) };
       case 'ring':
         return { kind, backwards: this.chance(2) };
       case 'delay':
@@ -100,10 +100,10 @@ class WindowDraw extends Draw {
 
   /** Selects the leader more often than others. */
   #who(): Who {
-    return this.chance(2) ? { kind: 'leader' } : this.#anyone();
+    return this.chance(2) ? { kind: 'leader' } : this.#anyNode();
   }
 
-  #anyone(): Who {
+  #anyNode(): Who {
     return { kind: 'controller', number: this.below(this.#controllers) };
   }
 }

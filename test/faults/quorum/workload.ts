@@ -144,7 +144,7 @@ export class Workload {
       kind: 'AlterPartition',
       brokerId: partition.leader,
       brokerEpoch,
-      topics: [{ topicId: topic.topicId, partitions: [wish(partition)] }],
+      topics: [{ topicId: topic.topicId, partitions: [request(partition)] }],
     });
     return swapped !== null;
   }
@@ -187,7 +187,7 @@ interface Client {
 }
 
 /** Requests a different ISR: all replicas, or the leader alone. */
-function wish({ partition, leader, leaderEpoch, partitionEpoch, replicas, isr }: PartitionDescription) {
+function request({ partition, leader, leaderEpoch, partitionEpoch, replicas, isr }: PartitionDescription) {
   const wanted = isr.length < replicas.length ? replicas : [leader];
   return {
     partition,

@@ -219,14 +219,14 @@ export class KafkaProcesses {
   }
 
   /** Repeats a request until a controller answers. */
-  async #ask<T>(question: (admin: AdminClient) => Promise<T>): Promise<T> {
-    const answers: T[] = [];
+  async #ask<T>(query: (admin: AdminClient) => Promise<T>): Promise<T> {
+    const responses: T[] = [];
     await until(
       async () => {
         const { tls = null } = this.#commandConfig === null ? {} : readKafkaClient(this.#commandConfig, {});
         const admin = AdminClient.connect({ bootstrap: this.controllers.split(','), ...(tls === null ? {} : { tls }) });
         try {
-          answers.push(await question(admin));
+          responses.push(await query(admin));
         } finally {
           await admin.close();
         }
@@ -235,7 +235,7 @@ export class KafkaProcesses {
       'an answer of the controllers',
       60_000,
     );
-    return answers[0] as T;
+    return responses[0] as T;
   }
 
   /**

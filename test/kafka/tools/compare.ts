@@ -13,8 +13,8 @@ import { KafkaProcesses } from '../real/kafka-processes.ts';
 import { type Command, FILES, TOOL_COMMANDS } from './commands.ts';
 import { CONSOLE_CALLS, CONSOLE_DIFFERENCES, MADE_BEFORE } from './console-calls.ts';
 import { DIFFERENCES as TOOL_DIFFERENCES } from './differences.ts';
-import { type Names, plainAnswer, plainQuorum, sorted, withoutReasons } from './plain-answer.ts';
-import { type Answer, compilePrograms, runAlone, ToolRunner } from './tool-runner.ts';
+import { type Names, normalizeOutput, plainQuorum, sorted, withoutReasons } from './normalize-output.ts';
+import { compilePrograms, runAlone, type ToolResult, ToolRunner } from './tool-runner.ts';
 
 const PAGE = join('docs', 'kafka-tools.md');
 const ofConsoles = process.argv.includes('--consoles');
@@ -42,7 +42,7 @@ const ALICE = [
 
 interface Run {
   readonly names: Names;
-  readonly answers: readonly Answer[];
+  readonly responses: readonly ToolResult[];
 }
 
 async function runAll(controllers: 'quorate' | 'kafka'): Promise<Run> {
@@ -74,36 +74,36 @@ async function runAll(controllers: 'quorate' | 'kafka'): Promise<Run> {
     );
     for (const { mainClass, args, input } of ofConsoles ? MADE_BEFORE : [])
       await runner.run(mainClass, [...where.brokers, ...args.split(' ')], input);
-    const answers: Answer[] = [];
+    const responses: ToolResult[] = [];
     for (const { tool, mainClass, args, input, at, until: wanted = /^/, client } of COMMANDS) {
       const typed = args.split(' ').filter((arg) => arg !== '');
       const given = typed.map((arg) => (arg.startsWith('@') ? join(cluster.dir, arg.slice(1)) : arg));
       // Only this tool needs the address after the name of the command.
       const first = tool === 'kafka-cluster' ? given.splice(0, 1) : [];
       const all = [...first, ...where[at], ...given];
-      const ask = async (): Promise<Answer> =>
+      const ask = async (): Promise<ToolResult> =>
         client === undefined
           ? runner.run(mainClass, all, input)
           : runAlone(await kafkaClassPath(client), mainClass, all);
-      let answer = await ask();
+      let response = await ask();
       const isThere = async (): Promise<boolean> => {
-        if (!wanted.test(answer.printed)) answer = await ask();
-        return wanted.test(answer.printed);
+        if (!wanted.test(response.printed)) response = await ask();
+        return wanted.test(response.printed);
       };
       await until(isThere, `${tool} ${args} to print ${wanted}`, 30_000);
-      answers.push(answer);
+      responses.push(response);
     }
     const ports = [...cluster.ports, ...named.map((port, index) => [port, `broker-${BROKERS[index]}`] as const)];
-    return { names: { clusterId: cluster.clusterId, dir: cluster.dir, ports }, answers };
+    return { names: { clusterId: cluster.clusterId, dir: cluster.dir, ports }, responses };
   } finally {
     await runner.close();
     await cluster.destroy();
   }
 }
 
-function plain({ tool, args }: Command, { names, answers }: Run, index: number): string {
-  const { exitCode = Number.NaN, printed = '' } = answers[index] ?? {};
-  const text = plainAnswer(printed, names);
+function plain({ tool, args }: Command, { names, responses }: Run, index: number): string {
+  const { exitCode = Number.NaN, printed = '' } = responses[index] ?? {};
+  const text = normalizeOutput(printed, names);
   return `${inOrder(tool, args, text)}\nexit code ${exitCode}`;
 }
 

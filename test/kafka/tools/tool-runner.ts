@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 
-export interface Answer {
+export interface ToolResult {
   readonly exitCode: number;
   readonly printed: string;
 }
@@ -18,11 +18,11 @@ export class ToolRunner {
     this.#classPath = classPath;
   }
 
-  async run(mainClass: string, args: readonly string[], input: string): Promise<Answer> {
+  async run(mainClass: string, args: readonly string[], input: string): Promise<ToolResult> {
     this.#java ??= start(this.#classPath);
-    const { child, answers } = this.#java;
+    const { child, responses } = this.#java;
     child.stdin.write(`${[Buffer.from(input).toString('base64'), mainClass, ...args].join('\t')}\n`);
-    const line = await answers.next();
+    const line = await responses.next();
     if (line.done) throw new Error(`Java gave no answer to ${mainClass} ${args.join(' ')}`);
     const [code, text = ''] = line.value.split(' ');
     const printed = Buffer.from(text, 'base64').toString();
@@ -40,7 +40,7 @@ export class ToolRunner {
 
 interface Java {
   readonly child: ChildProcessByStdio<Writable, Readable, null>;
-  readonly answers: AsyncIterator<string>;
+  readonly responses: AsyncIterator<string>;
 }
 
 const FLAGS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xmx256m'];
@@ -58,7 +58,7 @@ export function compilePrograms(classPath: string): void {
 }
 
 /** Runs a class in its own process, with another release of Kafka. */
-export function runAlone(classPath: string, mainClass: string, args: readonly string[]): Answer {
+export function runAlone(classPath: string, mainClass: string, args: readonly string[]): ToolResult {
   const all = [...FLAGS, LOG, '-cp', `${CLASSES}:${classPath}`, mainClass, ...args];
   const { status, stdout, stderr } = spawnSync('java', all, { encoding: 'utf8' });
   return { exitCode: status ?? Number.NaN, printed: stdout + stderr };
@@ -67,7 +67,7 @@ export function runAlone(classPath: string, mainClass: string, args: readonly st
 function start(classPath: string): Java {
   const all = [...FLAGS, LOG, '-cp', `${CLASSES}:${classPath}`, 'RunTools'];
   const child = spawn('java', all, { stdio: ['pipe', 'pipe', 'inherit'] });
-  return { child, answers: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
+  return { child, responses: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
 }
 
 /** Waits for the end of the process; NaN: a signal has ended it. */

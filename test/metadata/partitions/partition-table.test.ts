@@ -16,9 +16,9 @@ function scanAll(
   scan: (from: number, max: number, out: Int32Array) => ScanStep,
   rows: PartitionRows,
   step: number,
-  room: number,
+  capacity: number,
 ): number[] {
-  const out = new Int32Array(room);
+  const out = new Int32Array(capacity);
   const found: number[] = [];
   for (let row = 0; row < rows.rowEnd; ) {
     const done = scan(row, step, out);
@@ -36,7 +36,7 @@ test('scanning in steps of any size finds the same partitions as a full scan', (
     fc.integer({ min: 1, max: 9 }),
   );
   fc.assert(
-    fc.property(cases, ([seed, step, room]) => {
+    fc.property(cases, ([seed, step, capacity]) => {
       const state = new MetadataState({ chunkBits: 3, undo: true });
       for (const { record, offset } of new RecordSource(seed).take(60)) state.apply(record, offset);
       const rows = state.partitions;
@@ -56,17 +56,17 @@ test('scanning in steps of any size finds the same partitions as a full scan', (
           .sort();
       };
       for (const broker of [0, 3, 300, 2 ** 31 - 1]) {
-        const inIsr = scanAll((from, max, out) => rows.scanBroker(broker, from, max, out), rows, step, room);
+        const inIsr = scanAll((from, max, out) => rows.scanBroker(broker, from, max, out), rows, step, capacity);
         expect(named(inIsr)).toEqual(expected(({ view }) => view.isr.includes(broker)));
         expect(rows.inIsrOf(broker)).toBe(inIsr.length);
-        const replicas = scanAll((from, max, out) => rows.scanReplicas(broker, from, max, out), rows, step, room);
+        const replicas = scanAll((from, max, out) => rows.scanReplicas(broker, from, max, out), rows, step, capacity);
         expect(named(replicas)).toEqual(expected(({ view }) => view.replicas.includes(broker)));
         expect(rows.leadsOf(broker)).toBe(expected(({ view }) => view.leader === broker).length);
       }
-      const leaderless = scanAll((from, max, out) => rows.scanLeaderless(from, max, out), rows, step, room);
+      const leaderless = scanAll((from, max, out) => rows.scanLeaderless(from, max, out), rows, step, capacity);
       expect(named(leaderless)).toEqual(expected(({ view }) => view.leader === -1));
       expect(rows.leaderless).toBe(leaderless.length);
-      expect(named(scanAll((from, max, out) => rows.scanAll(from, max, out), rows, step, room))).toEqual(
+      expect(named(scanAll((from, max, out) => rows.scanAll(from, max, out), rows, step, capacity))).toEqual(
         expected(() => true),
       );
       expect(rows.liveRows).toBe(all.length);

@@ -9,7 +9,7 @@ import { isServing } from '../../../src/client/is-serving.ts';
 import { readTlsFiles } from '../../../src/net/tls/tls-files.ts';
 
 const store = (name: string): string => referenceToStore(`test/net/tls/stores/${name}`, 'changeit');
-const ANSWER = 'the handshake has succeeded';
+const RESPONSE = 'the handshake has succeeded';
 let server: Http2SecureServer;
 let address: string;
 const sockets: Socket[] = [];
@@ -20,7 +20,7 @@ beforeAll(async () => {
   server = createSecureServer({ ...context, allowHTTP1: true });
   server.on('stream', (stream) =>
     stream.respond(
-      { 'content-type': 'application/grpc', 'grpc-status': 9, 'grpc-message': ANSWER },
+      { 'content-type': 'application/grpc', 'grpc-status': 9, 'grpc-message': RESPONSE },
       { endStream: true },
     ),
   );
@@ -38,7 +38,7 @@ async function connectFramed(tls: ClientTls): Promise<string> {
   const security = new ClientSecurity({ tls }, () => {});
   const done = new AbortController();
   try {
-    return await security.channels.open(address, done.signal, () => {}).then(() => ANSWER, String);
+    return await security.channels.open(address, done.signal, () => {}).then(() => RESPONSE, String);
   } finally {
     done.abort();
     security.close();
@@ -58,7 +58,7 @@ describe.each([
   });
 
   test('accepts a certificate for another host if host name verification is off', async () => {
-    expect(await connect({ caFile: store('truststore-ec.p12'), checkHostName: false })).toContain(ANSWER);
+    expect(await connect({ caFile: store('truststore-ec.p12'), checkHostName: false })).toContain(RESPONSE);
   });
 
   test('still rejects a certificate of another authority', async () => {

@@ -12,7 +12,7 @@ class Names {
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
   };
 
-  answer(...found: readonly string[]): void {
+  respond(...found: readonly string[]): void {
     this.#waiting.shift()?.resolve(found);
   }
 
@@ -21,28 +21,28 @@ class Names {
   }
 }
 
-const PATIENT = { timeoutMs: 3_600_000 };
+const LONG_TIMEOUT = { timeoutMs: 3_600_000 };
 
 test('resolves a name once for many concurrent callers', async () => {
   const names = new Names();
-  const lookups = new NameLookups(names.ask, PATIENT);
+  const lookups = new NameLookups(names.ask, LONG_TIMEOUT);
   const all = Array.from({ length: 5 }, () => lookups.addressesOf('one'));
   const other = lookups.addressesOf('other');
-  names.answer('10.0.0.1', 'fd00::1');
+  names.respond('10.0.0.1', 'fd00::1');
   expect(await Promise.all(all)).toEqual(Array(5).fill(['10.0.0.1', 'fd00::1']));
-  names.answer('10.0.0.2');
+  names.respond('10.0.0.2');
   expect(await other).toEqual(['10.0.0.2']);
   expect(names.asked).toEqual(['one', 'other']);
 });
 
 test('resolves a name again after the previous lookup has finished', async () => {
   const names = new Names();
-  const lookups = new NameLookups(names.ask, PATIENT);
+  const lookups = new NameLookups(names.ask, LONG_TIMEOUT);
   const first = lookups.addressesOf('one');
-  names.answer('10.0.0.1');
+  names.respond('10.0.0.1');
   await first;
   const second = lookups.addressesOf('one');
-  names.answer('10.0.0.2');
+  names.respond('10.0.0.2');
   expect(await second).toEqual(['10.0.0.2']);
 });
 
@@ -50,7 +50,7 @@ test('returns the last known addresses while a lookup hangs, without starting an
   const names = new Names();
   const lookups = new NameLookups(names.ask, { timeoutMs: 1 });
   const first = lookups.addressesOf('one');
-  names.answer('10.0.0.1');
+  names.respond('10.0.0.1');
   await first;
   for (let i = 0; i < 3; i++) expect(await lookups.addressesOf('one')).toEqual(['10.0.0.1']);
   expect(names.asked).toEqual(['one', 'one']);
@@ -58,12 +58,12 @@ test('returns the last known addresses while a lookup hangs, without starting an
 
 test('falls back to the last addresses if DNS fails, but reports a name that no longer exists', async () => {
   const names = new Names();
-  const lookups = new NameLookups(names.ask, PATIENT);
+  const lookups = new NameLookups(names.ask, LONG_TIMEOUT);
   const unknown = lookups.addressesOf('one');
   names.fail('EAI_AGAIN');
   await expect(unknown).rejects.toThrow('the name service does not answer for one');
   const first = lookups.addressesOf('one');
-  names.answer('10.0.0.1');
+  names.respond('10.0.0.1');
   await first;
   const during = lookups.addressesOf('one');
   names.fail('EAI_AGAIN');
@@ -81,13 +81,13 @@ test.each(['10.0.0.1', '::1', 'fe80::1%eth0'])('does not look up the literal add
 
 test('rejects lookups beyond the limit without affecting the others', async () => {
   const names = new Names();
-  const lookups = new NameLookups(names.ask, { ...PATIENT, maxNames: 2 });
+  const lookups = new NameLookups(names.ask, { ...LONG_TIMEOUT, maxNames: 2 });
   const taken = [lookups.addressesOf('one'), lookups.addressesOf('two')];
   await expect(lookups.addressesOf('three')).rejects.toMatchObject({ code: 'OVERLOADED' });
-  names.answer('10.0.0.1');
-  names.answer('10.0.0.2');
+  names.respond('10.0.0.1');
+  names.respond('10.0.0.2');
   expect(await Promise.all(taken)).toEqual([['10.0.0.1'], ['10.0.0.2']]);
   const third = lookups.addressesOf('three');
-  names.answer('10.0.0.3');
+  names.respond('10.0.0.3');
   expect(await third).toEqual(['10.0.0.3']);
 });

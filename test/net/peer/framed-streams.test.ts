@@ -14,7 +14,7 @@ async function served(
   refusal: string | null,
   serves = true,
   maxBytes = 1_000,
-): Promise<{ readonly messages: readonly string[]; readonly told: string }> {
+): Promise<{ readonly messages: readonly string[]; readonly reported: string }> {
   const streams = new FramedStreams();
   const server = createServer({ pauseOnConnect: true }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -22,9 +22,9 @@ async function served(
   const [socket] = (await once(server, 'connection')) as [Socket];
   client.write(Buffer.concat([Buffer.from(greeting), Buffer.from([0, 0, 0, MESSAGE.length, 1]), MESSAGE]));
   await once(socket, 'readable');
-  let told = '';
+  let reported = '';
   client.on('data', (bytes: Buffer) => {
-    told += bytes.toString('latin1');
+    reported += bytes.toString('latin1');
   });
   const messages: string[] = [];
   const serve: ServeStream = (name, call) => {
@@ -40,22 +40,22 @@ async function served(
   await gone;
   server.close();
   await streams.close(0);
-  return { messages, told };
+  return { messages, reported };
 }
 
 test('serves the messages that an authorized client sends with its greeting', async () => {
-  expect(await served(null)).toEqual({ messages: ['epoch: a message'], told: greeting });
+  expect(await served(null)).toEqual({ messages: ['epoch: a message'], reported: greeting });
 });
 
 test('tells an unauthorized client why it is rejected, and serves none of its messages', async () => {
-  const { messages, told } = await served('this client is not let in');
-  expect(told).toContain('this client is not let in');
+  const { messages, reported } = await served('this client is not let in');
+  expect(reported).toContain('this client is not let in');
   expect(messages).toEqual([]);
 });
 
 test('returns an error for a stream that the greeting does not allow or a message that is too large', async () => {
-  expect((await served(null, false)).told).toContain('MALFORMED_MESSAGE: a connection that begins with QPR1');
-  expect((await served(null, true, 8)).told).toContain('MESSAGE_TOO_LARGE: a message has 9 bytes, the limit is 8');
+  expect((await served(null, false)).reported).toContain('MALFORMED_MESSAGE: a connection that begins with QPR1');
+  expect((await served(null, true, 8)).reported).toContain('MESSAGE_TOO_LARGE: a message has 9 bytes, the limit is 8');
 });
 
 test('does not queue up ping responses for a client that does not read them', () => {

@@ -160,9 +160,9 @@ test('a request that an older release does not know fails without breaking the s
   const failed = inbox.next('requestFailed');
   transport.request(2, endpoints, correlation(1), { kind: 'ReadOffset', ...HEAD });
   expect(await failed).toMatchObject({ to: 2, correlationId: 1 });
-  const answer = inbox.next('response');
+  const response = inbox.next('response');
   transport.request(2, endpoints, correlation(2), VOTE);
-  expect(await answer).toMatchObject({ correlationId: 2, response: VOTED });
+  expect(await response).toMatchObject({ correlationId: 2, response: VOTED });
   expect(inbox.count('connectionLost')).toBe(0);
 });
 
@@ -173,18 +173,18 @@ test('answers a request of a newer release as unknown without disturbing the str
   cleanUps.push(() => client.close());
   const { path, requestSerialize, responseDeserialize } = RAFT_SERVICE.Epoch;
   const stream = client.makeBidiStreamRequest<Buffer, Buffer>(path, requestSerialize, responseDeserialize);
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   const both = new Promise<void>((resolve, reject) => {
     stream.on('error', reject);
     stream.on('data', (bytes: Buffer) => {
-      answers.push(decodeResponseFrame(bytes));
-      if (answers.length === 2) resolve();
+      responses.push(decodeResponseFrame(bytes));
+      if (responses.length === 2) resolve();
     });
   });
   stream.write(Buffer.from(laterRequestFrame(7)));
   stream.write(Buffer.from(encodeRequestFrame(8, VOTE)));
   await both;
-  expect(answers).toEqual([
+  expect(responses).toEqual([
     { correlationId: 7, message: null },
     { correlationId: 8, message: VOTED },
   ]);
@@ -202,9 +202,9 @@ test('delivers a fetch response with its batches verified', async () => {
       FETCHED,
       batches.map((batch) => batch.bytes),
     );
-  const answer = a.inbox.next('response');
+  const result = a.inbox.next('response');
   a.transport.request(2, b.endpoints, correlation(11), FETCH);
-  const { from, correlationId, response } = await answer;
+  const { from, correlationId, response } = await result;
   expect([from, correlationId]).toEqual([2, 11]);
   const content = response.kind === 'Fetch' ? response.content : null;
   expect(content?.kind === 'batches' ? content.batches.map((batch) => batch.baseOffset) : null).toEqual([7, 8]);
@@ -216,10 +216,10 @@ test('answers a vote request while a fetch is waiting', async () => {
   b.inbox.onRequest = (replyTo, request) => {
     if (request.kind === 'Vote') b.transport.respond(replyTo, VOTED, []);
   };
-  const answer = a.inbox.next('response');
+  const response = a.inbox.next('response');
   a.transport.request(2, b.endpoints, correlation(1), FETCH);
   a.transport.request(2, b.endpoints, correlation(2), VOTE);
-  expect(await answer).toMatchObject({ correlationId: 2, response: VOTED });
+  expect(await response).toMatchObject({ correlationId: 2, response: VOTED });
 });
 
 test('never calls back synchronously, even if a request cannot be sent', async () => {
@@ -260,9 +260,9 @@ test('fails the fetch but reports no loss if a broken connection can be reopened
   wire.cut();
   await failed;
   b.inbox.onRequest = (replyTo) => b.transport.respond(replyTo, VOTED, []);
-  const answer = a.inbox.next('response');
+  const response = a.inbox.next('response');
   a.transport.request(2, at(wire.port), correlation(2), VOTE);
-  expect(await answer).toMatchObject({ correlationId: 2 });
+  expect(await response).toMatchObject({ correlationId: 2 });
   expect(a.inbox.count('connectionLost')).toBe(0);
 });
 
@@ -288,9 +288,9 @@ test('reconnects to a node that restarts', async () => {
   await lost;
   const again = await served(port);
   again.inbox.onRequest = (replyTo) => again.transport.respond(replyTo, VOTED, []);
-  const answer = a.inbox.next('response');
+  const response = a.inbox.next('response');
   a.transport.request(2, at(port), correlation(2), VOTE);
-  expect(await answer).toMatchObject({ correlationId: 2 });
+  expect(await response).toMatchObject({ correlationId: 2 });
 });
 
 test('reaches a node at its new address', async () => {
@@ -299,9 +299,9 @@ test('reaches a node at its new address', async () => {
     inbox.onRequest = (replyTo) => transport.respond(replyTo, VOTED, []);
   }
   for (const { endpoints } of [b, c]) {
-    const answer = a.inbox.next('response');
+    const response = a.inbox.next('response');
     a.transport.request(2, endpoints, correlation(1), VOTE);
-    await answer;
+    await response;
   }
   expect([b.inbox.count('request'), c.inbox.count('request')]).toEqual([1, 1]);
   expect(a.inbox.count('connectionLost')).toBe(0);
@@ -335,9 +335,9 @@ test('delivers a fetch response of the maximum size whole', async () => {
       FETCHED,
       batches.map((batch) => batch.bytes),
     );
-  const answer = a.inbox.next('response');
+  const result = a.inbox.next('response');
   a.transport.request(2, b.endpoints, correlation(1), FETCH);
-  const { response } = await answer;
+  const { response } = await result;
   const content = response.kind === 'Fetch' ? response.content : null;
   expect(content?.kind === 'batches' && content.batches.length).toBe(60_000);
 });

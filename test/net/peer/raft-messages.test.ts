@@ -83,15 +83,15 @@ test('rejects a request on the wrong stream', () => {
 test('decodes the records of a fetch response as verified batches in order', () => {
   const batches = someBatches(3, 7);
   const bytes = encodeRaftResponse(
-    fetchAnswer({ kind: 'records', fetchOffset: offset(7), endOffset: offset(10), maxBytes: 1000 }),
+    responseWith({ kind: 'records', fetchOffset: offset(7), endOffset: offset(10), maxBytes: 1000 }),
     batches.map((batch) => batch.bytes),
   );
   const decoded = decodeRaftResponse(bytes);
-  expect(plain(decoded)).toEqual(plain(fetchAnswer({ kind: 'batches', batches })));
+  expect(plain(decoded)).toEqual(plain(responseWith({ kind: 'batches', batches })));
 });
 
 test('a small batch does not keep a large receive buffer alive', () => {
-  const bytes = encodeRaftResponse(fetchAnswer({ kind: 'batches', batches: someBatches(1) }));
+  const bytes = encodeRaftResponse(responseWith({ kind: 'batches', batches: someBatches(1) }));
   const buffer = new Uint8Array(100_000);
   buffer.set(bytes, 500);
   const decoded = decodeRaftResponse(buffer.subarray(500, 500 + bytes.length));
@@ -104,7 +104,7 @@ test('rejects a fetch response whose batch has a flipped bit', () => {
   const flipped = new Uint8Array(batch?.bytes ?? []);
   flipped[flipped.length - 1] = (flipped[flipped.length - 1] ?? 0) ^ 1;
   const records = { kind: 'records', fetchOffset: offset(0), endOffset: offset(1), maxBytes: 1000 } as const;
-  const bytes = encodeRaftResponse(fetchAnswer(records), [flipped]);
+  const bytes = encodeRaftResponse(responseWith(records), [flipped]);
   expect(() => decodeRaftResponse(bytes)).toThrow(expect.objectContaining({ code: 'MALFORMED_MESSAGE' }));
 });
 
@@ -141,7 +141,7 @@ test.each([
   expect(() => decodeRaftRequest(bytes)).toThrow(problem);
 });
 
-function fetchAnswer(content: Extract<RaftResponse, { kind: 'Fetch' }>['content']): RaftResponse {
+function responseWith(content: Extract<RaftResponse, { kind: 'Fetch' }>['content']): RaftResponse {
   return fetchResponse({ epoch: epoch(3), highWatermark: offset(9), content });
 }
 

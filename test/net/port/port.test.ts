@@ -14,7 +14,7 @@ import {
 } from '../tls/test-certificates.ts';
 
 /** For tests in which somebody is to be cut off. */
-const LITTLE_PATIENCE_MS = 100;
+const SHORT_TIMEOUT_MS = 100;
 
 let certificates: TestCertificates;
 let source: TlsSource;
@@ -36,24 +36,24 @@ afterEach(() => {
 
 /** What a taker got: which one, who came, and all that was said. */
 interface Taken {
-  readonly taker: 'grpc' | 'kafka';
+  readonly handler: 'grpc' | 'kafka';
   readonly certificateProblem: string | null;
   readonly text: string;
 }
 
 /** A port whose connections are told of with what they say first. */
 async function open(options: Partial<PortOptions> = {}): Promise<{ port: Port; taken: Promise<Taken> }> {
-  let tell: (taken: Taken) => void = () => {};
+  let notify: (taken: Taken) => void = () => {};
   const taken = new Promise<Taken>((resolve) => {
-    tell = resolve;
+    notify = resolve;
   });
   const take =
-    (taker: Taken['taker']) =>
+    (handler: Taken['handler']) =>
     ({ socket, certificateProblem }: Arrival): void => {
       let text = '';
       socket.on('data', (bytes: Buffer) => {
         text += bytes.toString('latin1');
-        if (text.length >= HTTP2.length) tell({ taker, certificateProblem, text });
+        if (text.length >= HTTP2.length) notify({ handler, certificateProblem, text });
       });
     };
   const port = await Port.open({
@@ -93,10 +93,10 @@ describe('a plaintext port', () => {
   test.each([
     ['grpc', HTTP2],
     ['kafka', KAFKA],
-  ] as const)('hands a client that speaks %s to its handler with all bytes received so far', async (taker, text) => {
+  ] as const)('hands a client that speaks %s to its handler with all bytes received so far', async (handler, text) => {
     const { port, taken } = await open();
     (await connected(port)).write(text, 'latin1');
-    expect(await taken).toEqual({ taker, certificateProblem: null, text });
+    expect(await taken).toEqual({ handler, certificateProblem: null, text });
   });
 
   test('waits for the first bytes if they arrive one by one', async () => {
@@ -106,11 +106,11 @@ describe('a plaintext port', () => {
     for (const letter of HTTP2) {
       await new Promise((resolve) => socket.write(letter, () => setImmediate(resolve)));
     }
-    expect(await taken).toEqual({ taker: 'grpc', certificateProblem: null, text: HTTP2 });
+    expect(await taken).toEqual({ handler: 'grpc', certificateProblem: null, text: HTTP2 });
   });
 
   test('disconnects a silent client after the timeout', async () => {
-    const { port } = await open({ timeoutMs: LITTLE_PATIENCE_MS });
+    const { port } = await open({ timeoutMs: SHORT_TIMEOUT_MS });
     expect(await end(await connected(port))).toBe('');
   });
 
@@ -154,7 +154,7 @@ describe('a TLS port', () => {
   test('hands over a Kafka client that lacks a required certificate, along with the problem', async () => {
     const { port, taken } = await open({ tls: source, mutual: true });
     connect({ port: port.number, host: '127.0.0.1', ...trusting() }).write(KAFKA, 'latin1');
-    expect(await taken).toEqual({ taker: 'kafka', certificateProblem: 'it showed no certificate', text: KAFKA });
+    expect(await taken).toEqual({ handler: 'kafka', certificateProblem: 'it showed no certificate', text: KAFKA });
   });
 
   test(
@@ -189,7 +189,7 @@ describe('a TLS port', () => {
       onTestFinished(() => own.close());
       const { port, taken } = await open({ tls: own, mutual: true });
       connect({ port: port.number, host: '127.0.0.1', ...own.context }).write(KAFKA, 'latin1');
-      expect(await taken).toEqual({ taker: 'kafka', certificateProblem: null, text: KAFKA });
+      expect(await taken).toEqual({ handler: 'kafka', certificateProblem: null, text: KAFKA });
     },
     KEYS_TIMEOUT_MS,
   );
@@ -197,11 +197,11 @@ describe('a TLS port', () => {
   test('accepts a gRPC client without a certificate if none is required', async () => {
     const { port, taken } = await open({ tls: source });
     connect({ port: port.number, host: '127.0.0.1', ALPNProtocols: ['h2'], ...trusting() }).write(HTTP2);
-    expect(await taken).toEqual({ taker: 'grpc', certificateProblem: null, text: HTTP2 });
+    expect(await taken).toEqual({ handler: 'grpc', certificateProblem: null, text: HTTP2 });
   });
 
   test('disconnects a silent client after the timeout', async () => {
-    const { port } = await open({ tls: source, timeoutMs: LITTLE_PATIENCE_MS });
+    const { port } = await open({ tls: source, timeoutMs: SHORT_TIMEOUT_MS });
     await end(await connected(port));
     expect(lines).toEqual([expect.objectContaining({ code: 'ERR_TLS_HANDSHAKE_TIMEOUT' })]);
   });

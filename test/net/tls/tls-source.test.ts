@@ -11,7 +11,7 @@ const POLL_INTERVAL_MS = 5;
 let certificates: TestCertificates;
 let files: TlsFiles;
 let source: TlsSource;
-let told: string[];
+let reported: string[];
 let made: Map<string, CertificateAndKey>;
 
 beforeAll(async () => {
@@ -24,12 +24,12 @@ afterAll(() => certificates.remove());
 
 beforeEach(() => {
   files = replace('first');
-  told = [];
+  reported = [];
   source = new TlsSource(
     files,
     {
-      reloaded: (certificate) => told.push(`reloaded ${certificate?.subject}`),
-      refused: (error) => told.push(`refused ${error.message}`),
+      reloaded: (certificate) => reported.push(`reloaded ${certificate?.subject}`),
+      refused: (error) => reported.push(`refused ${error.message}`),
     },
     POLL_INTERVAL_MS,
   );
@@ -46,8 +46,8 @@ test('reloads replaced files and logs it', async () => {
   const contexts: unknown[] = [];
   source.onReload((context) => contexts.push(context));
   replace('second');
-  await until(() => told.length > 0, 'a reload');
-  expect(told).toEqual(['reloaded CN=second']);
+  await until(() => reported.length > 0, 'a reload');
+  expect(reported).toEqual(['reloaded CN=second']);
   expect(contexts).toEqual([source.context]);
 });
 
@@ -55,11 +55,11 @@ test('logs invalid files once, keeps the old ones, and loads valid ones later', 
   const before = source.context;
   const { certificateFile } = files;
   certificates.write('node.crt', 'half a certif');
-  await until(() => told.length > 0, 'a refusal');
+  await until(() => reported.length > 0, 'a refusal');
   expect(source.context).toBe(before);
   replace('third');
-  await until(() => told.length > 1, 'a reload');
-  expect(told).toEqual([`refused ${certificateFile} holds no certificate in PEM form`, 'reloaded CN=third']);
+  await until(() => reported.length > 1, 'a reload');
+  expect(reported).toEqual([`refused ${certificateFile} holds no certificate in PEM form`, 'reloaded CN=third']);
 });
 
 test('keeps the old key if TLS rejects the new one', async () => {
@@ -67,10 +67,10 @@ test('keeps the old key if TLS rejects the new one', async () => {
   source.onReload((context) => contexts.push(createSecureContext(context)));
   const { certificateFile } = files;
   replace('weak');
-  await until(() => told.length > 0, 'a refusal');
+  await until(() => reported.length > 0, 'a refusal');
   replace('second');
   await until(() => contexts.length > 0, 'a reload');
-  expect(told).toEqual([
+  expect(reported).toEqual([
     expect.stringContaining(`refused the certificate in ${certificateFile} cannot be used: `),
     'reloaded CN=second',
   ]);
@@ -80,19 +80,19 @@ test('logs a certificate that is not yet valid once, and loads it when it become
   const validFrom = new Date(Date.now() + 3_600_000);
   const early = await certificates.issue('early', 1, validFrom);
   certificates.put('node', early);
-  await until(() => told.length > 0, 'a refusal');
+  await until(() => reported.length > 0, 'a refusal');
   onTestFinished(() => void vi.useRealTimers());
   vi.useFakeTimers({ toFake: ['Date'], now: validFrom });
-  await until(() => told.length > 1, 'a reload');
-  expect(told).toEqual([expect.stringContaining('is valid only from'), 'reloaded CN=early']);
+  await until(() => reported.length > 1, 'a reload');
+  expect(reported).toEqual([expect.stringContaining('is valid only from'), 'reloaded CN=early']);
 });
 
 test('logs nothing if the files are rewritten with the same content', async () => {
   replace('second');
-  await until(() => told.length === 1, 'a reload');
+  await until(() => reported.length === 1, 'a reload');
   replace('second');
   await pause(POLL_INTERVAL_MS * 10);
   replace('third');
-  await until(() => told.length > 1, 'a reload');
-  expect(told).toEqual(['reloaded CN=second', 'reloaded CN=third']);
+  await until(() => reported.length > 1, 'a reload');
+  expect(reported).toEqual(['reloaded CN=second', 'reloaded CN=third']);
 });

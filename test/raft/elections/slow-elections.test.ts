@@ -5,17 +5,17 @@ import { ElectionBackoff } from '../../../src/raft/elections/election-backoff.ts
 import { Cluster } from '../cluster.ts';
 import { runSlowly } from '../slow-cluster.ts';
 
-function started(seed: number): { readonly cluster: Cluster; readonly standstills: string[] } {
-  const standstills: string[] = [];
+function started(seed: number): { readonly cluster: Cluster; readonly stalls: string[] } {
+  const stalls: string[] = [];
   const cluster = new Cluster({
     voters: 3,
     seed,
     onEffect: (_, effect) => {
-      if (effect.kind === 'standstill') standstills.push(effect.why);
+      if (effect.kind === 'standstill') stalls.push(effect.why);
     },
   });
   for (const id of cluster.nodes.keys()) cluster.start(id);
-  return { cluster, standstills };
+  return { cluster, stalls };
 }
 
 function epochOf(cluster: Cluster): number {
@@ -34,28 +34,28 @@ test('elects a leader within a few epochs when votes take longer than the electi
 });
 
 test('the controllers log the reason when no election can finish in time', () => {
-  const { cluster, standstills } = started(1);
+  const { cluster, stalls } = started(1);
   const [leader] = runSlowly(cluster, { messageMs: 1, writeMs: 1 }, 1_000) ? cluster.leaders : [];
   if (leader === undefined) throw new Error('nobody leads');
   cluster.crash(leader.id);
   expect(runSlowly(cluster, { messageMs: 100, writeMs: 3_000 }, 60_000)).toBe(false);
-  expect(new Set(standstills)).toEqual(new Set([expect.stringContaining('too slow for the time-outs')]));
+  expect(new Set(stalls)).toEqual(new Set([expect.stringContaining('too slow for the time-outs')]));
 });
 
 test('doubles the election timeout after two failed elections, up to a limit, until there is a leader', () => {
-  const patience = new ElectionBackoff();
+  const backoff = new ElectionBackoff();
   const factors = [1, 2, 3, 4, 5, 6, 7, 100].map(() => {
-    patience.noteEpoch();
-    return patience.factor;
+    backoff.noteEpoch();
+    return backoff.factor;
   });
   expect(factors).toEqual([1, 1, 2, 4, 8, 8, 8, 8]);
-  patience.noteLeader();
-  expect(patience.factor).toBe(1);
+  backoff.noteLeader();
+  expect(backoff.factor).toBe(1);
 });
 
 test('detects three lost elections within a minute', () => {
-  const patience = new ElectionBackoff();
-  expect([0, 50_000, 70_000, 100_000, 200_000].map((nowMs) => patience.noteLost(nowMs))).toEqual([
+  const backoff = new ElectionBackoff();
+  expect([0, 50_000, 70_000, 100_000, 200_000].map((nowMs) => backoff.noteLost(nowMs))).toEqual([
     false,
     false,
     false,

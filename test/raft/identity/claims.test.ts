@@ -21,8 +21,8 @@ function end(from: NodeId, epoch: number): RaftRequest {
 
 /** Node 1 follows node 2, which has just answered. */
 function wellLed(): Raft {
-  const { raft, answer } = follower();
-  answer({});
+  const { raft, respond } = follower();
+  respond({});
   return raft;
 }
 
@@ -53,17 +53,17 @@ test('rejects and logs a request with an impossible epoch, and changes nothing',
 });
 
 test('logs and ignores a response with an impossible epoch, and retries after a pause', () => {
-  const { raft, answer } = follower();
-  expect(answer({ epoch: (2 ** 32 - 1) as Epoch })).toMatchObject([{ kind: 'refusedReplica', replica: { id: 2 } }]);
+  const { raft, respond: response } = follower();
+  expect(response({ epoch: (2 ** 32 - 1) as Epoch })).toMatchObject([{ kind: 'refusedReplica', replica: { id: 2 } }]);
   expect(raft.status()).toMatchObject({ role: 'follower', epoch: 3 });
   raft.step({ kind: 'tick' }, 50);
   expect(raft.takeEffects()).toMatchObject([{ kind: 'request', request: { kind: 'Fetch', epoch: 3 } }]);
 });
 
 test("does not fetch a snapshot whose epoch is newer than the leader's", () => {
-  const { answer } = follower();
+  const { respond: response } = follower();
   const snapshotId = { offset: offset(90), epoch: 4 as Epoch };
-  expect(answer({ content: { kind: 'snapshot', snapshotId } })).toMatchObject([{ kind: 'refusedReplica' }]);
+  expect(response({ content: { kind: 'snapshot', snapshotId } })).toMatchObject([{ kind: 'refusedReplica' }]);
 });
 
 describe('messages from non-voters', () => {
@@ -118,10 +118,10 @@ describe('messages from non-voters', () => {
 });
 
 test('does not follow a log whose voter set is empty', () => {
-  const { raft, answer } = follower();
+  const { raft, respond: response } = follower();
   const control = [{ kind: 'Voters', voters: [], removed: [] }] as const;
   const batch = { baseOffset: offset(5), endOffset: offset(6), epoch: 3 as Epoch, control, bytes: new Uint8Array(1) };
-  expect(answer({ content: { kind: 'batches', batches: [batch] } })).toMatchObject([{ kind: 'refusedReplica' }]);
+  expect(response({ content: { kind: 'batches', batches: [batch] } })).toMatchObject([{ kind: 'refusedReplica' }]);
   expect(raft.status().voters.length).toBe(3);
 });
 

@@ -16,7 +16,7 @@ function locations(): Locations {
 }
 
 /** Where questions go that are put one after the other, none of which is answered or fails: too little time for that. */
-function askInVain(node: Locations, times: number, everyMs: number): (number | undefined)[] {
+function askUnsuccessfully(node: Locations, times: number, everyMs: number): (number | undefined)[] {
   return Array.from({ length: times }, (_, i) => node.ask(2, KNOWN, i * everyMs)[0]?.port);
 }
 
@@ -41,11 +41,11 @@ test('keeps using an address until it stops responding', () => {
 });
 
 test('moves to the next address when packets are lost and each round ends before its request fails', () => {
-  expect(askInVain(locations(), 5, 250)).toEqual([1, 1, 2, 2, 1]);
+  expect(askUnsuccessfully(locations(), 5, 250)).toEqual([1, 1, 2, 2, 1]);
 });
 
 test('keeps the address when requests are abandoned only occasionally', () => {
-  expect(askInVain(locations(), 5, 10_000)).toEqual([1, 1, 1, 1, 1]);
+  expect(askUnsuccessfully(locations(), 5, 10_000)).toEqual([1, 1, 1, 1, 1]);
 });
 
 test('a late failure counts only against the address that the request was sent to', () => {

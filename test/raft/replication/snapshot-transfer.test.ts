@@ -62,8 +62,8 @@ describe('snapshot transfer on the leader', () => {
 
 /** A follower that has been offered the snapshot, and asks for it from the beginning. */
 function receiver(): { raft: Raft; reply(changes: Partial<FetchSnapshotResponse>, nowMs?: number): RaftEffect[] } {
-  const { raft, answer } = follower();
-  answer({ content: { kind: 'snapshot', snapshotId: ID } });
+  const { raft, respond } = follower();
+  respond({ content: { kind: 'snapshot', snapshotId: ID } });
   raft.fetchSnapshotFrom(ID, 0, 1);
   const reply = (changes: Partial<FetchSnapshotResponse>, nowMs = 1): RaftEffect[] => {
     const asked = correlationOf(raft.takeEffects());
@@ -147,9 +147,9 @@ describe('snapshot transfer on the follower', () => {
   });
 
   test('keeps the log if it already contains everything in the received snapshot', () => {
-    const { raft, answer } = follower();
+    const { raft, respond } = follower();
     const held = { offset: offset(5), epoch: 2 as Epoch };
-    answer({ content: { kind: 'snapshot', snapshotId: held } });
+    respond({ content: { kind: 'snapshot', snapshotId: held } });
     expect(raft.snapshotReceived(held, bootstrap([1]), 2)).toBe(null);
     expect(raft.status()).toMatchObject({ logStartOffset: 0, logEndOffset: 5 });
     expect(raft.takeEffects()).toMatchObject([{ request: { kind: 'Fetch', fetchOffset: 5 } }]);

@@ -38,12 +38,12 @@ function callerOf(name: string | null, anonymous: string | null = 'User:ANONYMOU
     looks++;
     return { acls, topics };
   };
-  const judge = new AclAuthorizer(source, allowsIfNoAcl);
-  const gate = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)), {
-    aclAuthorizer: judge,
+  const aclAuthorizer = new AclAuthorizer(source, allowsIfNoAcl);
+  const authorizer = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)), {
+    aclAuthorizer,
     anonymous,
   });
-  const connected = gate.callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null });
+  const connected = authorizer.callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null });
   return name === null ? connected : connected.onBehalfOf(name, '10.0.0.1');
 }
 
@@ -69,17 +69,17 @@ const HEARTBEAT: Command = heartbeatCommand({ brokerId: 7, brokerEpoch: 1, metad
 
 describe('authorization by ACLs', () => {
   test('shows metadata secrets to cluster members, but not to clients that may only describe', () => {
-    const isTold = (name: string): boolean => callerOf(name).canReadSecrets;
-    expect(['User:root', 'User:controller-1', 'User:broker-7', 'User:alice'].map(isTold)).toEqual([
+    const reports = (name: string): boolean => callerOf(name).canReadSecrets;
+    expect(['User:root', 'User:controller-1', 'User:broker-7', 'User:alice'].map(reports)).toEqual([
       true,
       true,
       true,
       false,
     ]);
     allow({ operation: 'DESCRIBE', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
-    expect(isTold('User:alice')).toBe(false);
+    expect(reports('User:alice')).toBe(false);
     allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
-    expect(isTold('User:alice')).toBe(true);
+    expect(reports('User:alice')).toBe(true);
   });
 
   test('a broker admitted because the cluster has no ACL also receives the secrets', () => {
@@ -147,7 +147,7 @@ describe('authorization by ACLs', () => {
       { kind: 'IncrementalAlterConfigs', resources: resources.map((each) => ({ ...each, configs: [] })), validateOnly },
       { kind: 'DescribeConfigs', resources: resources.map((each) => ({ ...each, names: null })) },
     ];
-    const told = commands.map((command) => {
+    const reported = commands.map((command) => {
       const part = callerOf('User:alice').allowed(command);
       if ('code' in part) throw new Error(part.message);
       const list = 'resources' in command ? 'resources' : 'topics';
@@ -161,7 +161,7 @@ describe('authorization by ACLs', () => {
     const [refused, noGroup, noCluster] = ['TOPIC', 'GROUP', 'CLUSTER'].map((what) => `${what}_AUTHORIZATION_FAILED`);
     const topics = [refused, '0', refused, '1'];
     const settings = [noCluster, ...topics, noGroup, '2'];
-    expect(told).toEqual([topics, [...topics, '2'], topics, topics, settings, settings, settings]);
+    expect(reported).toEqual([topics, [...topics, '2'], topics, topics, settings, settings, settings]);
   });
 
   describe('a topic that an ACL denies', () => {
@@ -173,31 +173,31 @@ describe('authorization by ACLs', () => {
     });
 
     /** The answer, when the controller does and shows everything that is left of the command. */
-    const answered = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
+    const responded = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
       const part = callerOf(name).allowed(command);
       if ('code' in part) throw new Error(part.message);
       return part.completion()(reply(part.command));
     };
 
     test('does not appear in any list', () => {
-      const list = (name: string) => answered(name, { kind: 'ListTopics' }, () => ({ kind: 'ListTopics', topics }));
+      const list = (name: string) => responded(name, { kind: 'ListTopics' }, () => ({ kind: 'ListTopics', topics }));
       expect(list('User:alice')).toMatchObject({ topics: [{ name: 'orders' }] });
       expect(list('User:root')).toMatchObject({ topics: names.map((name) => ({ name })) });
       const described = names.map((name) => ({ name, topicId: ORDERS, partitions: [], configs: [] }));
       const all: Command = { kind: 'DescribeTopics', topics: null };
       const kind = 'DescribeTopics';
-      expect(answered('User:alice', all, () => ({ kind, topics: described }))).toMatchObject({
+      expect(responded('User:alice', all, () => ({ kind, topics: described }))).toMatchObject({
         topics: [{ name: 'orders' }],
       });
       const moves = names.map((name) => ({ name, partitions: [] }));
       for (const asked of [null, moves]) {
-        const question: Command = { kind: 'ListPartitionReassignments', topics: asked };
-        const answer = answered('User:alice', question, () => ({ kind: question.kind, topics: moves }) as Reply);
-        expect(answer).toMatchObject({ topics: [{ name: 'orders' }] });
+        const query: Command = { kind: 'ListPartitionReassignments', topics: asked };
+        const response = responded('User:alice', query, () => ({ kind: query.kind, topics: moves }) as Reply);
+        expect(response).toMatchObject({ topics: [{ name: 'orders' }] });
       }
       const elected = names.map((topic) => ({ topic, partition: 0, failure: null }));
       const election: Command = { kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null };
-      expect(answered('User:alice', election, () => ({ kind: 'ElectLeaders', partitions: elected }))).toMatchObject({
+      expect(responded('User:alice', election, () => ({ kind: 'ElectLeaders', partitions: elected }))).toMatchObject({
         partitions: [{ topic: 'orders' }],
       });
     });
@@ -219,12 +219,12 @@ describe('authorization by ACLs', () => {
       { kind: 'Explain', brokerIds: [], partitions: names.map((topic) => ({ topic, partition: 0 })) },
     ])('is rejected in $kind even if an ACL on the cluster allows the command', (command) => {
       const list = 'partitions' in command ? 'partitions' : 'topics';
-      const answer = answered('User:alice', command, (left) => {
+      const response = responded('User:alice', command, (left) => {
         const entries = (left as unknown as Record<string, readonly object[]>)[list] ?? [];
         expect(JSON.stringify(entries)).not.toContain('secret');
         return { kind: command.kind, [list]: entries.map(() => ({ isDone: true })) } as unknown as Reply;
       });
-      const [orders, secret] = (answer as unknown as Record<string, readonly unknown[]>)[list] ?? [];
+      const [orders, secret] = (response as unknown as Record<string, readonly unknown[]>)[list] ?? [];
       expect(orders).toEqual({ isDone: true });
       expect(JSON.stringify(secret)).toContain('"code":"TOPIC_AUTHORIZATION_FAILED"');
     });

@@ -29,10 +29,10 @@ async function admission(
 ): Promise<string> {
   const log = (_level: string, event: string, detail: object): number =>
     logged.push(`${event} ${JSON.stringify(detail)}`);
-  const gate = new RestoreGuard({ point: POINT, state: () => world.state, hostedReplicas, nowMs: () => 0, log });
-  const first = gate.admit(1, position, quorumEpoch).kind;
+  const guard = new RestoreGuard({ point: POINT, state: () => world.state, hostedReplicas, nowMs: () => 0, log });
+  const first = guard.admit(1, position, quorumEpoch).kind;
   await new Promise((resolve) => setImmediate(resolve));
-  return `${first}, then ${gate.admit(1, position, quorumEpoch).kind}`;
+  return `${first}, then ${guard.admit(1, position, quorumEpoch).kind}`;
 }
 
 test('a running broker with newer metadata is served once it is known to delete nothing', async () => {
@@ -67,15 +67,15 @@ test('the restore point of an interrupted recovery blocks no broker', async () =
 test('a broker is known to have nothing newer only if its non-empty log ends within the restored one', () => {
   const showsIt = (position: typeof NEWER): boolean => {
     const hostedReplicas = async (): Promise<readonly HostedReplica[]> => [];
-    const gate = new RestoreGuard({
+    const guard = new RestoreGuard({
       point: POINT,
       state: () => world.state,
       hostedReplicas,
       nowMs: () => 0,
       log: () => {},
     });
-    gate.admit(1, position, 1_002);
-    return gate.knowsNothingNewer(1);
+    guard.admit(1, position, 1_002);
+    return guard.knowsNothingNewer(1);
   };
   expect([POINT.from, NEWER, at(0, 0)].map(showsIt)).toEqual([true, false, false]);
 });

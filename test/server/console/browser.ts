@@ -3,7 +3,7 @@ import { accessSync, constants, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
-import { PATIENCE_MS } from '../../e2e/until.ts';
+import { TIMEOUT_MS } from '../../e2e/until.ts';
 
 /** Names a browser that is not on the PATH. */
 const SETTING = 'QUORATE_CHROMIUM';
@@ -50,7 +50,7 @@ export class TestBrowser {
   /** Tabs of one context share their worker. */
   async context(width: number): Promise<BrowserContext> {
     const context = await this.#browser.newContext({ viewport: { width, height: 800 }, reducedMotion: 'reduce' });
-    context.setDefaultTimeout(PATIENCE_MS);
+    context.setDefaultTimeout(TIMEOUT_MS);
     context.on('page', (page) => {
       page.on('pageerror', (error) => this.errors.push(`${page.url()}: ${error.message}`));
       page.on('console', (message) => {

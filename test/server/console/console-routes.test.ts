@@ -358,9 +358,9 @@ test.each([
   [{ kind: 'create-topic', name: 't', partitions: '3', replicationFactor: 1, dryRun: true }, 'partitions'],
   [{ kind: 'elect-leaders', topic: null, partition: 3, dryRun: true }, 'topic'],
 ])('explains what is wrong with the change %j', async (body, name) => {
-  const answer = await shown.post<ApiFailure>('/api/changes', body);
-  expect([answer.status, answer.body.code]).toEqual([400, 'INVALID_ARGUMENT']);
-  expect(answer.body.message).toContain(name);
+  const response = await shown.post<ApiFailure>('/api/changes', body);
+  expect([response.status, response.body.code]).toEqual([400, 'INVALID_ARGUMENT']);
+  expect(response.body.message).toContain(name);
 });
 
 test('says that starting it again brings back a broker that shut down cleanly', async () => {

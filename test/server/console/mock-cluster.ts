@@ -26,7 +26,7 @@ export interface MockOptions {
   /** Besides those with names that make trouble. */
   readonly topics?: number;
   /** Some partitions are not well. */
-  readonly troubled?: true;
+  readonly unhealthy?: true;
 }
 
 /** As users may have them. */
@@ -56,12 +56,12 @@ export class MockCluster {
   hasLab = false;
   #changeCount = 0;
 
-  constructor({ controllers, observers = 0, brokers = 3, topics = 24, troubled }: MockOptions) {
+  constructor({ controllers, observers = 0, brokers = 3, topics = 24, unhealthy }: MockOptions) {
     this.#observers = observers;
     this.controllerIds = Array.from({ length: controllers }, (_, index) => index + 1);
     this.brokers = Array.from({ length: brokers }, (_, index) => brokerRow(101 + index, this.startedMs));
     this.topics = topicNames(topics).map((name, index) =>
-      topicRow(name, troubled === true ? index : 0, brokers, index),
+      topicRow(name, unhealthy === true ? index : 0, brokers, index),
     );
     this.changes = new Map(this.controllerIds.map((id) => [id, earlierChanges(id, this.startedMs)]));
   }
@@ -331,17 +331,17 @@ function topicNames(count: number): readonly string[] {
   return [...plain, ...HOSTILE_NAMES].toSorted();
 }
 
-/** `trouble`: which of them it has; 0: none. */
-function topicRow(name: string, trouble: number, brokers: number, index: number): TopicRow {
+/** `problem`: which of them it has; 0: none. */
+function topicRow(name: string, problem: number, brokers: number, index: number): TopicRow {
   return {
     name,
     id: `topic${String(index).padStart(17, '0')}`,
     partitions: [6, 12, 3, 24, 1][index % 5] ?? 1,
     replicationFactor: Math.min(3, brokers),
-    offline: trouble === 4 ? 1 : 0,
-    underReplicated: trouble % 9 === 4 ? 2 : 0,
-    underMinIsr: trouble === 4 ? 1 : 0,
-    notPreferred: trouble % 7 === 3 ? 2 : 0,
+    offline: problem === 4 ? 1 : 0,
+    underReplicated: problem % 9 === 4 ? 2 : 0,
+    underMinIsr: problem === 4 ? 1 : 0,
+    notPreferred: problem % 7 === 3 ? 2 : 0,
     configs:
       index % 4 === 1
         ? [

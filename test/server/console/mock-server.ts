@@ -64,14 +64,14 @@ export class MockServer {
 
   #routes(): readonly Route[] {
     const cluster = this.#cluster;
-    const get = (path: string, answer: (request: HttpRequest) => unknown): Route => ({
+    const get = (path: string, respond: (request: HttpRequest) => unknown): Route => ({
       method: 'GET',
       path,
       role: null,
       handle: (request) => {
         this.asked.push(path);
         if (this.refusesLogin) return LOGGED_OUT;
-        const value = answer(request);
+        const value = respond(request);
         if (value === null) return refusal('UNKNOWN_TOPIC_OR_PARTITION', 'there is no such thing', 404);
         return json(value === 'none' ? null : value);
       },
@@ -97,14 +97,14 @@ export class MockServer {
         return { asOf: cluster.asOf(), records, ...about, command: 'quorate log dump' };
       }),
       ...this.#lists(get),
-      ...brokersTell(cluster, get),
-      ...activeControllerTells(cluster, get),
+      ...brokerResponses(cluster, get),
+      ...activeControllerResponses(cluster, get),
       ...this.#changing(),
       ...consolePage(),
     ];
   }
 
-  #lists(get: (path: string, answer: (request: HttpRequest) => unknown) => Route): readonly Route[] {
+  #lists(get: (path: string, respond: (request: HttpRequest) => unknown) => Route): readonly Route[] {
     const cluster = this.#cluster;
     const problem = null;
     return [
@@ -153,13 +153,13 @@ export class MockServer {
 
   #changing(): readonly Route[] {
     const cluster = this.#cluster;
-    const post = (path: string, answer: (body: unknown) => unknown): Route => ({
+    const post = (path: string, respond: (body: unknown) => unknown): Route => ({
       method: 'POST',
       path,
       role: null,
       handle: ({ body }) => {
         this.changes.push(body);
-        return json(answer(body));
+        return json(respond(body));
       },
     });
     return [
@@ -195,9 +195,9 @@ export class MockServer {
 }
 
 /** What the command line lists too. */
-function activeControllerTells(
+function activeControllerResponses(
   cluster: MockCluster,
-  get: (path: string, answer: (request: HttpRequest) => unknown) => Route,
+  get: (path: string, respond: (request: HttpRequest) => unknown) => Route,
 ): readonly Route[] {
   const acl = { resourceType: 'TOPIC', patternType: 'PREFIXED', host: '*', operation: 'DESCRIBE_CONFIGS' };
   const acls = HOSTILE_NAMES.map((name, index) => {
@@ -226,9 +226,9 @@ function activeControllerTells(
 }
 
 /** What Kafka's brokers know. */
-function brokersTell(
+function brokerResponses(
   cluster: MockCluster,
-  get: (path: string, answer: (request: HttpRequest) => unknown) => Route,
+  get: (path: string, respond: (request: HttpRequest) => unknown) => Route,
 ): readonly Route[] {
   const text = (value: string) => ({ parts: [value], bytes: value.length, isCut: false });
   const groups = ['billing', ...HOSTILE_NAMES].map((id, index) => {

@@ -1,16 +1,16 @@
 /** Asks a controller's console as its page does. */
 
-export interface Answer<T> {
+export interface PageResponse<T> {
   readonly status: number;
   readonly body: T;
 }
 
-export async function getJson<T>(url: string): Promise<Answer<T>> {
+export async function getJson<T>(url: string): Promise<PageResponse<T>> {
   const response = await fetch(url);
   return { status: response.status, body: (await response.json()) as T };
 }
 
-export async function postJson<T>(url: string, body: unknown): Promise<Answer<T>> {
+export async function postJson<T>(url: string, body: unknown): Promise<PageResponse<T>> {
   const headers = { 'Content-Type': 'application/json', 'X-Quorate-Console': '1' };
   const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
   return { status: response.status, body: (await response.json()) as T };

@@ -37,14 +37,14 @@ describe('text formatting', () => {
 
   test('the headline prefers a lost connection, then a missing leader, then the last health check', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
-    const say = (goneMs: number | null = null) => headlineOf(cluster.overview(), cluster.tick(), goneMs);
-    expect(say()).toMatchObject({ mood: 'well', text: 'Healthy. 1 more controller can be lost.', reasons: [] });
-    const judged = cluster.overview();
+    const report = (goneMs: number | null = null) => headlineOf(cluster.overview(), cluster.tick(), goneMs);
+    expect(report()).toMatchObject({ severity: 'well', text: 'Healthy. 1 more controller can be lost.', reasons: [] });
+    const checked = cluster.overview();
     cluster.killLeader();
-    expect(headlineOf(judged, cluster.tick(), null).text).toBe('No controller leads.');
-    expect(say(12_000).text).toBe('Controller 1 has not answered for 12 s.');
+    expect(headlineOf(checked, cluster.tick(), null).text).toBe('No controller leads.');
+    expect(report(12_000).text).toBe('Controller 1 has not answered for 12 s.');
     cluster.elect(1);
-    expect(say()).toMatchObject({ mood: 'ill', text: 'Not healthy: 1 problem.' });
+    expect(report()).toMatchObject({ severity: 'ill', text: 'Not healthy: 1 problem.' });
   });
 
   test('the headline mentions a missing leader only once', () => {
@@ -69,14 +69,14 @@ describe('text formatting', () => {
     const healthy = cluster.overview();
     cluster.fenceBroker(102);
     const fenced = cluster.overview();
-    const say = (overview: Overview) => headlineOf(overview, cluster.tick(), null);
-    expect(say({ ...fenced, verdict: healthy.verdict })).toMatchObject({
-      mood: 'ill',
+    const report = (overview: Overview) => headlineOf(overview, cluster.tick(), null);
+    expect(report({ ...fenced, verdict: healthy.verdict })).toMatchObject({
+      severity: 'ill',
       text: 'Not healthy: 1 problem.',
       reasons: [],
-      troubles: [{ count: 1, what: 'broker fenced', href: '/brokers?state=fenced' }],
+      alerts: [{ count: 1, what: 'broker fenced', href: '/brokers?state=fenced' }],
     });
-    expect(say({ ...healthy, verdict: fenced.verdict })).toMatchObject({ mood: 'well', troubles: [] });
+    expect(report({ ...healthy, verdict: fenced.verdict })).toMatchObject({ severity: 'well', alerts: [] });
   });
 
   test('groups the log records of one command in the order they were written', () => {

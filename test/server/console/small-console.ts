@@ -8,7 +8,7 @@ import { type RunningController, startController } from '../../../src/server/nod
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { formattedNode } from '../node/formatted-node.ts';
-import { type Answer, eventsOf, getJson, postJson } from './page-requests.ts';
+import { eventsOf, getJson, type PageResponse, postJson } from './page-requests.ts';
 
 export class SmallConsole {
   readonly #dir: string;
@@ -40,11 +40,11 @@ export class SmallConsole {
     this.lines = lines;
   }
 
-  get<T>(path: string): Promise<Answer<T>> {
+  get<T>(path: string): Promise<PageResponse<T>> {
     return getJson(`${this.#url}${path}`);
   }
 
-  post<T>(path: string, body: unknown): Promise<Answer<T>> {
+  post<T>(path: string, body: unknown): Promise<PageResponse<T>> {
     return postJson(`${this.#url}${path}`, body);
   }
 

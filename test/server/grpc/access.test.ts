@@ -79,7 +79,7 @@ describe('a listener with mTLS', () => {
     lines = [];
     const log: Log = (_level, event, detail) => lines.push({ event, detail: detail ?? {} });
     service = new FakeService();
-    service.answer = ({ kind }) =>
+    service.respond = ({ kind }) =>
       kind === 'BrokerHeartbeat'
         ? { kind: 'reply', reply: { kind, isCaughtUp: true, isFenced: false, shouldShutDown: false } }
         : { kind: 'reply', reply: { kind: kind as 'ListTopics', topics: [] } };
@@ -161,13 +161,13 @@ describe('a listener with mTLS', () => {
   function commands(name: string, which: 'session' | 'commands', ...all: Command[]): Promise<string[]> {
     const method = which === 'session' ? BROKER_SERVICE.Session : ADMIN_SERVICE.Commands;
     const call = client(name).makeBidiStreamRequest(method.path, method.requestSerialize, method.responseDeserialize);
-    const answers: string[] = [];
+    const responses: string[] = [];
     return new Promise((resolve, reject) => {
       call.on('error', reject);
       call.on('data', (bytes: Buffer) => {
         for (const { number, result } of decodeResultFrame(which, bytes))
-          answers[number] = result.kind === 'reply' ? 'OK' : result.failure.code;
-        if (answers.length === all.length && !answers.includes(undefined as never)) resolve(answers);
+          responses[number] = result.kind === 'reply' ? 'OK' : result.failure.code;
+        if (responses.length === all.length && !responses.includes(undefined as never)) resolve(responses);
       });
       for (const [number, command] of all.entries()) call.write(asBuffer(encodeCommandFrame(number, command)));
       cleanUps.push(() => call.cancel());
@@ -232,8 +232,8 @@ describe('a listener with mTLS', () => {
   });
 
   test('each command on a stream needs the role of its method', async () => {
-    const answers = await commands('reader', 'commands', LIST, DELETE, LIST);
-    expect(answers).toEqual(['OK', 'CLUSTER_AUTHORIZATION_FAILED', 'OK']);
+    const responses = await commands('reader', 'commands', LIST, DELETE, LIST);
+    expect(responses).toEqual(['OK', 'CLUSTER_AUTHORIZATION_FAILED', 'OK']);
     expect(await commands('admin', 'commands', LIST, DELETE)).toEqual(['OK', 'OK']);
     expect(service.submitted.map(({ command }) => command.kind)).toEqual([
       ...['ListTopics', 'ListTopics', 'ListTopics', 'DeleteTopics'],
@@ -264,8 +264,8 @@ describe('a listener with mTLS', () => {
     const [size, head] = [1024 * 1024, Buffer.alloc(5)];
     head.writeUInt32BE(size, 1);
     call.write(head);
-    const [answer] = await once(call, 'response');
-    expect(answer['grpc-status']).toBe(String(Status.RESOURCE_EXHAUSTED));
+    const [response] = await once(call, 'response');
+    expect(response['grpc-status']).toBe(String(Status.RESOURCE_EXHAUSTED));
     const read = await unary(client('admin'), ADMIN_SERVICE.CreateTopics, Buffer.alloc(size, 255));
     expect(read).toMatchObject({ code: Status.INVALID_ARGUMENT });
   });

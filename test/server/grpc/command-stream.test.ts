@@ -70,7 +70,7 @@ test('submits a limited number of reads at a time, and keeps the order of the co
   call.emit('data', Buffer.concat([READS, encodeCommandFrame(2, { kind: 'DeleteTopics', topics: [{ name: 't' }] })]));
   await passTurns();
   expect(service.submitted).toHaveLength(maxReadsPerStream);
-  service.answer = () => RESULT;
+  service.respond = () => RESULT;
   for (const { done } of [...service.submitted]) done(RESULT);
   while (call.responses < 101) await setImmediate();
   expect(service.submitted.map(({ command }) => command.kind)).toEqual([

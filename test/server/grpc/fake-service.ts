@@ -54,7 +54,7 @@ export class FakeService implements ControllerService {
   readonly submitted: { readonly command: Command; readonly done: (result: CommandResult) => void }[] = [];
   readonly follows: FakeFollow[] = [];
   /** What to answer at once (a turn later); null: nothing until the test does. */
-  answer: (command: Command) => CommandResult | null = () => null;
+  respond: (command: Command) => CommandResult | null = () => null;
   /** null: this node does not lead. */
   quorum: QuorumDescription | null = null;
   /** What a follower's resume does. */
@@ -63,7 +63,7 @@ export class FakeService implements ControllerService {
 
   submit(command: Command, done: (result: CommandResult) => void): void {
     this.submitted.push({ command, done });
-    const result = this.answer(command);
+    const result = this.respond(command);
     if (result !== null) setImmediate(() => done(result));
   }
 

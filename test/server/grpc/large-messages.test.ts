@@ -57,15 +57,15 @@ test.each([
 test('says that the command was applied if its response is too large to send', async () => {
   const { service, client } = await running({ maxResponseBytes: 200 });
   const partitions = Array.from({ length: 300 }, () => ({ topic: 't', partition: 1, failure: null }));
-  service.answer = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
+  service.respond = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
   const done = { code: 'MESSAGE_TOO_LARGE', message: expect.stringContaining('was carried out') };
 
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.Commands;
   const stream = client.makeBidiStreamRequest<Buffer, Buffer>(path, requestSerialize, responseDeserialize);
-  const answer = new Promise<Buffer>((resolve) => stream.on('data', resolve));
+  const response = new Promise<Buffer>((resolve) => stream.on('data', resolve));
   const elect = { kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null } as const;
   stream.write(asBuffer(encodeCommandFrame(1, elect)));
-  expect(decodeResultFrame('commands', await answer)).toMatchObject([{ result: { kind: 'failed', failure: done } }]);
+  expect(decodeResultFrame('commands', await response)).toMatchObject([{ result: { kind: 'failed', failure: done } }]);
   stream.end();
 
   const request = sent('ElectLeadersRequest', { electionType: 1 });
@@ -104,7 +104,7 @@ test('rejects a request with millions of empty items before reading them, on eve
 test('returns OVERLOADED while unread unary responses exceed the byte limit, until the client leaves', async () => {
   const service = new FakeService();
   const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}`, topicId: ZERO_UUID, partitions: 1 }));
-  service.answer = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics } });
+  service.respond = () => ({ kind: 'reply', reply: { kind: 'ListTopics', topics } });
   const server = await startListener({ service, limits: { maxUnaryResponseBytes: 300_000 } });
   const session = connect(`http://127.0.0.1:${server.port}`, { settings: { initialWindowSize: 0 } });
   session.on('error', () => {});
@@ -129,7 +129,7 @@ test('returns OVERLOADED while unread unary responses exceed the byte limit, unt
 
 test('a unary response stops counting against the limit once it is read', async () => {
   const { service, client, server } = await running();
-  service.answer = () => ({ kind: 'reply', reply: LISTED });
+  service.respond = () => ({ kind: 'reply', reply: LISTED });
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.ListTopics;
   await new Promise((resolve) =>
     client.makeUnaryRequest(path, requestSerialize, responseDeserialize, Buffer.alloc(0), resolve),
@@ -151,7 +151,7 @@ test('the response to a cancelled unary call does not count against the limit', 
   await given;
   await setTimeout(50);
   service.submitted[0]?.done({ kind: 'reply', reply: LISTED });
-  const use = (name: string) => server.bounds().find((bound) => bound.name === name)?.inUse;
+  const use = (name: string) => server.bounds().find((use) => use.name === name)?.inUse;
   while (use('unary_answer_bytes') !== 0) await setTimeout(1);
   expect(use('unary_calls')).toBe(0);
 });

@@ -70,7 +70,7 @@ class Listener {
   }
 
   use(name: string): BoundUse | undefined {
-    return this.server.bounds().find((bound) => bound.name === name);
+    return this.server.bounds().find((use) => use.name === name);
   }
 
   /** Opens a stream and sends these frames. */
@@ -122,7 +122,7 @@ interface Opened {
 }
 
 /** Codes of the answers on a stream, as they come. */
-function answersOn({ stream }: Opened): string[] {
+function responsesOn({ stream }: Opened): string[] {
   const codes: string[] = [];
   stream.on('data', (bytes: Buffer) => {
     for (const { result } of decodeResultFrame('commands', bytes))
@@ -157,7 +157,7 @@ const CASES: readonly Case[] = [
     name: 'commands_per_stream',
     limits: { maxCommandsPerStream: 2 },
     askForThree: async (listener) => {
-      const codes = answersOn(listener.open(ADMIN_SERVICE.Commands, [LIST, LIST, LIST]));
+      const codes = responsesOn(listener.open(ADMIN_SERVICE.Commands, [LIST, LIST, LIST]));
       await until(() => codes.length > 0);
       return codes.join();
     },
@@ -229,7 +229,7 @@ describe('limits of the listener', () => {
     const { inUse = 0, limit, refused } = listener.use(name) ?? {};
     expect(limit).toBe(100_000);
     expect(inUse).toBeGreaterThan(90_000);
-    const codes = answersOn(opened);
+    const codes = responsesOn(opened);
     await until(() => codes.length === 30);
     expect(codes.filter((code) => code === 'OVERLOADED')).toHaveLength(refused ?? -1);
     expect(refused).toBeGreaterThan(0);
@@ -242,13 +242,13 @@ describe('limits of the listener', () => {
     const batches = someBatches(20_000).map(({ bytes }) => bytes);
     inbox.onRequest = (replyTo) => transport.respond(replyTo, FETCHED, batches);
     const good = listener.open(RAFT_SERVICE.Fetch, []);
-    let answers = 0;
+    let responses = 0;
     good.stream.on('data', () => {
-      answers++;
+      responses++;
     });
     for (let i = 1; i <= 20; i++) {
       good.stream.write(asBuffer(FETCH_FRAME));
-      await until(() => answers === i);
+      await until(() => responses === i);
     }
     expect(listener.use('raft_requests_per_stream')?.refused).toBe(0);
     const asked = inbox.count('request');
@@ -280,8 +280,12 @@ describe('limits of the listener', () => {
     const listener = await Listener.start({ maxHealthWatchers: 7 });
     const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.DescribeCluster;
     const bytes = await new Promise<Buffer>((resolve, reject) => {
-      listener.client.makeUnaryRequest(path, requestSerialize, responseDeserialize, Buffer.alloc(0), (error, answer) =>
-        error === null && answer !== undefined ? resolve(answer) : reject(error),
+      listener.client.makeUnaryRequest(
+        path,
+        requestSerialize,
+        responseDeserialize,
+        Buffer.alloc(0),
+        (error, response) => (error === null && response !== undefined ? resolve(response) : reject(error)),
       );
     });
     const { bounds } = controllerDescription.decode(bytes);

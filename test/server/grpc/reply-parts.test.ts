@@ -20,9 +20,9 @@ function cut(reply: Reply, at: number): [Reply, Reply] {
 }
 
 test('any response encoded in parts decodes like the same response in one piece', () => {
-  const answer = aResult.filter((result) => result.kind === 'reply' && isRead(result.reply));
+  const response = aResult.filter((result) => result.kind === 'reply' && isRead(result.reply));
   fc.assert(
-    fc.property(answer, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
+    fc.property(response, fc.nat(3), fc.nat(2 ** 32 - 1), fc.boolean(), (result, at, number, isAgain) => {
       if (result.kind !== 'reply') return;
       const [first, last] = cut(result.reply, at);
       // Topics begin with partition 0, or they are pieces of one: see below.
@@ -69,12 +69,12 @@ test('splits a large topic between small and rejected ones into parts that decod
   const configs = [{ name: 'retention.ms', value: '5' }];
   const topics = names.map((name) => topic(name, { partitions: name === 'large' ? 1_001 : 2, configs }));
   world.run({ kind: 'CreateTopics', topics, validateOnly: false });
-  const question = { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) } as const;
+  const query = { kind: 'DescribeTopics', topics: names.map((name) => ({ name })) } as const;
   const no = failure('TOPIC_AUTHORIZATION_FAILED', 'no');
   const items = ['x', 'a', 'large', 'y', 'z'].map((name) => ({ kind: 'DescribeTopics' as const, topics: [{ name }] }));
-  const allowed = allowedPart(question, items, [no, null, null, no, null]);
-  const whole = allowed.completion()(world.controller.read(question, world.now) as Reply);
-  const parts = [...world.controller.ask(question, world.now)].filter((part) => part !== null);
+  const allowed = allowedPart(query, items, [no, null, null, no, null]);
+  const whole = allowed.completion()(world.controller.read(query, world.now) as Reply);
+  const parts = [...world.controller.ask(query, world.now)].filter((part) => part !== null);
   expect(parts.length).toBeGreaterThan(5);
   const readFrom = { nodeId: 1, endOffset: 7 as never, msSinceLeader: null };
   const last = { ...(parts.at(-1) as Reply), readFrom } as Reply;

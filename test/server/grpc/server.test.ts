@@ -64,9 +64,9 @@ async function running(limits: Partial<GrpcLimits> = {}): Promise<Running> {
   return { service, server, client };
 }
 
-type Answer = { readonly bytes: Buffer } | { readonly error: ServiceError };
+type TestResponse = { readonly bytes: Buffer } | { readonly error: ServiceError };
 
-function unary(client: Client, method: BytesMethod, request: Uint8Array): Promise<Answer> {
+function unary(client: Client, method: BytesMethod, request: Uint8Array): Promise<TestResponse> {
   return new Promise((resolve) => {
     const { path, requestSerialize, responseDeserialize } = method;
     client.makeUnaryRequest(path, requestSerialize, responseDeserialize, asBuffer(request), (error, bytes) => {
@@ -119,22 +119,22 @@ describe('unary calls', () => {
 
   test('returns the reply to a command', async () => {
     const { service, client } = await running();
-    service.answer = () => ({
+    service.respond = () => ({
       kind: 'reply',
       reply: { kind: 'RegisterBroker', brokerEpoch: 42, heartbeatIntervalMs: 0 },
     });
     const request = sent('RegisterBrokerRequest', { brokerId: 3, incarnationId: new Uint8Array(16) });
-    const answer = await unary(client(), BROKER_SERVICE.RegisterBroker, request);
-    expect('bytes' in answer && received('RegisterBrokerResponse', answer.bytes).brokerEpoch).toBe(42);
+    const response = await unary(client(), BROKER_SERVICE.RegisterBroker, request);
+    expect('bytes' in response && received('RegisterBrokerResponse', response.bytes).brokerEpoch).toBe(42);
     expect(service.submitted[0]?.command).toMatchObject({ kind: 'RegisterBroker', brokerId: 3, brokerKind: 'native' });
   });
 
   test('a standby controller responds with the address of the active one', async () => {
     const { service, client } = await running();
     const notController = failure('NOT_CONTROLLER', 'node 2 leads');
-    service.answer = () => ({ kind: 'failed', failure: notController, leader: LEADER });
-    const answer = await unary(client(), ADMIN_SERVICE.ListTopics, new Uint8Array());
-    const error = 'error' in answer ? answer.error : null;
+    service.respond = () => ({ kind: 'failed', failure: notController, leader: LEADER });
+    const response = await unary(client(), ADMIN_SERVICE.ListTopics, new Uint8Array());
+    const error = 'error' in response ? response.error : null;
     expect(error).toMatchObject({ code: Status.FAILED_PRECONDITION, details: 'NOT_CONTROLLER: node 2 leads' });
     expect(error?.metadata.get('quorate-error')).toEqual(['NOT_CONTROLLER']);
     expect(error && callFailureOf(error)).toEqual({ failure: notController, leader: LEADER, fromController: true });
@@ -145,8 +145,8 @@ describe('unary calls', () => {
     ['an election without a type', ADMIN_SERVICE.ElectLeaders, new Uint8Array(), 'INVALID_REQUEST'],
   ])('rejects %s before it reaches the controller', async (_case, method, bytes, code) => {
     const { service, client } = await running();
-    const answer = await unary(client(), method, bytes);
-    const error = 'error' in answer ? answer.error : null;
+    const response = await unary(client(), method, bytes);
+    const error = 'error' in response ? response.error : null;
     expect(error?.code).toBe(Status.INVALID_ARGUMENT);
     expect(error && callFailureOf(error).failure.code).toBe(code);
     expect(service.submitted).toEqual([]);
@@ -155,9 +155,9 @@ describe('unary calls', () => {
   test('ends a call whose error message is very long and has a lone surrogate', async () => {
     const { service, client } = await running();
     const hostile = failure('INVALID_TOPIC_EXCEPTION', `\ud800${'x\n'.repeat(50_000)}`);
-    service.answer = () => ({ kind: 'failed', failure: hostile, leader: null });
-    const answer = await unary(client(), ADMIN_SERVICE.ListTopics, new Uint8Array());
-    const error = 'error' in answer ? answer.error : null;
+    service.respond = () => ({ kind: 'failed', failure: hostile, leader: null });
+    const response = await unary(client(), ADMIN_SERVICE.ListTopics, new Uint8Array());
+    const error = 'error' in response ? response.error : null;
     expect(error?.code).toBe(Status.INVALID_ARGUMENT);
     expect(error && callFailureOf(error).failure.code).toBe('INVALID_TOPIC_EXCEPTION');
   });
@@ -170,7 +170,7 @@ describe('unary calls', () => {
     expect('error' in second && callFailureOf(second.error).failure.code).toBe('OVERLOADED');
     service.submitted[0]?.done(LISTED);
     expect(await first).toHaveProperty('bytes');
-    service.answer = () => LISTED;
+    service.respond = () => LISTED;
     expect(await unary(c, ADMIN_SERVICE.ListTopics, new Uint8Array())).toHaveProperty('bytes');
   });
 
@@ -178,8 +178,8 @@ describe('unary calls', () => {
     const { service, client } = await running();
     service.quorum = QUORUM;
     const request = sent('TransferLeadershipRequest', { to: 2, dryRun: true });
-    const answer = await unary(client(), ADMIN_SERVICE.TransferLeadership, request);
-    expect('bytes' in answer && received('TransferLeadershipResponse', answer.bytes).to).toBe(2);
+    const response = await unary(client(), ADMIN_SERVICE.TransferLeadership, request);
+    expect('bytes' in response && received('TransferLeadershipResponse', response.bytes).to).toBe(2);
     expect(service.changes).toEqual([{ to: 2, dryRun: true }]);
   });
 
@@ -221,18 +221,18 @@ describe('pipelined commands', () => {
   test('rejects commands beyond the in-flight limit with OVERLOADED and does not submit them', async () => {
     const { service, client } = await running({ maxCommandsPerStream: 2 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
-    const answers = firstOf(stream, 1, (bytes) => decodeResultFrame('commands', bytes));
+    const responses = firstOf(stream, 1, (bytes) => decodeResultFrame('commands', bytes));
     const frames = [1, 2, 3].map((number) => encodeCommandFrame(number, { kind: 'ListTopics' }));
     stream.write(Buffer.concat(frames));
-    expect((await answers).flat()).toMatchObject([{ number: 3, result: { failure: { code: 'OVERLOADED' } } }]);
+    expect((await responses).flat()).toMatchObject([{ number: 3, result: { failure: { code: 'OVERLOADED' } } }]);
     expect(service.submitted.length).toBe(2);
   });
 
   test('sends the remaining responses after the client half-closes the stream', async () => {
     const { service, client } = await running();
     const stream = duplex(client(), BROKER_SERVICE.Session);
-    const answers: number[] = [];
-    stream.on('data', (bytes: Buffer) => answers.push(...decodeResultFrame('session', bytes).map((a) => a.number)));
+    const responses: number[] = [];
+    stream.on('data', (bytes: Buffer) => responses.push(...decodeResultFrame('session', bytes).map((a) => a.number)));
     const ended = new Promise((resolve) => stream.on('end', resolve));
     const heartbeat = { brokerId: 1, brokerEpoch: 1, metadataEndOffset: 1, wantFence: false, wantShutDown: false };
     stream.end(asBuffer(encodeCommandFrame(9, { kind: 'BrokerHeartbeat', ...heartbeat, offlineLogDirs: [] })));
@@ -240,39 +240,39 @@ describe('pipelined commands', () => {
     const reply = { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: false, shouldShutDown: false } as const;
     service.submitted[0]?.done({ kind: 'reply', reply });
     await ended;
-    expect(answers).toEqual([9]);
+    expect(responses).toEqual([9]);
   });
 
   test('replaces an oversized response with MESSAGE_TOO_LARGE and keeps the stream open', async () => {
     const { service, client } = await running({ maxResponseBytes: 200 });
     const stream = duplex(client(), ADMIN_SERVICE.Commands);
-    const answers = firstOf(stream, 2, (bytes) => decodeResultFrame('commands', bytes)[0]?.result);
+    const responses = firstOf(stream, 2, (bytes) => decodeResultFrame('commands', bytes)[0]?.result);
     stream.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
     await until(() => service.submitted.length === 1);
     const topics = Array.from({ length: 300 }, (_, i) => ({ name: `t${i}`, topicId: ZERO_UUID, partitions: 1 }));
     service.submitted[0]?.done({ kind: 'reply', reply: { kind: 'ListTopics', topics } });
-    service.answer = () => LISTED;
+    service.respond = () => LISTED;
     stream.write(asBuffer(encodeCommandFrame(2, { kind: 'ListTopics' })));
-    expect(await answers).toMatchObject([{ failure: { code: 'MESSAGE_TOO_LARGE' } }, { kind: 'reply' }]);
+    expect(await responses).toMatchObject([{ failure: { code: 'MESSAGE_TOO_LARGE' } }, { kind: 'reply' }]);
   });
 
   test('an undecodable frame ends only its own stream', async () => {
     const { service, client } = await running();
-    service.answer = () => LISTED;
+    service.respond = () => LISTED;
     const good = duplex(client(), ADMIN_SERVICE.Commands);
     const bad = duplex(client(), ADMIN_SERVICE.Commands);
     const ended = endOf(bad);
     bad.write(Buffer.from([255, 255, 255, 255]));
     expect(callFailureOf(await ended).failure.code).toBe('MALFORMED_MESSAGE');
-    const answers = firstOf(good, 1, (bytes) => decodeResultFrame('commands', bytes));
+    const responses = firstOf(good, 1, (bytes) => decodeResultFrame('commands', bytes));
     good.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
-    expect((await answers).flat()).toMatchObject([{ number: 1 }]);
+    expect((await responses).flat()).toMatchObject([{ number: 1 }]);
   });
 
   test('stops reading from a client that never reads its responses', async () => {
     const { service, server } = await running({ maxPendingBytes: 64 * 1024 });
     const partitions = Array.from({ length: 500 }, (_, i) => ({ topic: `topic-${i}`, partition: 0, failure: null }));
-    service.answer = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
+    service.respond = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
     const deaf = deafCall(server.port, ADMIN_SERVICE.Commands);
     let sent = 0;
     let submitted = 0;
@@ -312,7 +312,7 @@ describe('pipelined commands', () => {
 describe('limits', () => {
   test('rejects an oversized request with RESOURCE_EXHAUSTED while serving another client', async () => {
     const { service, client } = await running({ maxRequestBytes: 10_000 });
-    service.answer = () => LISTED;
+    service.respond = () => LISTED;
     const other = duplex(client(), ADMIN_SERVICE.Commands);
     const large = new Uint8Array(20_000);
     const refusedUnary = await unary(client(), ADMIN_SERVICE.ListTopics, large);
@@ -321,14 +321,14 @@ describe('limits', () => {
     const ended = endOf(greedy);
     greedy.write(asBuffer(large));
     expect((await ended).code).toBe(Status.RESOURCE_EXHAUSTED);
-    const answers = firstOf(other, 1, (bytes) => decodeResultFrame('commands', bytes));
+    const responses = firstOf(other, 1, (bytes) => decodeResultFrame('commands', bytes));
     other.write(asBuffer(encodeCommandFrame(1, { kind: 'ListTopics' })));
-    expect((await answers).flat()).toMatchObject([{ number: 1 }]);
+    expect((await responses).flat()).toMatchObject([{ number: 1 }]);
   });
 
   test('closes a connection that sends garbage without affecting others', async () => {
     const { service, server, client } = await running();
-    service.answer = () => LISTED;
+    service.respond = () => LISTED;
     const closed = new Promise((resolve) => {
       const socket = connect(server.port, '127.0.0.1', () => socket.write('GET / HTTP/1.1\r\n\r\n'.repeat(100)));
       socket.on('error', () => {});
@@ -456,8 +456,8 @@ describe('standard services', () => {
   test('the health check returns SERVING for a known service and NOT_FOUND for an unknown one', async () => {
     const { client } = await running();
     for (const service of ['', 'quorate.v1.RaftService', 'quorate.v1.AdminService']) {
-      const answer = await unary(client(), HEALTH_SERVICE.Check, health(service));
-      expect('bytes' in answer && statusIn(answer.bytes)).toBe(1);
+      const response = await unary(client(), HEALTH_SERVICE.Check, health(service));
+      expect('bytes' in response && statusIn(response.bytes)).toBe(1);
     }
     const unknown = await unary(client(), HEALTH_SERVICE.Check, health('nobody'));
     expect('error' in unknown && unknown.error.code).toBe(Status.NOT_FOUND);
@@ -466,8 +466,8 @@ describe('standard services', () => {
   test('the health check returns NOT_FOUND for an unknown service with a hostile name', async () => {
     const { client } = await running();
     const service = `${'x'.repeat(199)}\u{1f600}`;
-    const answer = await unary(client(), HEALTH_SERVICE.Check, health(service));
-    expect('error' in answer && answer.error.code).toBe(Status.NOT_FOUND);
+    const response = await unary(client(), HEALTH_SERVICE.Check, health(service));
+    expect('error' in response && response.error.code).toBe(Status.NOT_FOUND);
   });
 
   test('unreachable clients do not delay closing the server, with or without a call in progress', async () => {
@@ -514,7 +514,7 @@ describe('standard services', () => {
   ])('reflection %s finds services, symbols and files with their dependencies', async (_name, service) => {
     const { client } = await running();
     const stream = duplex(client(), service.ServerReflectionInfo);
-    const answers = firstOf(stream, 4, (bytes) => received('grpc.reflection.v1.ServerReflectionResponse', bytes));
+    const responses = firstOf(stream, 4, (bytes) => received('grpc.reflection.v1.ServerReflectionResponse', bytes));
     for (const request of [
       { listServices: '' },
       { fileContainingSymbol: 'quorate.v1.BrokerService.Follow' },
@@ -523,7 +523,7 @@ describe('standard services', () => {
     ]) {
       stream.write(asBuffer(sent('grpc.reflection.v1.ServerReflectionRequest', request)));
     }
-    const [listed, bySymbol, byName, missing] = await answers;
+    const [listed, bySymbol, byName, missing] = await responses;
     expect(listed?.listServicesResponse?.service?.map(({ name }: { name: string }) => name)).toEqual([
       'grpc.health.v1.Health',
       'grpc.reflection.v1.ServerReflection',

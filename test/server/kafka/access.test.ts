@@ -38,23 +38,23 @@ const RULES = {
 
 let service: FakeService;
 let lines: string[];
-let gate: Authorizer;
+let authorizer: Authorizer;
 let isSecure: boolean;
 let sasl: Context['sasl'];
 
 beforeEach(() => {
   lines = [];
   [isSecure, sasl] = [true, null];
-  gate = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)));
+  authorizer = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)));
   service = new FakeService();
-  service.answer = ({ kind }) =>
+  service.respond = ({ kind }) =>
     kind === 'CreateTopics'
       ? { kind: 'reply', reply: { kind, topics: [] } }
       : { kind: 'reply', reply: { kind: 'BrokerHeartbeat', isCaughtUp: true, isFenced: false, shouldShutDown: false } };
 });
 
 const unauthenticated = (): Caller =>
-  gate.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null });
+  authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: null });
 const callerOf = (name: string): Caller => unauthenticated().onBehalfOf(`User:${name}`, '10.0.0.1');
 
 function ask<A extends ApiName>(
@@ -83,8 +83,8 @@ function ask<A extends ApiName>(
     isOver: () => false,
   };
   return new Promise((resolve) => {
-    serveFrame(encodeRequest(api, version, 1, null, fields), context, (answer) =>
-      resolve(answer === null ? null : decodeResponse(api, version, answer).body),
+    serveFrame(encodeRequest(api, version, 1, null, fields), context, (response) =>
+      resolve(response === null ? null : decodeResponse(api, version, response).body),
     );
   });
 }
@@ -112,9 +112,9 @@ function envelope(principal: string | null, ...names: string[]): RequestFields<'
 
 /** What a client is told that a broker has passed on. */
 async function passedOn(by: string, ...args: Parameters<typeof envelope>): Promise<readonly number[]> {
-  const answer = await ask(callerOf(by), 'Envelope', 0, envelope(...args));
-  if (answer === null || answer.responseData === null) return [answer?.errorCode ?? -1];
-  return decodeResponse('CreateTopics', 7, answer.responseData).body.topics.map(({ errorCode }) => errorCode);
+  const response = await ask(callerOf(by), 'Envelope', 0, envelope(...args));
+  if (response === null || response.responseData === null) return [response?.errorCode ?? -1];
+  return decodeResponse('CreateTopics', 7, response.responseData).body.topics.map(({ errorCode }) => errorCode);
 }
 
 describe('roles over the Kafka protocol', () => {
@@ -161,23 +161,23 @@ describe('roles over the Kafka protocol', () => {
         clientHostAddress: new Uint8Array([10, 0, 0, 2]),
       })) ?? {};
     expect(errorCode).toBe(0);
-    const answer = decodeResponse('UnregisterController', 0, responseData ?? new Uint8Array()).body;
-    expect(answer).toEqual(await ask(callerOf('alice'), 'UnregisterController', 0, { controllerId: 5 }));
+    const response = decodeResponse('UnregisterController', 0, responseData ?? new Uint8Array()).body;
+    expect(response).toEqual(await ask(callerOf('alice'), 'UnregisterController', 0, { controllerId: 5 }));
   });
 
   test('users manage their own delegation tokens, unless they are anonymous or logged in with a token', async () => {
     const errorOf = async (owner: string | null, name: string, tokenAuthenticated = false): Promise<number> => {
       const fields = { ownerPrincipalType: 'User', ownerPrincipalName: owner, renewers: [], maxLifetimeMs: -1 };
-      const answer = await ask(callerOf('broker-7'), 'Envelope', 0, {
+      const response = await ask(callerOf('broker-7'), 'Envelope', 0, {
         requestData: encodeRequest('CreateDelegationToken', 3, 2, null, fields),
         requestPrincipal: encodePrincipal({ type: 'User', name, tokenAuthenticated }),
         clientHostAddress: new Uint8Array([10, 0, 0, 2]),
       });
-      const { body } = decodeResponse('CreateDelegationToken', 3, answer?.responseData ?? new Uint8Array());
+      const { body } = decodeResponse('CreateDelegationToken', 3, response?.responseData ?? new Uint8Array());
       expect(body).toMatchObject({ principalName: owner ?? name, tokenRequesterPrincipalName: name });
       return body.errorCode;
     };
-    service.answer = () => ({
+    service.respond = () => ({
       kind: 'failed',
       failure: { code: 'DELEGATION_TOKEN_AUTH_DISABLED', message: '' },
       leader: null,
@@ -201,9 +201,9 @@ describe('roles over the Kafka protocol', () => {
     const partition = { partition: 0, currentLeaderEpoch: 5, fetchOffset: 0, partitionMaxBytes: 0 };
     const fields = { maxWaitMs: 0, minBytes: 0, topics: [{ topicId: ONE_UUID, partitions: [partition] }] };
     for (const caller of [unauthenticated(), callerOf('eve')]) {
-      const answer = await ask(caller, 'Fetch', 17, fields as unknown as RequestFields<'Fetch'>);
+      const response = await ask(caller, 'Fetch', 17, fields as unknown as RequestFields<'Fetch'>);
       const refused = { errorCode: TOPIC_REFUSED, currentLeader: { leaderId: -1, leaderEpoch: 5 } };
-      expect(answer).toMatchObject({ errorCode: 0, responses: [{ partitions: [refused] }] });
+      expect(response).toMatchObject({ errorCode: 0, responses: [{ partitions: [refused] }] });
     }
     const snapshot = { topics: [], maxBytes: 1 } as unknown as RequestFields<'FetchSnapshot'>;
     expect(await ask(unauthenticated(), 'FetchSnapshot', 1, snapshot)).toBeNull();
@@ -242,9 +242,12 @@ describe('ACLs over the Kafka protocol', () => {
 
   beforeEach(() => {
     acls = new AclTable();
-    const judge = new AclAuthorizer(() => ({ acls, topics: { byId: () => undefined, byName: () => undefined } }));
-    gate = new Authorizer(RULES, () => {}, { aclAuthorizer: judge, anonymous: null });
-    service.answer = (command) => {
+    const aclAuthorizer = new AclAuthorizer(() => ({
+      acls,
+      topics: { byId: () => undefined, byName: () => undefined },
+    }));
+    authorizer = new Authorizer(RULES, () => {}, { aclAuthorizer, anonymous: null });
+    service.respond = (command) => {
       if (command.kind === 'DescribeBrokers')
         return { kind: 'reply', reply: { kind: command.kind, brokers: [broker] } };
       if (command.kind !== 'DescribeTopics') throw new Error(command.kind);
@@ -284,7 +287,7 @@ describe('ACLs over the Kafka protocol', () => {
     allow('TOPIC', 'orders', 'CREATE');
     const result = { topicId: ONE_UUID, partitions: 1, replicationFactor: 1 };
     const reply = { kind: 'CreateTopics', topics: [{ name: 'orders', result }], defaultConfigs: [] } as const;
-    service.answer = () => ({ kind: 'reply', reply });
+    service.respond = () => ({ kind: 'reply', reply });
     const created = async () => (await ask(callerOf('eve'), 'CreateTopics', 7, topics('orders')))?.topics[0];
     expect(await created()).toMatchObject({ errorCode: 0, topicConfigErrorCode: TOPIC_REFUSED, numPartitions: -1 });
     allow('TOPIC', 'orders', 'DESCRIBE_CONFIGS');

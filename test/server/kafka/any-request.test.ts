@@ -10,7 +10,7 @@ import { FollowingBroker, TestConnection } from './following-broker.ts';
 
 const RUNS = Number(process.env.QUORATE_FUZZ_RUNS ?? 600);
 /** More than any question may wait. */
-const PATIENCE_MS = 31_000;
+const TIMEOUT_MS = 31_000;
 
 const request = fc.constantFrom(...(Object.keys(APIS) as ApiName[])).chain((api) => {
   const { versions, request: schema } = APIS[api];
@@ -34,13 +34,13 @@ test('any request gets a response or a closed connection, without harming the no
   const cluster = new SmallCluster([1], []);
   const broker = new FollowingBroker(cluster);
   broker.catchUp();
-  const wishes = fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), RUNS);
-  const open: { readonly what: string; answers: number }[] = [];
-  for (const { what, frame } of wishes) {
+  const requests = fc.sample(fc.oneof({ weight: 4, arbitrary: request }, cutOrChanged, noise), RUNS);
+  const open: { readonly what: string; responses: number }[] = [];
+  for (const { what, frame } of requests) {
     const connection = new TestConnection(cluster, 1);
-    const asked = { what, answers: 0 };
+    const asked = { what, responses: 0 };
     try {
-      connection.send(frame, () => asked.answers++);
+      connection.send(frame, () => asked.responses++);
       open.push(asked);
     } catch (thrown) {
       // The listener ends the connection.
@@ -52,9 +52,9 @@ test('any request gets a response or a closed connection, without harming the no
       throw new Error(`after ${what}`, { cause: thrown });
     }
   }
-  cluster.advance(PATIENCE_MS);
-  expect(open.filter(({ answers }) => answers !== 1).map(({ what }) => what)).toEqual([]);
+  cluster.advance(TIMEOUT_MS);
+  expect(open.filter(({ responses }) => responses !== 1).map(({ what }) => what)).toEqual([]);
   const [shown, held] = broker.images();
   expect(shown).toEqual(held);
-  expect(broker.client.troubles).toEqual([]);
+  expect(broker.client.errors).toEqual([]);
 });

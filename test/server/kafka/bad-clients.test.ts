@@ -9,7 +9,7 @@ import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { ownNode } from './own-node.ts';
 
-const PATIENCE_MS = 100;
+const TIMEOUT_MS = 100;
 const VERSIONS = framed(
   encodeRequest('ApiVersions', 3, 1, 'test', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }),
 );
@@ -31,7 +31,7 @@ beforeEach(async () => {
     maxRequestBytes: 1 << 30,
     log: (_level, _event, detail) => lines.push(String(detail.message)),
     maxConnections: 50,
-    timeoutMs: PATIENCE_MS,
+    timeoutMs: TIMEOUT_MS,
   });
   server = createServer((socket) => listener.take(socket, null)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -75,14 +75,14 @@ async function closed(socket: Socket): Promise<void> {
 
 /** Lets timeouts expire until the sockets are closed. */
 async function timeOut(slow: readonly Socket[]): Promise<void> {
-  const clock = setInterval(() => vi.advanceTimersByTime(PATIENCE_MS), 1);
+  const clock = setInterval(() => vi.advanceTimersByTime(TIMEOUT_MS), 1);
   await Promise.all(slow.map(closed)).finally(() => clearInterval(clock));
 }
 
 async function isServed(socket: Socket): Promise<void> {
   socket.write(VERSIONS);
-  const [answer] = (await once(socket, 'data')) as [Buffer];
-  expect(answer.readInt32BE(4)).toBe(1);
+  const [response] = (await once(socket, 'data')) as [Buffer];
+  expect(response.readInt32BE(4)).toBe(1);
 }
 
 test.each([
@@ -126,7 +126,7 @@ test('serves requests that are split at any byte', async () => {
     await setImmediate();
     await setImmediate();
     socket.write(VERSIONS.subarray(cut));
-    const [answer] = (await once(socket, 'data')) as [Buffer];
-    expect(answer.readInt32BE(4)).toBe(1);
+    const [response] = (await once(socket, 'data')) as [Buffer];
+    expect(response.readInt32BE(4)).toBe(1);
   }
 });

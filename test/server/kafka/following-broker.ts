@@ -29,11 +29,11 @@ export function ask<A extends ApiName>(
 ): ResponseBody<A> {
   cluster.until('a leader', () => cluster.leader !== null);
   const connection = new TestConnection(cluster, node ?? cluster.leader ?? 0, '', own);
-  const answers: (Uint8Array | null)[] = [];
-  connection.send(encodeRequest(api, version, 7, 'test', fields), (frame) => answers.push(frame));
-  cluster.until(`an answer to ${api}`, () => answers.length > 0);
+  const responses: (Uint8Array | null)[] = [];
+  connection.send(encodeRequest(api, version, 7, 'test', fields), (frame) => responses.push(frame));
+  cluster.until(`an answer to ${api}`, () => responses.length > 0);
   connection.close();
-  const [frame] = answers;
+  const [frame] = responses;
   if (frame === null || frame === undefined) throw new Error(`${api}: the connection was closed`);
   return decodeResponse(api, version, frame).body;
 }
@@ -45,7 +45,7 @@ export class FollowingBroker {
   #connection: { readonly node: number; readonly link: TestConnection } | null = null;
   #isStopped = false;
   /** Answers that were taken. */
-  answers = 0;
+  responses = 0;
   /** Stops after so many answers, as if the connection had broken there. */
   pauseAfter: number = Number.POSITIVE_INFINITY;
 
@@ -119,15 +119,15 @@ export class FollowingBroker {
       this.#later();
       return;
     }
-    link.send(this.client.question(), (frame) => {
+    link.send(this.client.nextRequest(), (frame) => {
       if (frame === null) {
         this.#disconnect();
         this.#later();
         return;
       }
-      this.client.answer(frame);
-      this.answers++;
-      if (this.answers >= this.pauseAfter) this.stop();
+      this.client.handleResponse(frame);
+      this.responses++;
+      if (this.responses >= this.pauseAfter) this.stop();
       else this.#cluster.turns.after(ROUND_TRIP_MS, () => this.#ask());
     });
   }
@@ -140,7 +140,7 @@ export class FollowingBroker {
   #link(): TestConnection | null {
     const { nodes } = this.#cluster;
     const ids = [...nodes.keys()];
-    const node = this.client.leaderId ?? ids[this.answers % Math.max(1, ids.length)];
+    const node = this.client.leaderId ?? ids[this.responses % Math.max(1, ids.length)];
     if (node === undefined || !nodes.has(node)) {
       this.#disconnect();
       return null;
@@ -181,7 +181,7 @@ export function register(cluster: SmallCluster, brokerId: number): number {
 
 export function unfence(cluster: SmallCluster, brokerId: number): number {
   const brokerEpoch = register(cluster, brokerId);
-  const answer = ask(cluster, 'BrokerHeartbeat', 1, {
+  const response = ask(cluster, 'BrokerHeartbeat', 1, {
     brokerId,
     brokerEpoch,
     currentMetadataOffset: brokerEpoch + 100,
@@ -189,6 +189,6 @@ export function unfence(cluster: SmallCluster, brokerId: number): number {
     wantShutDown: false,
     offlineLogDirs: [],
   });
-  expect(answer).toMatchObject({ errorCode: 0, isFenced: false });
+  expect(response).toMatchObject({ errorCode: 0, isFenced: false });
   return brokerEpoch;
 }

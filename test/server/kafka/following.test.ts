@@ -54,9 +54,9 @@ describe('a Kafka broker that follows the log', () => {
     unfence(cluster, 101);
     broker.catchUp();
     cluster.advance(2_000);
-    const before = broker.answers;
+    const before = broker.responses;
     cluster.advance(3_000);
-    expect(broker.answers - before).toBeLessThanOrEqual(7);
+    expect(broker.responses - before).toBeLessThanOrEqual(7);
     const askedMs = cluster.nowMs;
     createTopic(cluster, 'a');
     broker.catchUp();
@@ -78,7 +78,7 @@ describe('a Kafka broker that follows the log', () => {
       for (const broker of brokers) expectSame(broker);
       cluster.start(old, disk);
     }
-    expect(brokers.map(({ client }) => client.troubles)).toEqual([[], []]);
+    expect(brokers.map(({ client }) => client.errors)).toEqual([[], []]);
   });
 
   test('is not redirected back and forth during a leadership transfer', () => {
@@ -86,20 +86,20 @@ describe('a Kafka broker that follows the log', () => {
     const broker = new FollowingBroker(cluster);
     unfence(cluster, 101);
     broker.catchUp();
-    const before = broker.answers;
+    const before = broker.responses;
     const old = cluster.leader ?? 0;
     cluster.driver(old).transferLeadership(null, false, () => {});
     cluster.until('another leader', () => cluster.leader !== null && cluster.leader !== old);
     createTopic(cluster, 'a');
     expectSame(broker);
-    expect(broker.answers - before).toBeLessThan(20);
+    expect(broker.responses - before).toBeLessThan(20);
   });
 });
 
 describe('transactions at a Kafka broker', () => {
   const MAX_BATCH_BYTES = 700;
   const PARTITIONS = 300;
-  const SMALL_ANSWERS = { maxBytes: 1_000 };
+  const SMALL_RESPONSES = { maxBytes: 1_000 };
 
   function small(): SmallCluster {
     const cluster = new SmallCluster([1], [], {}, { maxBatchBytes: MAX_BATCH_BYTES });
@@ -120,18 +120,18 @@ describe('transactions at a Kafka broker', () => {
 
   test('resumes inside a transaction after a disconnect, and applies nothing before its end', () => {
     const cluster = small();
-    const broker = new FollowingBroker(cluster, SMALL_ANSWERS);
+    const broker = new FollowingBroker(cluster, SMALL_RESPONSES);
     broker.catchUp();
     broker.stop();
     createTopic(cluster, 'many', PARTITIONS);
     let within = 0;
-    for (let answers = 1; broker.client.logEnd < (cluster.driver(1).status().highWatermark ?? 0); answers++) {
-      broker.pauseAfter = broker.answers + 1;
+    for (let responses = 1; broker.client.logEnd < (cluster.driver(1).status().highWatermark ?? 0); responses++) {
+      broker.pauseAfter = broker.responses + 1;
       broker.reconnect();
-      cluster.until('an answer', () => broker.answers >= broker.pauseAfter);
+      cluster.until('an answer', () => broker.responses >= broker.pauseAfter);
       if (broker.client.image.isInTransaction) within++;
       // Its process may die there as well.
-      if (answers % 3 === 0) broker.client.restart();
+      if (responses % 3 === 0) broker.client.restart();
     }
     expect(within).toBeGreaterThan(3);
     broker.pauseAfter = Number.POSITIVE_INFINITY;
@@ -142,7 +142,7 @@ describe('transactions at a Kafka broker', () => {
   test('no broker applies an aborted transaction, whether it stays, reconnects or joins later', () => {
     const cluster = small();
     const there = new FollowingBroker(cluster);
-    const within = new FollowingBroker(cluster, { brokerId: 102, ...SMALL_ANSWERS });
+    const within = new FollowingBroker(cluster, { brokerId: 102, ...SMALL_RESPONSES });
     for (const broker of [there, within]) broker.catchUp();
     const begin = within.client.logEnd;
     within.stop();
@@ -150,11 +150,11 @@ describe('transactions at a Kafka broker', () => {
     const end = cluster.driver(1).status().highWatermark ?? 0;
     expect(end - begin).toBeGreaterThan(PARTITIONS / 2);
     createTopic(cluster, 'after', 2);
-    for (let answers = 0; within.client.logEnd < end; answers++) {
-      within.pauseAfter = within.answers + 1;
+    for (let responses = 0; within.client.logEnd < end; responses++) {
+      within.pauseAfter = within.responses + 1;
       within.reconnect();
-      cluster.until('an answer', () => within.answers >= within.pauseAfter);
-      expect(answers).toBeLessThan(1_000);
+      cluster.until('an answer', () => within.responses >= within.pauseAfter);
+      expect(responses).toBeLessThan(1_000);
     }
     within.pauseAfter = Number.POSITIVE_INFINITY;
     within.reconnect();
@@ -197,8 +197,8 @@ describe('snapshots for a Kafka broker', () => {
     const broker = new FollowingBroker(cluster, { maxBytes: 1_000 });
     broker.pauseAfter = 4;
     while (broker.client.counts.snapshots === 0) {
-      cluster.until('an answer', () => broker.answers >= broker.pauseAfter);
-      broker.pauseAfter = broker.answers + 2;
+      cluster.until('an answer', () => broker.responses >= broker.pauseAfter);
+      broker.pauseAfter = broker.responses + 2;
       broker.reconnect();
     }
     broker.pauseAfter = Number.POSITIVE_INFINITY;
@@ -237,7 +237,7 @@ describe('snapshots for a Kafka broker', () => {
     cluster.until('it has taken a snapshot', () => startOf(late) > 0);
     const broker = new FollowingBroker(cluster);
     cluster.until('so has the broker', () => {
-      broker.pauseAfter = broker.answers + 1;
+      broker.pauseAfter = broker.responses + 1;
       if (broker.client.counts.snapshots === 0) broker.reconnect();
       return broker.client.counts.snapshots === 1;
     });

@@ -29,17 +29,18 @@ function fetchFromStart(
     partitionMaxBytes: 0,
   };
   const topics = [{ topicId: ONE_UUID, partitions: [partition] }];
-  const answers: (Uint8Array | null)[] = [];
+  const responses: (Uint8Array | null)[] = [];
   const request = encodeRequest('Fetch', 17, 1, 'test', { maxWaitMs: 500, maxBytes: 1_000_000, minBytes: 0, topics });
-  connection.send(request, (answer) => answers.push(answer));
-  cluster.until('an answer', () => answers.length > 0);
+  connection.send(request, (response) => responses.push(response));
+  cluster.until('an answer', () => responses.length > 0);
   connection.close();
-  const [answer = null] = answers;
-  const told = answer === null ? undefined : decodeResponse('Fetch', 17, answer).body.responses[0]?.partitions[0];
+  const [response = null] = responses;
+  const reported =
+    response === null ? undefined : decodeResponse('Fetch', 17, response).body.responses[0]?.partitions[0];
   return {
-    hasReplied: answer !== null,
-    snapshotEnd: told?.snapshotId.endOffset ?? -1,
-    hasRecords: (told?.records?.length ?? 0) > 0,
+    hasReplied: response !== null,
+    snapshotEnd: reported?.snapshotId.endOffset ?? -1,
+    hasRecords: (reported?.records?.length ?? 0) > 0,
     why: connection.refusals.join(),
   };
 }

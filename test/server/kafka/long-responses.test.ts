@@ -24,11 +24,11 @@ function partitionsIn({ topics }: ResponseBody<'Metadata' | 'DescribeTopicPartit
 
 test.each([1, 12])('Metadata version %i is encoded in parts and has each topic once', (version) => {
   const submit = vi.spyOn(cluster.driver(1), 'submit');
-  const answer = ask(cluster, 'Metadata', version, { topics: null });
+  const response = ask(cluster, 'Metadata', version, { topics: null });
   expect(submit.mock.lastCall?.[3]).toHaveProperty('add');
   submit.mockRestore();
-  expect(answer.topics).toHaveLength(TOPICS.length);
-  expect(partitionsIn(answer)).toEqual(ALL);
+  expect(response.topics).toHaveLength(TOPICS.length);
+  expect(partitionsIn(response)).toEqual(ALL);
 });
 
 test.each([

@@ -72,7 +72,7 @@ test('a broker of another cluster gets a non-fatal error and no records on every
   const broker = new FollowingBroker(cluster, { clusterId: 'another' });
   cluster.advance(100);
   expect(broker.client.logEnd).toBe(0);
-  expect(new Set(broker.client.troubles)).toEqual(new Set([`error ${ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID}`]));
+  expect(new Set(broker.client.errors)).toEqual(new Set([`error ${ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID}`]));
 });
 
 test('closes the connection on a Fetch with a negative offset', () => {
@@ -81,11 +81,11 @@ test('closes the connection on a Fetch with a negative offset', () => {
   const connection = new TestConnection(cluster, 1);
   const partition = { partition: 0, currentLeaderEpoch: 1, fetchOffset: -7, partitionMaxBytes: 0 };
   const topics = [{ topicId: ONE_UUID, partitions: [{ ...partition, lastFetchedEpoch: 1 }] }];
-  const answers: unknown[] = [];
-  connection.send(encodeRequest('Fetch', 17, 1, 'test', { maxWaitMs: 500, minBytes: 0, topics }), (answer) =>
-    answers.push(answer),
+  const responses: unknown[] = [];
+  connection.send(encodeRequest('Fetch', 17, 1, 'test', { maxWaitMs: 500, minBytes: 0, topics }), (response) =>
+    responses.push(response),
   );
-  expect(answers).toEqual([null]);
+  expect(responses).toEqual([null]);
 });
 
 test('tells a broker to find the leader if it forwards a request to a standby', () => {

@@ -80,7 +80,7 @@ test('DescribeTopicPartitions without topic names returns all topics, page by pa
     const topic = { name, partitions, replicationFactor: 1, assignments: null, configs: [] };
     cluster.run({ kind: 'CreateTopics', topics: [topic], validateOnly: false });
   }
-  const told: string[] = [];
+  const reported: string[] = [];
   let cursor: { readonly topicName: string; readonly partitionIndex: number } | null = null;
   let pages = 0;
   do {
@@ -90,11 +90,11 @@ test('DescribeTopicPartitions without topic names returns all topics, page by pa
       cursor,
     });
     for (const { name, partitions } of page.topics)
-      told.push(...partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`));
+      reported.push(...partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`));
     cursor = page.nextCursor;
     pages++;
   } while (cursor !== null && pages < 10);
-  expect(told).toEqual(['a-0', 'a-1', 'a-2', 'b-0', 'c-0', 'c-1']);
+  expect(reported).toEqual(['a-0', 'a-1', 'a-2', 'b-0', 'c-0', 'c-1']);
   expect(pages).toBe(3);
 });
 

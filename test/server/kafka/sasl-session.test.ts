@@ -45,9 +45,9 @@ beforeEach(async () => {
   const users = new KnownUsers([ALICE, { name: 'bob', password: 'bobs' }], null, () => ({
     scramCredentials: { of: () => null },
   }));
-  const gate = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
+  const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
   const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
-    gate.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
+    authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
   server = createServer((socket) => {
     sockets.push(socket);
     const login: LoginOptions = {
@@ -88,8 +88,8 @@ async function ask<A extends ApiName>(
   version: number,
   fields: RequestFields<A>,
 ): Promise<ResponseBody<A> | null> {
-  const answer = await sent(socket, encodeRequest(api, version, 1, 'test', fields));
-  return answer === null ? null : decodeResponse(api, version, answer).body;
+  const response = await sent(socket, encodeRequest(api, version, 1, 'test', fields));
+  return response === null ? null : decodeResponse(api, version, response).body;
 }
 
 /** The next frame after this one; null: the connection ended. */
@@ -98,9 +98,9 @@ function sent(socket: Socket, frame: Uint8Array): Promise<Buffer | null> {
   size.writeInt32BE(frame.length);
   socket.write(Buffer.concat([size, frame]));
   return new Promise((resolve) => {
-    const done = (answer: Buffer | null): void => {
+    const done = (response: Buffer | null): void => {
       socket.off('readable', read).off('close', gone);
-      resolve(answer);
+      resolve(response);
     };
     const gone = (): void => done(null);
     let length: number | null = null;
@@ -117,7 +117,7 @@ function sent(socket: Socket, frame: Uint8Array): Promise<Buffer | null> {
 
 const quorum = (socket: Socket): Promise<ResponseBody<'DescribeQuorum'> | null> =>
   ask(socket, 'DescribeQuorum', 2, { topics: [] });
-const say = (socket: Socket, { name, password }: SaslUser): Promise<ResponseBody<'SaslAuthenticate'> | null> =>
+const report = (socket: Socket, { name, password }: SaslUser): Promise<ResponseBody<'SaslAuthenticate'> | null> =>
   ask(socket, 'SaslAuthenticate', 2, { authBytes: plainMessage(name, password) });
 const choose = (socket: Socket, mechanism: string, version = 1): Promise<ResponseBody<'SaslHandshake'> | null> =>
   ask(socket, 'SaslHandshake', version, { mechanism });
@@ -130,9 +130,9 @@ test('a user has no identity before the login and a role after it', async () => 
     errorCode: 31,
     errorMessage: expect.stringContaining('it is not authenticated'),
   });
-  expect(await say(socket, ALICE)).toMatchObject({ errorCode: 34 });
+  expect(await report(socket, ALICE)).toMatchObject({ errorCode: 34 });
   expect(await choose(socket, 'PLAIN')).toEqual({ errorCode: 0, mechanisms: ['PLAIN', 'SCRAM-SHA-256'] });
-  expect(await say(socket, ALICE)).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
+  expect(await report(socket, ALICE)).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
   expect(await quorum(socket)).toMatchObject({ errorCode: NOT_CONTROLLER });
   expect(await choose(socket, 'PLAIN')).toMatchObject({ errorCode: 34 });
   expect(lines).toEqual([]);
@@ -143,11 +143,11 @@ test('a wrong password and an unknown user get the same error and a closed conne
   for (const user of [WRONG, WRONG, { ...WRONG, name: 'nobody' }]) {
     const socket = await client();
     await choose(socket, 'PLAIN');
-    heard.push(await say(socket, user));
+    heard.push(await report(socket, user));
     expect(await quorum(socket)).toBeNull();
   }
   expect(heard[0]).toMatchObject({ errorCode: 58, errorMessage: expect.stringContaining('wrong') });
-  expect(heard.every((answer) => JSON.stringify(answer) === JSON.stringify(heard[0]))).toBe(true);
+  expect(heard.every((response) => JSON.stringify(response) === JSON.stringify(heard[0]))).toBe(true);
   expect(lines).toEqual([
     'authentication-failed: User:alice was not let in by PLAIN: the password is wrong',
     'authentication-failed: User:nobody was not let in by PLAIN: there is no such user for PLAIN',
@@ -159,12 +159,12 @@ test('delays a failed login without delaying other clients', async () => {
   const slow = await client();
   await choose(slow, 'PLAIN');
   let hasReplied = false;
-  void say(slow, WRONG).then(() => {
+  void report(slow, WRONG).then(() => {
     hasReplied = true;
   });
   const other = await client();
   await choose(other, 'PLAIN');
-  expect(await say(other, ALICE)).toMatchObject({ errorCode: 0 });
+  expect(await report(other, ALICE)).toMatchObject({ errorCode: 0 });
   expect(hasReplied).toBe(false);
 });
 
@@ -179,12 +179,12 @@ test('only the same user can re-authenticate an expiring session', async () => {
   maxSessionMs = 60_000;
   const socket = await client();
   await choose(socket, 'PLAIN');
-  expect(await say(socket, ALICE)).toMatchObject({ errorCode: 0, sessionLifetimeMs: 60_000 });
+  expect(await report(socket, ALICE)).toMatchObject({ errorCode: 0, sessionLifetimeMs: 60_000 });
   await choose(socket, 'PLAIN');
-  expect(await say(socket, ALICE)).toMatchObject({ errorCode: 0 });
+  expect(await report(socket, ALICE)).toMatchObject({ errorCode: 0 });
   expect(await quorum(socket)).toMatchObject({ errorCode: NOT_CONTROLLER });
   await choose(socket, 'PLAIN');
-  expect(await say(socket, { ...ALICE, name: 'bob', password: 'bobs' })).toMatchObject({ errorCode: 58 });
+  expect(await report(socket, { ...ALICE, name: 'bob', password: 'bobs' })).toMatchObject({ errorCode: 58 });
   expect(lines).toEqual([expect.stringContaining('the connection is that of alice')]);
 });
 
@@ -192,9 +192,9 @@ test('closes the connection on any other request after the session has expired',
   maxSessionMs = 1;
   const socket = await client();
   await choose(socket, 'PLAIN');
-  await say(socket, ALICE);
-  let answer = await quorum(socket);
-  while (answer !== null) answer = await quorum(socket);
+  await report(socket, ALICE);
+  let response = await quorum(socket);
+  while (response !== null) response = await quorum(socket);
   expect(lines).toEqual([expect.stringContaining('has to log in again: its time is up')]);
 });
 
@@ -245,7 +245,7 @@ test('closes both active and idle connections when their password is revoked', a
   const [asking, silent] = [await client(), await client()];
   for (const socket of [asking, silent]) {
     await choose(socket, 'PLAIN');
-    await say(socket, ALICE);
+    await report(socket, ALICE);
     expect(await quorum(socket)).toMatchObject({ errorCode: NOT_CONTROLLER });
   }
   isCurrent = false;

@@ -40,9 +40,9 @@ export class ServedConnection {
     };
   }
 
-  /** `answer` gets null when the controller ends the connection; nothing after it was closed here. */
-  send(frame: Uint8Array, answer: (frame: Uint8Array | null) => void): void {
-    serveFrame(frame, this.#context, (bytes) => this.#isOver || answer(bytes));
+  /** `respond` gets null when the controller ends the connection; nothing after it was closed here. */
+  send(frame: Uint8Array, respond: (frame: Uint8Array | null) => void): void {
+    serveFrame(frame, this.#context, (bytes) => this.#isOver || respond(bytes));
   }
 
   close(): void {

@@ -27,14 +27,14 @@ test('shows the leader under another id only to a broker that has the same id', 
       replicaState: { replicaId, replicaEpoch: -1 },
       topics: [{ topicId: LOG, partitions: [partition] }],
     });
-    const [answer] = responses[0]?.partitions ?? [];
-    const records = readBatches(answer?.records ?? new Uint8Array()).flatMap((batch) =>
+    const [response] = responses[0]?.partitions ?? [];
+    const records = readBatches(response?.records ?? new Uint8Array()).flatMap((batch) =>
       batch.control ? batch.records : [],
     );
     const leaders = records.flatMap((record) =>
       record.name === 'LeaderChangeMessage' ? [record.fields.leaderId] : [],
     );
-    return { named: answer?.currentLeader.leaderId, reachedAs: nodeEndpoints.map(({ nodeId }) => nodeId), leaders };
+    return { named: response?.currentLeader.leaderId, reachedAs: nodeEndpoints.map(({ nodeId }) => nodeId), leaders };
   };
   const other = 2_147_483_647 - leader;
   expect(fetched(leader)).toEqual({ named: other, reachedAs: [other], leaders: [other] });

@@ -73,7 +73,7 @@ test.skipIf(!hasPromtool)("the dashboard's queries are valid", () => {
 
 test.skipIf(!hasPromtool)('every alert fires and describes the problem', () => {
   const tests = alerts.map(({ alert, labels, annotations: { description } }) => {
-    const { series, at, told, summary }: Firing = FIRING[alert] as Firing;
+    const { series, at, labels: expected, summary }: Firing = FIRING[alert] as Firing;
     return {
       interval: '1m',
       input_series: Object.entries(series).map(([name, values]) => ({ series: name, values })),
@@ -81,7 +81,7 @@ test.skipIf(!hasPromtool)('every alert fires and describes the problem', () => {
         {
           eval_time: at,
           alertname: alert,
-          exp_alerts: [{ exp_labels: { ...labels, ...told }, exp_annotations: { summary, description } }],
+          exp_alerts: [{ exp_labels: { ...labels, ...expected }, exp_annotations: { summary, description } }],
         },
       ],
     };

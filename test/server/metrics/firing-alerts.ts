@@ -6,7 +6,7 @@ export interface Firing {
   /** When it fires. */
   readonly at: string;
   /** Labels that it then has, besides its own. */
-  readonly told: Readonly<Record<string, string>>;
+  readonly labels: Readonly<Record<string, string>>;
   readonly summary: string;
 }
 
@@ -20,37 +20,37 @@ export const FIRING: Readonly<Record<string, Firing>> = {
   QuorateControllerDown: {
     series: { [`up${A}`]: '0x10', [`up${B}`]: '1x10' },
     at: '6m',
-    told: ONE,
+    labels: ONE,
     summary: 'Prometheus has not reached controller a of quorate for 5 minutes.',
   },
   QuorateMajorityDown: {
     series: { [`up${A}`]: '0x10', [`up${B}`]: '1x10', [`up${C}`]: '0x10' },
     at: '2m',
-    told: JOB,
+    labels: JOB,
     summary: 'Only 1 controllers of quorate can be reached, which is no majority.',
   },
   QuorateNoLeader: {
     series: { [`quorate_leader_id${A}`]: '-1x10', [`quorate_leader_id${B}`]: '2x10' },
     at: '2m',
-    told: ONE,
+    labels: ONE,
     summary: 'Controller a of quorate knows no leader.',
   },
   QuorateActiveControllers: {
     series: { [`quorate_active_controller${A}`]: '0x10', [`quorate_active_controller${B}`]: '0x10' },
     at: '2m',
-    told: JOB,
+    labels: JOB,
     summary: 'quorate has 0 active controllers, not one.',
   },
   QuorateLeaderChanges: {
     series: { [`quorate_leader_changes_total${A}`]: '0+1x30' },
     at: '25m',
-    told: JOB,
+    labels: JOB,
     summary: 'The leader of quorate has changed 15 times within 15 minutes.',
   },
   QuorateStatesDiffer: {
     series: { [`quorate_states_differ${A}`]: '1x10', [`quorate_states_differ${B}`]: '0x10' },
     at: '1m',
-    told: JOB,
+    labels: JOB,
     summary: 'Controllers of quorate hold different states.',
   },
   QuorateControllerBehind: {
@@ -60,7 +60,7 @@ export const FIRING: Readonly<Record<string, Firing>> = {
       [`quorate_applied_offset${B}`]: '20000x10',
     },
     at: '6m',
-    told: { job: 'quorate', instance: 'b' },
+    labels: { job: 'quorate', instance: 'b' },
     summary: 'Controller b of quorate is 30000 records behind.',
   },
   QuorateFlushSlow: {
@@ -70,7 +70,7 @@ export const FIRING: Readonly<Record<string, Firing>> = {
       'quorate_log_flush_seconds_bucket{job="quorate", instance="a", le="+Inf"}': '0+100x30',
     },
     at: '20m',
-    told: ONE,
+    labels: ONE,
     summary: 'The disk of a takes 254.7ms for one flush in a hundred.',
   },
   QuorateCommitSlow: {
@@ -80,37 +80,37 @@ export const FIRING: Readonly<Record<string, Firing>> = {
       'quorate_commit_latency_seconds_bucket{job="quorate", instance="a", le="+Inf"}': '0+100x30',
     },
     at: '20m',
-    told: ONE,
+    labels: ONE,
     summary: 'One command in a hundred takes 2.038s at a.',
   },
   QuorateControllerBusy: {
     series: { [`quorate_event_loop_busy_seconds_total${A}`]: '0+57x30' },
     at: '20m',
-    told: ONE,
+    labels: ONE,
     summary: 'Controller a of quorate is busy 95% of the time.',
   },
   QuorateBoundReached: {
     series: { 'quorate_bound_refused_total{job="quorate", instance="a", bound="follow_streams"}': '0+6x30' },
     at: '15m',
-    told: { ...ONE, bound: 'follow_streams' },
+    labels: { ...ONE, bound: 'follow_streams' },
     summary: 'Controller a of quorate refuses requests: follow_streams is at its limit.',
   },
   QuorateOfflinePartitions: {
     series: { [`quorate_partitions_offline${A}`]: '3x10', [`quorate_partitions_offline${B}`]: '3x10' },
     at: '2m',
-    told: JOB,
+    labels: JOB,
     summary: '3 partitions of quorate have no leader.',
   },
   QuorateUnderMinIsrPartitions: {
     series: { [`quorate_partitions_under_min_isr${A}`]: '2x10' },
     at: '2m',
-    told: JOB,
+    labels: JOB,
     summary: '2 partitions of quorate have too few replicas in sync to take writes.',
   },
   QuorateUnderReplicatedPartitions: {
     series: { [`quorate_partitions_under_replicated${A}`]: '4x20' },
     at: '11m',
-    told: JOB,
+    labels: JOB,
     summary: '4 partitions of quorate have replicas that are not in sync.',
   },
   QuorateBrokersFenced: {
@@ -119,37 +119,37 @@ export const FIRING: Readonly<Record<string, Firing>> = {
       'quorate_brokers{job="quorate", instance="a", state="unfenced"}': '7x10',
     },
     at: '6m',
-    told: JOB,
+    labels: JOB,
     summary: '2 brokers of quorate are fenced.',
   },
   QuorateUncleanElections: {
     series: { [`quorate_unclean_elections_total${A}`]: '0 0 5x10' },
     at: '5m',
-    told: JOB,
+    labels: JOB,
     summary: 'Partitions of quorate have got leaders that may lack records.',
   },
   QuorateDiskFull: {
     series: { [`quorate_disk_full${A}`]: '1x10' },
     at: '1m',
-    told: ONE,
+    labels: ONE,
     summary: 'The disk of controller a of quorate is full.',
   },
   QuorateDiskSpaceLow: {
     series: { [`quorate_disk_free_bytes${A}`]: '10x10', [`quorate_disk_size_bytes${A}`]: '100x10' },
     at: '6m',
-    told: ONE,
+    labels: ONE,
     summary: 'The disk of a has 10% of its space left.',
   },
   QuorateSnapshotsFail: {
     series: { [`quorate_snapshot_failures_total${A}`]: '0+1x30' },
     at: '20m',
-    told: ONE,
+    labels: ONE,
     summary: 'Controller a of quorate could not write a snapshot.',
   },
   QuorateMetadataErrors: {
     series: { [`quorate_metadata_errors_total${A}`]: '0 0 1x10' },
     at: '5m',
-    told: ONE,
+    labels: ONE,
     summary: 'Controller a of quorate could not apply a record of its own.',
   },
   QuorateCertificateExpires: {
@@ -157,13 +157,13 @@ export const FIRING: Readonly<Record<string, Firing>> = {
       'quorate_certificate_expiry_timestamp_seconds{job="quorate", instance="a", listener="QUORATE"}': '864060x10',
     },
     at: '1m',
-    told: { ...ONE, listener: 'QUORATE' },
+    labels: { ...ONE, listener: 'QUORATE' },
     summary: 'The certificate of a (QUORATE) is valid for 10d 0h 0m 0s more.',
   },
   QuorateOpenFiles: {
     series: { [`process_open_fds${A}`]: '900x10', [`process_max_fds${A}`]: '1000x10' },
     at: '6m',
-    told: ONE,
+    labels: ONE,
     summary: 'Controller a of quorate has used 90% of its open files.',
   },
 };

@@ -61,8 +61,8 @@ test('negotiates HTTP/1.1 over TLS with clients that also offer HTTP/2', async (
   expect(socket.alpnProtocol).toBe('http/1.1');
   // A probe shows no certificate.
   socket.write('GET /livez HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n');
-  const [answer] = await once(socket.setEncoding('utf8'), 'data');
-  expect(answer).toMatch(/^HTTP\/1\.1 200 /);
+  const [response] = await once(socket.setEncoding('utf8'), 'data');
+  expect(response).toMatch(/^HTTP\/1\.1 200 /);
   socket.destroy();
 });
 

@@ -14,7 +14,7 @@ interface PrometheusConfig {
   readonly scrape_configs: readonly { static_configs: readonly { targets: readonly string[] }[] }[];
 }
 
-interface Answer {
+interface TestResponse {
   readonly data: {
     readonly result: readonly { readonly metric: Readonly<Record<string, string>>; readonly value: [number, string] }[];
   };
@@ -56,9 +56,9 @@ afterAll(async () => {
   await cluster?.destroy();
 });
 
-async function ask(query: string): Promise<Answer['data']['result']> {
+async function ask(query: string): Promise<TestResponse['data']['result']> {
   const response = await fetch(`http://127.0.0.1:${port}/api/v1/query?query=${encodeURIComponent(query)}`);
-  return ((await response.json()) as Answer).data.result;
+  return ((await response.json()) as TestResponse).data.result;
 }
 
 async function value(query: string): Promise<number> {

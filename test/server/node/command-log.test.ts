@@ -12,7 +12,7 @@ const ADDED = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partitions: 1, replicationFac
 async function linesOf(command: Partial<Command>, reply: unknown): Promise<unknown[]> {
   const lines: unknown[] = [];
   const service = new FakeService();
-  service.answer = () => ({ kind: 'reply', reply: reply as Reply });
+  service.respond = () => ({ kind: 'reply', reply: reply as Reply });
   const logged = withCommandLog(service, (_level, event, detail) => void lines.push([event, detail]));
   await new Promise<void>((resolve) => logged.submit(command as Command, () => resolve(), ORIGIN));
   return lines;
@@ -82,7 +82,7 @@ test('logs ten lines for a client that keeps failing, and counts the rest', asyn
   const lines: unknown[] = [];
   const service = new FakeService();
   const wrong = failure('BROKER_ID_NOT_REGISTERED', 'broker 7 is not registered');
-  service.answer = () => ({ kind: 'failed', failure: wrong, leader: null });
+  service.respond = () => ({ kind: 'failed', failure: wrong, leader: null });
   const logged = withCommandLog(service, (_level, event) => void lines.push(event));
   const command = { kind: 'UnregisterBroker', brokerId: 7 } as const;
   const asked = Array.from({ length: 500 }, () => new Promise((done) => logged.submit(command, done, ORIGIN)));
@@ -98,7 +98,7 @@ test("logs a client's first small change at once and sums up the rest, separatel
     const service = new FakeService();
     const logged = withCommandLog(service, (_level, event, detail) => void lines.push([event, detail]));
     const create = (name: string, origin = ORIGIN): void => {
-      service.answer = () => ({
+      service.respond = () => ({
         kind: 'reply',
         reply: { kind: 'CreateTopics', topics: [{ name, result: ADDED }] } as unknown as Reply,
       });
@@ -159,7 +159,7 @@ test('logs a rejected registration with its reason, but not one that was sent to
   const logged = withCommandLog(service, (level, event, detail) => void lines.push([level, event, detail]));
   const reason = 'the cluster has kraft.version at level 1, this broker supports 0 to 0';
   for (const code of ['NOT_CONTROLLER', 'UNSUPPORTED_VERSION'] as const) {
-    service.answer = () => ({ kind: 'failed', failure: failure(code, reason), leader: null });
+    service.respond = () => ({ kind: 'failed', failure: failure(code, reason), leader: null });
     const command = { kind: 'RegisterBroker', brokerId: 7 } as Command;
     await new Promise<void>((resolve) => logged.submit(command, () => resolve(), ORIGIN));
   }

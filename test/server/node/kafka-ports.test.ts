@@ -29,9 +29,9 @@ async function ask<A extends ApiName>(
   const size = Buffer.alloc(4);
   size.writeInt32BE(frame.length);
   socket.write(Buffer.concat([size, frame]));
-  const [answer] = (await once(socket, 'data')) as [Buffer];
+  const [response] = (await once(socket, 'data')) as [Buffer];
   socket.destroy();
-  return decodeResponse(api, version, answer.subarray(4)).body;
+  return decodeResponse(api, version, response.subarray(4)).body;
 }
 
 /** The ports of the controllers, as DescribeCluster names them to a client of this port. */

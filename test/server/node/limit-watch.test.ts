@@ -9,23 +9,23 @@ test('logs the first rejection of each limit at once, and later ones once a minu
     () => [one.use(5), two.use(0)],
     (level, event, detail) => lines.push({ level, event, ...detail }),
   );
-  const told = (nowMs: number): unknown[] => {
+  const reported = (nowMs: number): unknown[] => {
     watch(nowMs);
     return lines.splice(0);
   };
-  const line = (bound: string, inUse: number, limit: number, refused: number, more: number): unknown => ({
+  const line = (limitName: string, inUse: number, limit: number, refused: number, more: number): unknown => ({
     level: 'warn',
     event: 'bound-reached',
-    ...{ bound, inUse, limit, refused, more },
+    ...{ bound: limitName, inUse, limit, refused, more },
   });
-  expect(told(0)).toEqual([]);
+  expect(reported(0)).toEqual([]);
   one.noteRefused();
   one.noteRefused();
-  expect(told(1_000)).toEqual([line('one', 5, 5, 2, 2)]);
+  expect(reported(1_000)).toEqual([line('one', 5, 5, 2, 2)]);
   one.noteRefused();
   two.noteRefused();
-  expect(told(2_000)).toEqual([line('two', 0, 1, 1, 1)]);
-  expect(told(60_999)).toEqual([]);
-  expect(told(61_000)).toEqual([line('one', 5, 5, 3, 1)]);
-  expect(told(600_000)).toEqual([]);
+  expect(reported(2_000)).toEqual([line('two', 0, 1, 1, 1)]);
+  expect(reported(60_999)).toEqual([]);
+  expect(reported(61_000)).toEqual([line('one', 5, 5, 3, 1)]);
+  expect(reported(600_000)).toEqual([]);
 });

@@ -20,26 +20,26 @@ let lines: string[];
 /** Those that the metadata has. */
 let users: Map<string, ScramCredential>;
 /** Whose passwords are being checked, now and at most. */
-let checked: { now: number; most: number };
+let checked: { now: number; max: number };
 /** Logins begin when it resolves. */
 let begun: Promise<void>;
 
 beforeEach(async () => {
-  [lines, checked, begun] = [[], { now: 0, most: 0 }, Promise.resolve()];
+  [lines, checked, begun] = [[], { now: 0, max: 0 }, Promise.resolve()];
   const carol = await newCredential({ name: 'carol', mechanism: 'SCRAM-SHA-512' }, 'of: carol');
   users = new Map([['carol SCRAM-SHA-512', carol]]);
   const of = (name: string, mechanism: ScramMechanism): ScramCredential | null =>
     users.get(`${name} ${mechanism}`) ?? null;
   const plain = ['alice', 'bob'].map((name) => ({ name, password: `of ${name}` }));
   const known = new KnownUsers(plain, null, () => ({ scramCredentials: { of } }));
-  const gate = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
+  const authorizer = new Authorizer({ roles: ROLES, principalRules: [], superUsers: [] }, () => {});
   const callerOf = (user: string | null): ReturnType<Authorizer['callerOf']> =>
-    gate.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
+    authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
   const login: LoginOptions = {
     mechanisms: ['PLAIN', 'SCRAM-SHA-512'],
     exchange: (mechanism) => {
       const exchange = known.exchange(mechanism);
-      checked.most = Math.max(checked.most, ++checked.now);
+      checked.max = Math.max(checked.max, ++checked.now);
       return {
         next: (message) => {
           const step = exchange.next(message);
@@ -78,9 +78,9 @@ afterEach(async () => {
 async function who(credentials: string | null): Promise<readonly [status: number, principal: unknown, asked: string]> {
   const authorization = `Basic ${Buffer.from(credentials ?? '').toString('base64')}`;
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/who`;
-  const answer = await fetch(url, credentials === null ? {} : { headers: { authorization } });
-  const { principal = null } = (await answer.json()) as { principal?: string };
-  return [answer.status, principal, answer.headers.get('www-authenticate') ?? ''];
+  const response = await fetch(url, credentials === null ? {} : { headers: { authorization } });
+  const { principal = null } = (await response.json()) as { principal?: string };
+  return [response.status, principal, response.headers.get('www-authenticate') ?? ''];
 }
 
 test('authenticates each request separately, for both PLAIN and SCRAM users', async () => {
@@ -106,9 +106,9 @@ test('rejects a revoked password even on a connection that stays open', async ()
   const status = async (): Promise<number | undefined> => {
     const { port } = server.address() as AddressInfo;
     const request = get({ agent, host: '127.0.0.1', port, path: '/who', auth: 'carol:of: carol' });
-    const [answer] = (await once(request, 'response')) as [IncomingMessage];
-    await once(answer.resume(), 'end');
-    return answer.statusCode;
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
+    await once(response.resume(), 'end');
+    return response.statusCode;
   };
   expect(await status()).toBe(200);
   users.clear();
@@ -127,6 +127,6 @@ test('checks concurrent passwords one at a time, and rejects them if too many wa
   expect(await who('alice:of alice')).toEqual([503, null, '']);
   begin();
   expect(new Set((await Promise.all(guesses)).map(([status]) => status))).toEqual(new Set([401]));
-  expect(checked.most).toBe(1);
+  expect(checked.max).toBe(1);
   expect(await who('alice:of alice')).toEqual([200, 'User:alice', '']);
 });

@@ -12,19 +12,19 @@ test('samples rarely when idle and often after a stall, and reports the stall on
   onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());
   const metric = new Histogram();
   const monitor = new LoopMonitor(metric);
-  const chore = vi.fn();
+  const task = vi.fn();
   monitor.start();
-  monitor.every(200, chore);
+  monitor.every(200, task);
   const samplesWithin = (ms: number): number => {
     const before = metric.count;
     vi.advanceTimersByTime(ms);
     return metric.count - before;
   };
   expect(samplesWithin(1_000)).toBe(5);
-  expect(chore).toHaveBeenCalledTimes(5);
+  expect(task).toHaveBeenCalledTimes(5);
   stalledMs = 700;
   expect(samplesWithin(250)).toBe(6);
-  expect(chore).toHaveBeenCalledTimes(6);
+  expect(task).toHaveBeenCalledTimes(6);
   expect([monitor.takeLongestMs(), monitor.takeLongestMs()]).toEqual([700, 0]);
   expect([monitor.take().maxStallMs, monitor.take().maxStallMs]).toEqual([expect.closeTo(700, -1), 0]);
   samplesWithin(1_000);

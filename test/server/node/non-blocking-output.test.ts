@@ -4,13 +4,13 @@ import { NonBlockingOutput } from '../../../src/server/node/non-blocking-output.
 
 /** Takes so many bytes, until it is given more. */
 class Reader {
-  room = Number.POSITIVE_INFINITY;
+  capacity = Number.POSITIVE_INFINITY;
   text = '';
 
   readonly writeSome = (bytes: Uint8Array): number => {
-    const taken = Math.min(this.room, bytes.length);
+    const taken = Math.min(this.capacity, bytes.length);
     this.text += Buffer.from(bytes.subarray(0, taken)).toString();
-    this.room -= taken;
+    this.capacity -= taken;
     return taken;
   };
 }
@@ -26,10 +26,10 @@ test('drops and counts lines while the reader stalls, and reports them when it r
   const reader = new Reader();
   const output = new NonBlockingOutput(reader.writeSome, 12);
   output.onDropped = (count) => output.write(`${count} lines dropped\n`);
-  reader.room = 2;
+  reader.capacity = 2;
   for (const line of ['first', 'second', 'third', 'fourth']) output.write(`${line}\n`);
   expect(reader.text).toBe('fi');
-  reader.room = Number.POSITIVE_INFINITY;
+  reader.capacity = Number.POSITIVE_INFINITY;
   output.write('fifth\n');
   expect(reader.text).toBe('first\nsecond\n2 lines dropped\nfifth\n');
 });
@@ -37,8 +37,8 @@ test('drops and counts lines while the reader stalls, and reports them when it r
 test('on close, flushes everything to a slow reader but abandons a stalled one', () => {
   const reader = new Reader();
   const output = new NonBlockingOutput((bytes) => {
-    reader.room = Math.min(1, reader.room + 0.5);
-    return reader.room < 1 ? 0 : reader.writeSome(bytes);
+    reader.capacity = Math.min(1, reader.capacity + 0.5);
+    return reader.capacity < 1 ? 0 : reader.writeSome(bytes);
   });
   output.write('last words\n');
   output.finish();
@@ -61,9 +61,9 @@ test('the logger reports how many lines its reader missed', () => {
   const reader = new Reader();
   const output = new NonBlockingOutput(reader.writeSome, 200);
   const logger = createLogger({ level: 'info', nodeId: 3, destination: output, pretty: false });
-  reader.room = 0;
+  reader.capacity = 0;
   for (let i = 0; i < 5; i++) logger.log('info', 'diagnostics', { i });
-  reader.room = Number.POSITIVE_INFINITY;
+  reader.capacity = Number.POSITIVE_INFINITY;
   logger.log('info', 'diagnostics', { i: 5 });
   const lines = reader.text.trimEnd().split('\n');
   const read = lines.map((line) => JSON.parse(line) as { event: string; count?: number; i?: number });

@@ -75,7 +75,7 @@ test('a plaintext port admits clients only with a password, by each mechanism', 
 
 test('a broker with a wrong password reports a failed login, not an outage', async () => {
   const port = await start('plaintext');
-  const trouble = await new Promise<string>((resolve) => {
+  const problem = await new Promise<string>((resolve) => {
     const broker = new BrokerClient({
       brokerId: 1,
       clusterId: 'not known',
@@ -89,7 +89,7 @@ test('a broker with a wrong password reports a failed login, not an outage', asy
     });
     broker.start().catch(() => {});
   });
-  expect(trouble).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
+  expect(problem).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
 });
 
 test('a TLS port does not accept a certificate in place of a password', async () => {

@@ -69,14 +69,14 @@ test('a running controller has exactly the documented limits', async () => {
 
 test('the health check passes while the controller serves and fails after it stops', async () => {
   const [port = 0] = await freePorts(1);
-  const question = { address: `127.0.0.1:${port}`, timeoutMs: 10_000, tls: null };
+  const query = { address: `127.0.0.1:${port}`, timeoutMs: 10_000, tls: null };
   const running = await startController({ config: formatted([port]), logger: SILENT });
   try {
-    await until(() => isServing(question), 'the only controller to serve');
+    await until(() => isServing(query), 'the only controller to serve');
   } finally {
     await running.stop('a test');
   }
-  await expect(isServing(question)).rejects.toMatchObject({ code: 'UNREACHABLE' });
+  await expect(isServing(query)).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });
 
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));

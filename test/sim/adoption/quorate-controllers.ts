@@ -102,8 +102,8 @@ export class QuorateControllers implements Controllers {
     const process = must(this.#world.node(nodeId).process, 'the active controller runs');
     const connection = kafkaConnection(this.#world.timeline, { process, service }, client.release);
     const fetch = (): void =>
-      connection.send(client.question(), (frame) => {
-        client.answer(must(frame, 'the controller keeps the connection open'));
+      connection.send(client.nextRequest(), (frame) => {
+        client.handleResponse(must(frame, 'the controller keeps the connection open'));
         apply();
         if (client.logEnd < stableOffset) this.#world.timeline.after(1, 'kafka.fetch', nodeId, fetch);
       });

@@ -21,9 +21,9 @@ one run; WHAT is a token, a scenario file or a seed
   --trace              print every event and log line
   --until N            stop after event N
   --break N            stop after event N and print the state of all nodes
-  --shrink WHAT        make a smaller scenario that breaks the same law, and write it to a file
+  --shrink WHAT        make a smaller scenario that breaks the same invariant, and write it to a file
   --within S           stop shrinking after so many seconds (default 60)
-  --out FILE           where to write it (default sim-failures/<law>-<profile>-<seed>.json)
+  --out FILE           where to write it (default sim-failures/<invariant>-<profile>-<seed>.json)
 
   --nightly            fresh seeds in large numbers; continues where the last run for this commit stopped
   --minutes M          with --nightly: begin no more seeds after so many minutes

@@ -7,7 +7,7 @@ import { dirname } from 'node:path';
 import { byProfile, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
-import { tellTotals } from './run-seeds.ts';
+import { printTotals } from './run-seeds.ts';
 import { type Batch, type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 import { commit } from './subject.ts';
@@ -61,7 +61,7 @@ export function* remainingBatches({ first, done }: Progress, share: number, hasT
 }
 
 function verdict(profile: Profile, done: BatchResult): boolean {
-  const isWhole = tellTotals(profile, done, true);
+  const isWhole = printTotals(profile, done, true);
   const { seeds, failures, runTwice, differing, events } = done;
   print(
     `${seeds} ${profile} seeds: ${failures} failed; ${runTwice} run twice, ${differing} of them differ; ${events} events`,

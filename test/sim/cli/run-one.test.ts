@@ -17,7 +17,7 @@ test('--break stops at the event and shows all nodes, and warns if the token is 
   expect(said).toContain('after event 300,');
   expect(said.match(/^[123] {5}\S+/gm)).toHaveLength(3);
   expect(said).toMatch(/links that are cut: (none|\d+→\d+)/);
-  expect(said).toContain('no law broken; 300 events');
+  expect(said).toContain('no invariant broken; 300 events');
 });
 
 test.each(['sim:v1:lite:7', 'no-such-file.json'])('refuses to replay %s and says why', (text) => {

@@ -9,7 +9,7 @@ import { print } from './print.ts';
 import { determinismProblems, fingerprintOf } from './second-process.ts';
 import { offerShrinking, replayLine, type Subject } from './subject.ts';
 
-/** Returns whether all laws held. */
+/** Returns whether all invariants held. */
 export function runOne(subject: Subject, args: Arguments): boolean {
   if (subject.warning !== null) print(`WARNING  ${subject.warning}\n`);
   const outcome = run(subject.scenario, { ...tracing(args), canary: args.canary });
@@ -21,7 +21,7 @@ export function runOne(subject: Subject, args: Arguments): boolean {
     print(offerShrinking(subject.name));
     return false;
   }
-  print(`${subject.name}: no law broken; ${trace.count} events, trace ${outcome.traceHash}`);
+  print(`${subject.name}: no invariant broken; ${trace.count} events, trace ${outcome.traceHash}`);
   if (!args.checkDeterminism) return true;
   const { profile, seed } = subject.scenario;
   const problems = determinismProblems(profile, [{ seed, fingerprint: fingerprintOf(outcome) }]);

@@ -8,10 +8,10 @@ import { firstDifference } from './second-process.ts';
 afterEach(() => vi.restoreAllMocks());
 
 test('the canary fails one seed in a hundred, and only that seed is reported in full', async () => {
-  const singing = Array.from({ length: 1000 }, (_, seed) => seed).filter(isCanarySeed);
-  expect(singing).toHaveLength(10);
+  const canarySeeds = Array.from({ length: 1000 }, (_, seed) => seed).filter(isCanarySeed);
+  expect(canarySeeds).toHaveLength(10);
   // Choose a seed that fails late enough for some faults, so that these are reported, too.
-  const seed = singing.find((one) => run(generate('lite', one), { canary: true }).struck.length > 0) ?? -1;
+  const seed = canarySeeds.find((one) => run(generate('lite', one), { canary: true }).struck.length > 0) ?? -1;
   let said = '';
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     said += String(text);

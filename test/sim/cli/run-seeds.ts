@@ -1,10 +1,10 @@
 /** Runs many seeds. Prints failures in full, and totals for the rest. */
 import { Counters } from '../counters.ts';
-import { COMMAND_FLOORS } from '../coverage/command-floors.ts';
-import { FAULT_FLOORS } from '../coverage/fault-floors.ts';
-import { shortfalls } from '../coverage/floors.ts';
-import { LAW_FLOORS } from '../coverage/law-floors.ts';
-import { formatUnreached, markFloors } from '../coverage/marks.ts';
+import { COMMAND_COVERAGE } from '../coverage/command-coverage.ts';
+import { FAULT_COVERAGE } from '../coverage/fault-coverage.ts';
+import { INVARIANT_COVERAGE } from '../coverage/invariant-coverage.ts';
+import { formatUnreached, markCoverage } from '../coverage/marks.ts';
+import { shortfalls } from '../coverage/minimums.ts';
 import { formatTotals } from '../report.ts';
 import { byProfile, PROFILES, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
@@ -33,7 +33,7 @@ export async function runSeeds(args: Arguments): Promise<boolean> {
   const seconds = (performance.now() - startedAt) / 1000;
   const { events, simulatedMs } = Object.values(totals).reduce(merged);
   const areSound = profiles.map((profile) => {
-    const isWhole = tellTotals(profile, totals[profile], args.counters);
+    const isWhole = printTotals(profile, totals[profile], args.counters);
     const { seeds, failures, runTwice, differing } = totals[profile];
     print(
       `${seeds} ${profile} seeds from ${first}: ${failures} failed; ${runTwice} run twice, ${differing} of them differ`,
@@ -48,13 +48,17 @@ export async function runSeeds(args: Arguments): Promise<boolean> {
 }
 
 /** Prints the counters, if wanted, and those that are too low. Returns whether none is. */
-export function tellTotals(profile: Profile, total: BatchResult, wantsCounters: boolean): boolean {
+export function printTotals(profile: Profile, total: BatchResult, wantsCounters: boolean): boolean {
   const counters = new Counters();
   for (const [name, count] of total.counts) counters.add(name, count);
   if (wantsCounters) print(`${formatTotals(counters)}\n${formatUnreached(counters)}`);
   // The floors are for complete lite runs.
   if (profile !== 'lite' || total.failures > 0) return true;
-  const short = shortfalls([...markFloors(), ...FAULT_FLOORS, ...COMMAND_FLOORS, ...LAW_FLOORS], counters, total.seeds);
+  const short = shortfalls(
+    [...markCoverage(), ...FAULT_COVERAGE, ...COMMAND_COVERAGE, ...INVARIANT_COVERAGE],
+    counters,
+    total.seeds,
+  );
   for (const { name, count, wanted } of short)
     print(`FAILED  coverage: ${name}: ${count} times, at least ${wanted} wanted`);
   return short.length === 0;

@@ -1,5 +1,5 @@
 /**
- * Law X: equal seeds give equal runs, in any process. Some seeds run again in a process with another heap, time zone and language. The
+ * Invariant X: equal seeds give equal runs, in any process. Some seeds run again in a process with another heap, time zone and language. The
  * hashes of the traces must agree. If they do not, the first different event is printed.
  */
 import { spawnSync } from 'node:child_process';
@@ -22,7 +22,7 @@ export interface SeedFingerprint {
 const ONE_IN = 40;
 const OTHER_HEAP = ['--max-old-space-size=1500', '--max-semi-space-size=64'];
 const OTHER_PLACE = { TZ: 'Pacific/Chatham', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' };
-const MOST_OUTPUT_BYTES = 1 << 28;
+const MAX_OUTPUT_BYTES = 1 << 28;
 
 /** Whether the seed is one of those that always run twice. */
 export function isSampledSeed(seed: number): boolean {
@@ -36,13 +36,15 @@ export function fingerprintOf(outcome: RunOutcome): Fingerprint {
 /** Runs the seeds in another process. Returns the problems as text. */
 export function determinismProblems(profile: Profile, seeds: readonly SeedFingerprint[]): string[] {
   if (seeds.length === 0) return [];
-  const answer = askSecondProcess(`${profile}:${seeds.map(({ seed }) => seed).join()}`);
-  const others = JSON.parse(answer) as Fingerprint[];
+  const response = askSecondProcess(`${profile}:${seeds.map(({ seed }) => seed).join()}`);
+  const others = JSON.parse(response) as Fingerprint[];
   return seeds.flatMap(({ seed, fingerprint }, index) => {
     const block = firstDifference(fingerprint, others[index] ?? []);
     if (block === null) return [];
     const replay = replayLine(tokenOf(profile, seed, ''));
-    return [`FAILED  X: equal seeds give equal runs, in any process\n${partingOf(profile, seed, block)}\n\n${replay}`];
+    return [
+      `FAILED  X: equal seeds give equal runs, in any process\n${divergenceOf(profile, seed, block)}\n\n${replay}`,
+    ];
   });
 }
 
@@ -54,20 +56,20 @@ export function firstDifference(a: readonly string[], b: readonly string[]): num
 }
 
 /** Answers {@link askSecondProcess}: prints the fingerprints of `profile:seed,seed`, or the events of `profile:seed:block`. */
-export function printFingerprints(question: string): boolean {
-  const [profile = '', seedList = '', block] = question.split(':');
+export function printFingerprints(request: string): boolean {
+  const [profile = '', seedList = '', block] = request.split(':');
   if (!isProfile(profile)) throw new TypeError(`there is no profile ${profile}`);
   const seeds = seedList.split(',').map(Number);
-  const answer =
+  const response =
     block === undefined
       ? seeds.map((seed) => fingerprintOf(run(generate(profile, seed))))
       : eventsOf(profile, seeds[0] ?? 0, Number(block));
-  print(JSON.stringify(answer));
+  print(JSON.stringify(response));
   return true;
 }
 
 /** The first events that differ between the two processes, side by side. */
-function partingOf(profile: Profile, seed: number, block: number): string {
+function divergenceOf(profile: Profile, seed: number, block: number): string {
   const here = eventsOf(profile, seed, block);
   const there = JSON.parse(askSecondProcess(`${profile}:${seed}:${block}`)) as string[];
   const at = firstDifference(here, there);
@@ -95,12 +97,12 @@ function eventsOf(profile: Profile, seed: number, block: number): string[] {
   return lines;
 }
 
-function askSecondProcess(question: string): string {
+function askSecondProcess(request: string): string {
   const [, main = ''] = process.argv;
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [...OTHER_HEAP, '--enable-source-maps', main, '--fingerprints', question],
-    { encoding: 'utf8', env: { ...process.env, ...OTHER_PLACE }, maxBuffer: MOST_OUTPUT_BYTES },
+    [...OTHER_HEAP, '--enable-source-maps', main, '--fingerprints', request],
+    { encoding: 'utf8', env: { ...process.env, ...OTHER_PLACE }, maxBuffer: MAX_OUTPUT_BYTES },
   );
   if (status !== 0) throw new Error(`the second process failed: ${stderr}`);
   return stdout;

@@ -7,7 +7,7 @@ import type { Profile } from '../scenario.ts';
 import { type Batch, type BatchOptions, type BatchResult, runBatch } from './seed-batch.ts';
 
 /** Most objects of a run live for an event or two. More space means fewer garbage collections, each as short as before. */
-const ROOMY = ['--max-semi-space-size=32'];
+const LARGE_HEAP_FLAGS = ['--max-semi-space-size=32'];
 
 interface BatchOrder {
   readonly batch: Batch;
@@ -52,7 +52,7 @@ function work(
   // A process that is disconnected before it listens would end with an error.
   if (first === null) return Promise.resolve();
   const [, main = ''] = process.argv;
-  const child = fork(main, ['--batches'], { execArgv: [...process.execArgv, ...ROOMY] });
+  const child = fork(main, ['--batches'], { execArgv: [...process.execArgv, ...LARGE_HEAP_FLAGS] });
   return new Promise((resolve, reject) => {
     const give = (batch: Batch | null): void => {
       if (batch === null) {

@@ -19,14 +19,14 @@ export function shrink(subject: Subject, withinMs: number, out: string | null): 
   const startedAt = performance.now();
   const shrunk = shrinkScenario(scenario, withinMs);
   if (shrunk === null) {
-    print(`nothing to shrink: ${subject.name} breaks no law`);
+    print(`nothing to shrink: ${subject.name} breaks no invariant`);
     return false;
   }
   const seconds = ((performance.now() - startedAt) / 1000).toFixed(1);
   const small = shrunk.scenario;
   const file = out ?? defaultFile(shrunk.violation, scenario);
   mkdirSync(dirname(file), { recursive: true });
-  const reason = `${shrunk.violation.law} (shrunk from ${subject.name})`;
+  const reason = `${shrunk.violation.invariant} (shrunk from ${subject.name})`;
   writeFileSync(file, formatScenarioFile({ reason, oracle: shrunk.violation.oracle, scenario: small }));
   print(formatFailure(run(small), replayLine(file)));
   print(

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Counters } from '../counters.ts';
-import type { Floor } from './floors.ts';
+import type { CoverageMinimum } from './minimums.ts';
 
 /** Marks with a variable part: the beginning, and the ends that the simulator can reach. */
 const ENDS: Readonly<Record<string, readonly string[]>> = {
@@ -72,11 +72,11 @@ export const RARE: ReadonlySet<string> = new Set([
   'driver: snapshot transfer overtaken by the log',
 ]);
 
-const USUAL_FLOOR = 10;
+const DEFAULT_MINIMUM = 10;
 
-export function markFloors(): readonly Floor[] {
+export function markCoverage(): readonly CoverageMinimum[] {
   const marks = marksOfSource().filter((mark) => !(mark in UNREACHED));
-  return marks.map((mark) => ({ name: `mark.${mark}`, least: RARE.has(mark) ? 1 : USUAL_FLOOR }));
+  return marks.map((mark) => ({ name: `mark.${mark}`, min: RARE.has(mark) ? 1 : DEFAULT_MINIMUM }));
 }
 
 /** One line for each mark that was not reached. */

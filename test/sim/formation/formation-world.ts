@@ -9,7 +9,7 @@ import { tryReadBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import { registerCommand } from '../../fixtures/records.ts';
 import { format } from '../../fixtures/stored.ts';
 import { Counters } from '../counters.ts';
-import { LogBook } from '../oracles/log-book.ts';
+import { LogMirror } from '../oracles/log-mirror.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { SimClock } from '../world/clock.ts';
@@ -43,7 +43,7 @@ export class FormationWorld implements NodeHost {
   readonly ledger: Ledger;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   /** Controllers that have logged the problem, with advice. */
-  readonly told = new Set<NodeId>();
+  readonly reported = new Set<NodeId>();
   violation: Violation | null = null;
   readonly #clusterId: string;
   readonly #streams: RandomStreams;
@@ -68,13 +68,13 @@ export class FormationWorld implements NodeHost {
 
   #newNode(id: NodeId, scenario: Scenario, links: Links, network: SimNetwork, rpc: RpcLinks): SimNode {
     const { timeline, counters } = this;
-    const [latency, platter] = [this.#streams.stream(`disk ${id}`), this.#streams.stream(`platter ${id}`)];
+    const [latency, diskRandom] = [this.#streams.stream(`disk ${id}`), this.#streams.stream(`platter ${id}`)];
     const options = driverOptions(scenario, id);
     return new SimNode({
       id,
       timeline,
-      disk: new SimDisk(timeline, scenario.config.disk, latency, platter, links.counters),
-      book: new LogBook(),
+      disk: new SimDisk(timeline, scenario.config.disk, latency, diskRandom, links.counters),
+      mirror: new LogMirror(),
       clock: new SimClock(timeline, 1, 1000 * id, 0),
       network,
       rpc,
@@ -198,15 +198,15 @@ export class FormationWorld implements NodeHost {
 
   log(node: SimNode, _level: string, event: string, detail: Readonly<Record<string, unknown>>): void {
     if (event === 'quorum-stands-still' && String(detail.why).includes('A majority was emptied'))
-      this.told.add(node.id);
+      this.reported.add(node.id);
     if (event !== 'active-controller') return;
     this.timeline.after(0, 'active', node.id, () => {
       if (node.driver?.status().active === true)
-        this.judge(() => this.ledger.leads(node.id, this.knownTo(node.id), this.timeline.nowMs));
+        this.check(() => this.ledger.leads(node.id, this.knownTo(node.id), this.timeline.nowMs));
     });
   }
 
-  judge(look: () => void): void {
+  check(look: () => void): void {
     try {
       look();
     } catch (thrown) {

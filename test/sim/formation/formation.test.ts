@@ -56,7 +56,7 @@ test('reports a leader that lacks acknowledged records, unless no node could hav
   expect(() => ledger().leads(1, new Set(), 6_000 + WAIT_MS / 2)).toThrow('it has not waited');
   const alone = ledger();
   alone.leads(1, new Set(), 6_000 + WAIT_MS);
-  expect(alone.isAnew).toBe(true);
+  expect(alone.isFormedAgain).toBe(true);
 });
 
 test('every planted formation bug applies to the current source', () => {

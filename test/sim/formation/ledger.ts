@@ -1,5 +1,5 @@
 /**
- * The law that a cluster forgets nothing: every leader has everything that was acknowledged. Empty voters may start a new log only if a
+ * The invariant that a cluster forgets nothing: every leader has everything that was acknowledged. Empty voters may start a new log only if a
  * majority of the voters lost their disks, and only if no controller with the old log could have told them.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
@@ -15,7 +15,8 @@ export interface Life {
 
 /** Controllers that run at the same time for this long have heard from each other. */
 const HEARD_MS = 400;
-const LAW = 'a leader has all that was acknowledged; empty ones begin anew only where nobody with the log was heard';
+const INVARIANT =
+  'a leader has all that was acknowledged; empty ones begin anew only where nobody with the log was heard';
 
 export class Ledger {
   /** Since the disks were lost. */
@@ -23,21 +24,21 @@ export class Ledger {
   /** Brokers whose registration the old cluster acknowledged. */
   readonly #old = new Set<number>();
   /** Brokers whose registration the new cluster acknowledged. */
-  readonly #anew = new Set<number>();
+  readonly #formedAgain = new Set<number>();
   readonly #plan: Plan;
-  #isAnew = false;
+  #isFormedAgain = false;
   #lostMs: number | null = null;
 
   constructor(plan: Plan) {
     this.#plan = plan;
   }
 
-  get isAnew(): boolean {
-    return this.#isAnew;
+  get isFormedAgain(): boolean {
+    return this.#isFormedAgain;
   }
 
   get acknowledged(): ReadonlySet<number> {
-    return this.#isAnew ? this.#anew : this.#old;
+    return this.#isFormedAgain ? this.#formedAgain : this.#old;
   }
 
   disksLost(nowMs: number): void {
@@ -45,7 +46,7 @@ export class Ledger {
   }
 
   acknowledge(broker: number): void {
-    (this.#isAnew ? this.#anew : this.#old).add(broker);
+    (this.#isFormedAgain ? this.#formedAgain : this.#old).add(broker);
   }
 
   /** Called when a controller becomes active with these registrations. */
@@ -53,13 +54,13 @@ export class Ledger {
     const missing = [...this.acknowledged].filter((broker) => !known.has(broker));
     if (missing.length === 0) return;
     const what = `controller ${node} leads without ${missing.length} of ${this.acknowledged.size} registrations`;
-    if (this.#isAnew || this.#lostMs === null) throw new Violation('F1', LAW, what);
-    const why = this.#whyNotAnew(node, nowMs);
-    if (why !== null) throw new Violation('F1', LAW, `${what}, although ${why}`);
-    this.#isAnew = true;
+    if (this.#isFormedAgain || this.#lostMs === null) throw new Violation('F1', INVARIANT, what);
+    const why = this.#whyNotFormedAgain(node, nowMs);
+    if (why !== null) throw new Violation('F1', INVARIANT, `${what}, although ${why}`);
+    this.#isFormedAgain = true;
   }
 
-  #whyNotAnew(leader: NodeId, nowMs: number): string | null {
+  #whyNotFormedAgain(leader: NodeId, nowMs: number): string | null {
     const { emptied, voters } = this.#plan;
     if (emptied.length * 2 < voters) return `only the disks of ${emptied.join(', ')} were lost`;
     const own = this.lives.findLast(({ node }) => node === leader);

@@ -4,7 +4,7 @@ import { drawPlan } from './plan.ts';
 import { runFormation } from './run-formation.ts';
 
 /** Minimum in a hundred plans. Otherwise the runs test less than they seem to. */
-const FLOORS: Readonly<Record<string, number>> = {
+const MIN_COVERAGE: Readonly<Record<string, number>> = {
   'emptied.none': 3,
   'emptied.minority': 20,
   'emptied.majority': 25,
@@ -26,15 +26,15 @@ for (let seed = first; seed < first + seeds; seed++) {
   if (violation === null) continue;
   process.exitCode = 1;
   process.stdout.write(
-    `seed ${seed}: ${violation.oracle}: ${violation.law}: ${violation.message}\n${JSON.stringify(world.plan)}\n`,
+    `seed ${seed}: ${violation.oracle}: ${violation.invariant}: ${violation.message}\n${JSON.stringify(world.plan)}\n`,
   );
 }
 const counted = [...counters.entries()].filter(([name]) => /^(emptied|end)\./.test(name));
 process.stdout.write(
   `${seeds} plans, ${events} events; ${counted.map(([name, count]) => `${name} ${count}`).join(', ')}\n`,
 );
-for (const [name, least] of Object.entries(FLOORS)) {
-  if (seeds < 100 || counters.get(name) >= (least * seeds) / 100) continue;
+for (const [name, min] of Object.entries(MIN_COVERAGE)) {
+  if (seeds < 100 || counters.get(name) >= (min * seeds) / 100) continue;
   process.exitCode = 1;
-  process.stdout.write(`FAILED  ${name}: ${counters.get(name)} times, at least ${(least * seeds) / 100} wanted\n`);
+  process.stdout.write(`FAILED  ${name}: ${counters.get(name)} times, at least ${(min * seeds) / 100} wanted\n`);
 }

@@ -1,4 +1,4 @@
-/** `node dist-test/test/sim/formation/planted.js [seeds]`: plants each bug of this folder, and prints which law finds it. */
+/** `node dist-test/test/sim/formation/planted.js [seeds]`: plants each bug of this folder, and prints which invariant finds it. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,13 +15,16 @@ try {
     build.plant(path, sound);
     const main = join('dist-test', FOLDER, 'main.js');
     const { stdout } = spawnSync(process.execPath, [main, seeds], { cwd: build.directory, encoding: 'utf8' });
-    const laws = [...stdout.matchAll(/^seed (\d+): (F\d)/gm)].map(([, seed, law]) => ({ seed, law: law ?? '' }));
-    const isKilled = laws.length > 0 && laws.every(({ law }) => killers.includes(law));
+    const invariants = [...stdout.matchAll(/^seed (\d+): (F\d)/gm)].map(([, seed, invariant]) => ({
+      seed,
+      invariant: invariant ?? '',
+    }));
+    const isKilled = invariants.length > 0 && invariants.every(({ invariant }) => killers.includes(invariant));
     if (!isKilled) process.exitCode = 1;
     const found =
-      laws.length === 0
+      invariants.length === 0
         ? 'nothing found it'
-        : `${laws[0]?.law}, first by seed ${laws[0]?.seed}, by ${laws.length} of ${seeds}`;
+        : `${invariants[0]?.invariant}, first by seed ${invariants[0]?.seed}, by ${invariants.length} of ${seeds}`;
     process.stdout.write(`${isKilled ? 'killed' : 'SURVIVED'} ${name}: ${found}\n`);
     build.restore(sound);
   }

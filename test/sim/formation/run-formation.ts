@@ -1,5 +1,5 @@
 /**
- * Runs one plan, and checks these laws when the cluster is quiet:
+ * Runs one plan, and checks these invariants when the cluster is quiet:
  *
  * - F1: every leader has everything that was acknowledged (ledger.ts).
  * - F2: no message from another controller ends a controller.
@@ -31,7 +31,7 @@ export function runFormation(plan: Plan): FormationWorld {
     play(world, QUIET_MS);
   }
   if (world.violation !== null) return world;
-  world.judge(() => expectAgreement(world, [...world.nodes.keys()]));
+  world.check(() => expectAgreement(world, [...world.nodes.keys()]));
   // A disconnected leader may have written records that no other controller has.
   for (const node of world.nodes.values()) node.kill('kept', false);
   const kept = new Map([...world.nodes.keys()].map((id) => [id, world.logOf(id)]));
@@ -39,7 +39,7 @@ export function runFormation(plan: Plan): FormationWorld {
   for (const [index, ms] of plan.startsMs.entries())
     if (ms !== null) world.timeline.after(ms, 'start', index + 1, () => world.node(index + 1).start());
   play(world, Math.max(...plan.startsMs.map((ms) => ms ?? 0)) + 2 * WAIT_MS + QUIET_MS);
-  if (world.violation === null) world.judge(() => lookAtEnd(world, kept));
+  if (world.violation === null) world.check(() => lookAtEnd(world, kept));
   return world;
 }
 
@@ -56,18 +56,19 @@ function play(world: FormationWorld, forMs: number): void {
 /** Checks that there is a leader, and that all these controllers have what was acknowledged. */
 function expectAgreement(world: FormationWorld, ids: readonly NodeId[]): void {
   const active = ids.filter((id) => world.node(id).driver?.status().active === true);
-  const law = 'a quorum that has a majority of its disks has one leader, and everybody follows';
-  if (active.length !== 1) throw new Violation('F3', law, `${active.length} controllers are active`);
+  const invariant = 'a quorum that has a majority of its disks has one leader, and everybody follows';
+  if (active.length !== 1) throw new Violation('F3', invariant, `${active.length} controllers are active`);
   for (const id of ids) {
     const known = world.knownTo(id);
     // The last acknowledged registrations may still be on their way to followers.
     const missing = [...world.ledger.acknowledged].slice(0, -2).filter((broker) => !known.has(broker));
-    if (missing.length > 0) throw new Violation('F3', law, `controller ${id} lacks brokers ${missing.join(', ')}`);
+    if (missing.length > 0)
+      throw new Violation('F3', invariant, `controller ${id} lacks brokers ${missing.join(', ')}`);
   }
 }
 
 function lookAtEnd(world: FormationWorld, kept: ReadonlyMap<NodeId, Uint8Array>): void {
-  const { plan, counters, ledger, told } = world;
+  const { plan, counters, ledger, reported } = world;
   const running = [...world.nodes.keys()].filter((id) => world.node(id).isUp);
   const full = running.filter((id) => !plan.emptied.includes(id));
   const isMinority = plan.emptied.length * 2 < plan.voters;
@@ -83,19 +84,20 @@ function lookAtEnd(world: FormationWorld, kept: ReadonlyMap<NodeId, Uint8Array>)
     counters.add('end.anew');
     return;
   }
-  counters.add(ledger.isAnew ? 'end.anewBesideTheLog' : 'end.standstill');
-  if (ledger.isAnew)
+  counters.add(ledger.isFormedAgain ? 'end.anewBesideTheLog' : 'end.standstill');
+  if (ledger.isFormedAgain)
     expectAgreement(
       world,
       running.filter((id) => plan.emptied.includes(id)),
     );
   for (const id of full) {
     const [before, now] = [kept.get(id) ?? new Uint8Array(0), world.logOf(id)];
-    const law = 'who has the log keeps it, whatever is formed anew beside it';
+    const invariant = 'who has the log keeps it, whatever is formed anew beside it';
     const isWhole = now.length >= before.length && before.every((byte, at) => byte === now[at]);
-    if (!isWhole) throw new Violation('F4', law, `controller ${id} had ${before.length} bytes, and now ${now.length}`);
+    if (!isWhole)
+      throw new Violation('F4', invariant, `controller ${id} had ${before.length} bytes, and now ${now.length}`);
   }
-  const silent = (ledger.isAnew ? full : running).filter((id) => !told.has(id));
-  const law = 'whoever waits in vain for a leader says why, and what to do';
-  if (silent.length > 0) throw new Violation('F5', law, `${silent.join(', ')} did not`);
+  const silent = (ledger.isFormedAgain ? full : running).filter((id) => !reported.has(id));
+  const invariant = 'whoever waits in vain for a leader says why, and what to do';
+  if (silent.length > 0) throw new Violation('F5', invariant, `${silent.join(', ')} did not`);
 }

@@ -72,13 +72,13 @@ const RARE: ReadonlySet<DrawnKind> = new Set([
 ]);
 
 /** Kinds that are common in real clusters, or that decide who leads. They are more frequent. */
-const EVERYDAY: readonly DrawnKind[] = ['shutdown', 'shutdown', 'crash', 'cutLeader'];
+const COMMON_FAULTS: readonly DrawnKind[] = ['shutdown', 'shutdown', 'crash', 'cutLeader'];
 
 /** `transactions`: the start times of long transactions. */
 export function generateFaults(config: ScenarioConfig, transactions: readonly number[], random: Random): Fault[] {
   const enabled = FAULT_KINDS.filter(() => chance(random, 0.5));
   if (enabled.length === 0) return [];
-  const drawn = [...enabled, ...EVERYDAY.filter((kind) => enabled.includes(kind))];
+  const drawn = [...enabled, ...COMMON_FAULTS.filter((kind) => enabled.includes(kind))];
   const faults: Fault[] = [];
   const meanGapMs = pick(random, [300, 800, 2000]);
   const victims = drawVictims(config, random);
@@ -94,7 +94,7 @@ export function generateFaults(config: ScenarioConfig, transactions: readonly nu
     atMs += uniform(random, 0, 2 * meanGapMs);
   }
   if (enabled.includes('cutLeader') && chance(random, 0.15)) faults.push(firstLeaderCut(config, random));
-  for (const beginsMs of transactions) faults.push(...amidTransaction(beginsMs, enabled, config, random));
+  for (const beginsMs of transactions) faults.push(...duringTransaction(beginsMs, enabled, config, random));
   return faults;
 }
 
@@ -116,7 +116,7 @@ function powerLossAfter({ atMs, node, downMs }: Extract<Fault, { kind: 'shutdown
 const SLOW_READ_MS = 500;
 
 /** Faults during a transaction: brokers leave, followers of the log come or go, or the leader is lost. */
-function amidTransaction(
+function duringTransaction(
   beginsMs: number,
   enabled: readonly DrawnKind[],
   config: ScenarioConfig,

@@ -8,14 +8,15 @@ import { controllerIds, type MixedProfile, type Profile, type Scenario, type Sce
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import {
   generateAcls,
-  generateChores,
+  generateAdminOps,
   generateLevels,
   generateSettings,
   generateTokens,
   generateUsers,
-} from './chores.ts';
-import { generateDiskPlots } from './disk-plots.ts';
+} from './admin-ops.ts';
+import { generateDiskSequences } from './disk-sequences.ts';
 import { generateEvidenceScenario } from './evidence-profile.ts';
+import { generateDirectoryLosses, generateFaultSequences, generateLostLeaders } from './fault-sequences.ts';
 import { generateFaults } from './faults.ts';
 import { generateImpostors, generateWrongEpochs } from './impostors.ts';
 import {
@@ -31,7 +32,6 @@ import { generateKafkaScenario } from './kafka-profile.ts';
 import { generateMembership, generateReleases, generateRemovals } from './membership.ts';
 import { generateNarrowScenario } from './narrow-profile.ts';
 import { atRushHours, generateOps, longTransactions } from './ops.ts';
-import { generateDirectoryLosses, generateLostLeaders, generatePlots } from './plots.ts';
 
 export function generate(profile: Profile, seed: number): Scenario {
   switch (profile) {
@@ -58,15 +58,15 @@ function generateMixed(profile: MixedProfile, seed: number): Scenario {
     ...removals.config,
     limits: withStateHashes(world, random('hashes')),
     throughAdminClient: chance(random('client library'), 0.5),
-    errands: chance(random('errands'), ERRANDS),
+    errands: chance(random('errands'), BROKER_REQUESTS_PROBABILITY),
     kafkaObserver: chance(random('kafka observer'), KAFKA_OBSERVED),
   };
   const ops = generateOps(config, random('ops'));
   const transactions = longTransactions(config, ops);
   const wrongEpochs = generateWrongEpochs(config, random('wrong epochs'));
-  const plots = generatePlots(config, random('plots'));
+  const sequences = generateFaultSequences(config, random('plots'));
   const lostLeaders = generateLostLeaders(config, random('lost leaders'));
-  const diskPlots = generateDiskPlots(config, random('disk plots'));
+  const diskSequences = generateDiskSequences(config, random('disk plots'));
   return {
     profile,
     seed,
@@ -80,15 +80,15 @@ function generateMixed(profile: MixedProfile, seed: number): Scenario {
           ...generateTokens(config, random('tokens')),
           ...generateLevels(config, random('levels')),
           ...generateUsers(config, random('users')),
-          ...generateChores(config, random('chores')),
+          ...generateAdminOps(config, random('chores')),
           ...generateImpostors(config, random('impostors')),
           ...generateMembership(config, random('membership')),
         ],
         config.activeMs,
         random('rush hours'),
-      ).filter(({ atMs }) => !plots.quiet.some(({ fromMs, toMs }) => atMs > fromMs && atMs < toMs)),
-      ...plots.ops,
-      ...diskPlots.ops,
+      ).filter(({ atMs }) => !sequences.quiet.some(({ fromMs, toMs }) => atMs > fromMs && atMs < toMs)),
+      ...sequences.ops,
+      ...diskSequences.ops,
       ...lostLeaders.ops,
       ...generateSettingsDuringOutages(lostLeaders.faults, random('settings during outages')),
       ...removals.ops,
@@ -97,10 +97,10 @@ function generateMixed(profile: MixedProfile, seed: number): Scenario {
     faults: [
       ...withoutReboot(generateFaults(config, transactions, random('faults')), random('reboots')),
       ...generateFlushErrors(config, random('flush errors')),
-      ...diskPlots.faults,
+      ...diskSequences.faults,
       ...lostLeaders.faults,
       ...generateDirectoryLosses(config, random('directories')),
-      ...plots.faults,
+      ...sequences.faults,
       ...generateInterruptedElections(config, random('interrupted elections')),
       ...releases.restarts,
       ...generateCopies(profile, config, random('copies')),
@@ -113,7 +113,7 @@ function generateMixed(profile: MixedProfile, seed: number): Scenario {
 }
 
 /** Probability that brokers send optional requests, too. */
-const ERRANDS = 0.3;
+const BROKER_REQUESTS_PROBABILITY = 0.3;
 
 /** Small clusters run fast. Some larger ones are included, so that short runs can find their bugs, too. */
 const LITE_VOTERS = [...Array.from({ length: 28 }, () => 3), 1, 5];
@@ -221,11 +221,11 @@ const JOINING = { lite: 0.06, swarm: 0.2 } as const;
 const TRIMMED = { lite: 0.12, swarm: 0.25 } as const;
 
 /** On slower networks, a large snapshot in pieces of a few bytes would take longer than the time limit for progress. */
-const MOST_FOR_SMALL_PIECES_MS = 1;
+const MAX_SMALL_PIECE_DELAY_MS = 1;
 const LARGE_PIECE = 1024;
 
 function drawTrimming(fetchBytes: number, delayMs: number, random: Random): Partial<ScenarioConfig['limits']> {
-  const pieces = delayMs > MOST_FOR_SMALL_PIECES_MS ? [LARGE_PIECE] : [50, 200, LARGE_PIECE];
+  const pieces = delayMs > MAX_SMALL_PIECE_DELAY_MS ? [LARGE_PIECE] : [50, 200, LARGE_PIECE];
   return {
     segmentBytes: pick(random, [1024, 8 * 1024]),
     preallocateBytes: 1024,

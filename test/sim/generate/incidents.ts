@@ -11,7 +11,7 @@ import {
   type ScenarioConfig,
 } from '../scenario.ts';
 import { chance, pick, uniform } from '../world/random-streams.ts';
-import { slowNetwork } from './plots.ts';
+import { slowNetwork } from './fault-sequences.ts';
 
 const HAS_COPIES = { lite: 0.03, swarm: 0.1 } as const;
 /** Most clusters have a leader by then. */

@@ -18,7 +18,7 @@ export function generateMembership(config: ScenarioConfig, random: Random): Clie
   const all = controllerIds(config);
   // Long runs have only a few more changes than short ones.
   const meanGapMs = pick(random, [100, 300, 1000]) * (config.activeMs > LONG_MS ? 5 : 1);
-  const isRestless = config.joiners === 0 && config.voters > 1 && chance(random, 0.1);
+  const changesOften = config.joiners === 0 && config.voters > 1 && chance(random, 0.1);
   for (let atMs = uniform(random, 300, 1_000); atMs < config.activeMs; atMs += uniform(random, 0, 2 * meanGapMs)) {
     const draw = random.nextInt(10);
     if (config.joiners > 0 && draw < 9) {
@@ -27,7 +27,7 @@ export function generateMembership(config: ScenarioConfig, random: Random): Clie
       const joiners = all.slice(firstVoters(config).length);
       const node = change === 'add' && chance(random, 0.6) ? pick(random, joiners) : pick(random, all);
       ops.push({ kind: 'changeVoters', atMs, change, node, isUnheardOf: false });
-    } else if (config.joiners > 0 || isRestless) {
+    } else if (config.joiners > 0 || changesOften) {
       ops.push({ kind: 'transferLeader', atMs, node: chance(random, 0.3) ? null : pick(random, all) });
     }
   }

@@ -8,7 +8,7 @@ import { between, chance, pick, uniform } from '../world/random-streams.ts';
 
 /** The last two have the same name in metrics, so only one of them can exist. */
 const SHARED_NAMES = ['0', '1', 'a.b', 'a_b'];
-const MOST_OPS = 400;
+const MAX_OPS = 400;
 /** More partitions than any topic has. */
 const TRIED_PARTITIONS = 500;
 /** With tiny batches, one topic in this many is large. */
@@ -32,9 +32,9 @@ export function generateOps(config: ScenarioConfig, random: Random): ClientOp[] 
   const created: string[] = [];
   const meanGapMs = pick(random, [50, 120, 400]);
   // Conflicting operations come in bursts. The gaps of other operations would keep them apart.
-  const fights = chance(random, 0.5);
+  const hasConflicts = chance(random, 0.5);
   let atMs = between(random, 300, 1500);
-  while (atMs < config.activeMs && ops.length < MOST_OPS) {
+  while (atMs < config.activeMs && ops.length < MAX_OPS) {
     const known = created.length === 0 ? null : pick(random, created);
     const draw = random.nextInt(100);
     if (draw < 48 || known === null) {
@@ -63,12 +63,12 @@ export function generateOps(config: ScenarioConfig, random: Random): ClientOp[] 
     else if (draw < 89) ops.push(...unregistration(config, atMs, random));
     else if (draw < 90) ops.push({ kind: 'tryTopic', atMs, name: `tried-${ops.length}`, ...drawTopic(config, random) });
     else if (draw < 91) ops.push({ kind: 'tryPartitions', atMs, name: known, count: TRIED_PARTITIONS });
-    else if (draw < 93) ops.push(drawStranger(config, atMs, random));
+    else if (draw < 93) ops.push(drawUnknownNode(config, atMs, random));
     else if (draw < 96) ops.push(drawWrongIsr(atMs, random));
-    else if (fights) {
+    else if (hasConflicts) {
       const name = `${SHARED_NAME}${pick(random, SHARED_NAMES)}`;
       for (let left = between(random, 2, 6); left > 0; left--) {
-        ops.push(drawFight(config, atMs + uniform(random, 0, 30), name, random));
+        ops.push(drawConflict(config, atMs + uniform(random, 0, 30), name, random));
       }
     }
     if (chance(random, 0.1)) ops.push(drawWrongIsr(atMs, random));
@@ -105,7 +105,7 @@ function drawTopic(config: ScenarioConfig, random: Random): TopicShape {
   };
 }
 
-function drawFight(config: ScenarioConfig, atMs: number, name: string, random: Random): ClientOp {
+function drawConflict(config: ScenarioConfig, atMs: number, name: string, random: Random): ClientOp {
   const anywhere = chance(random, 0.3);
   switch (random.nextInt(6)) {
     case 0:
@@ -146,19 +146,19 @@ function drawWrongIsr(atMs: number, random: Random): ClientOp {
   };
 }
 
-function drawStranger(config: ScenarioConfig, atMs: number, random: Random): ClientOp {
-  const guise = pick(random, ['otherCluster', 'otherCluster', 'otherVoter', 'broker'] as const);
+function drawUnknownNode(config: ScenarioConfig, atMs: number, random: Random): ClientOp {
+  const disguise = pick(random, ['otherCluster', 'otherCluster', 'otherVoter', 'broker'] as const);
   const ofCluster = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch', 'Fetch'] as const;
   const message =
-    guise === 'otherVoter' ? pick(random, ['Vote', 'BeginQuorumEpoch'] as const) : pick(random, ofCluster);
+    disguise === 'otherVoter' ? pick(random, ['Vote', 'BeginQuorumEpoch'] as const) : pick(random, ofCluster);
   const epochsAhead = between(random, 0, 3);
-  return { kind: 'stranger', atMs, node: pick(random, controllerIds(config)), guise, message, epochsAhead };
+  return { kind: 'stranger', atMs, node: pick(random, controllerIds(config)), guise: disguise, message, epochsAhead };
 }
 
 type Creation = Extract<ClientOp, { kind: 'createTopic' }>;
 
 /** A topic that is never created. */
-const NOBODYS = `${SHARED_NAME}nobodys`;
+const UNOWNED_NAME = `${SHARED_NAME}nobodys`;
 /** More replicas than there are brokers in any scenario. */
 const TOO_MANY_REPLICAS = 30;
 /** One request creates two topics if they are at most this many operations apart. */
@@ -172,7 +172,7 @@ export function varyOps(ops: readonly ClientOp[], random: Random): ClientOp[] {
   const taken = new Set<ClientOp>();
   const known: string[] = [];
   const others = (name: string): string[] => {
-    const other = pick(random, [...known, NOBODYS, NOBODYS, `${SHARED_NAME}0`]);
+    const other = pick(random, [...known, UNOWNED_NAME, UNOWNED_NAME, `${SHARED_NAME}0`]);
     return other === name ? [] : [other];
   };
   return ops.flatMap((op, index): ClientOp[] => {
@@ -183,7 +183,7 @@ export function varyOps(ops: readonly ClientOp[], random: Random): ClientOp[] {
       case 'createTopic': {
         const near = ops.slice(index + 1, index + 1 + NEAR).filter(isOwnCreation);
         const next = near.find((each) => !taken.has(each));
-        const also = drawCompanions(op, next, `refused-${index}`, random);
+        const also = drawRelatedOps(op, next, `refused-${index}`, random);
         if (next !== undefined && also.some(({ name }) => name === next.name)) taken.add(next);
         for (const { name } of [op, ...also]) if (name.startsWith('topic-')) known.push(name);
         return [{ ...op, also }];
@@ -205,7 +205,7 @@ function isOwnCreation(op: ClientOp): op is Creation {
 }
 
 /** The topics to create in the same request: the next one, and before it perhaps one that is invalid or whose name may be taken. */
-function drawCompanions(op: Creation, next: Creation | undefined, refused: string, random: Random): Creation['also'] {
+function drawRelatedOps(op: Creation, next: Creation | undefined, refused: string, random: Random): Creation['also'] {
   if (!chance(random, 0.25)) return [];
   const also: Creation['also'][number][] = [];
   const { partitions, minInsyncReplicas, unclean } = op;

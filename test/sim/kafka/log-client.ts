@@ -1,6 +1,6 @@
 /**
  * Follows the metadata log like a Kafka broker, with the errors that end a broker. The rules were observed at brokers of 3.9 and 4.4. This
- * class only handles frames. The caller sends `question` to a controller and passes the answer to `answer`.
+ * class only handles frames. The caller sends `nextRequest` to a controller and passes the answer to `handleResponse`.
  *
  * The log and the snapshot survive `restart`, like the files on a broker's disk.
  */
@@ -34,8 +34,8 @@ interface Receiving {
   length: number;
 }
 
-type FetchAnswer = ResponseBody<'Fetch'>;
-type FetchedPartition = FetchAnswer['responses'][number]['partitions'][number];
+type FetchResponse = ResponseBody<'Fetch'>;
+type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
 const LOG_TOPIC = '__cluster_metadata';
 const MAX_WAIT_MS = 500;
@@ -61,7 +61,7 @@ export class LogClient {
   #highWatermark = -1;
   #correlationId = 0;
   /** Errors that a broker would log as unexpected before it repeats the request. */
-  readonly troubles: string[] = [];
+  readonly errors: string[] = [];
   readonly counts: { snapshots: number; pieces: number; batches: number } = { snapshots: 0, pieces: 0, batches: 0 };
 
   constructor(options: LogClientOptions) {
@@ -117,13 +117,13 @@ export class LogClient {
   }
 
   /** The next request to the leader. */
-  question(): Uint8Array {
+  nextRequest(): Uint8Array {
     this.#correlationId++;
     return this.#receiving === null ? this.#fetch() : this.#fetchSnapshot(this.#receiving);
   }
 
   /** The answer to the last request. Throws BrokerDeath for conditions that end a real broker. */
-  answer(frame: Uint8Array): void {
+  handleResponse(frame: Uint8Array): void {
     try {
       if (this.#receiving === null) this.#fetched(this.#read('Fetch', this.options.fetchVersion, frame));
       else this.#piece(this.#read('FetchSnapshot', SNAPSHOT_VERSION, frame), this.#receiving);
@@ -196,14 +196,14 @@ export class LogClient {
     return body;
   }
 
-  #fetched({ errorCode, responses, nodeEndpoints }: FetchAnswer): void {
+  #fetched({ errorCode, responses, nodeEndpoints }: FetchResponse): void {
     if (this.#isRefused(errorCode)) return;
     const [partition, ...others] = responses.flatMap(({ partitions }) => partitions);
     if (partition === undefined || others.length > 0) die(`an answer about ${responses.length} topics`);
     if (partition.errorCode === ERROR_NUMBERS.INVALID_REQUEST) die('Received unexpected invalid request error');
     this.#hearOfLeader(partition.currentLeader, nodeEndpoints);
     if (partition.errorCode !== ERROR_NUMBERS.NONE) {
-      if (!ELSEWHERE.includes(partition.errorCode)) this.troubles.push(`Fetch: error ${partition.errorCode}`);
+      if (!ELSEWHERE.includes(partition.errorCode)) this.errors.push(`Fetch: error ${partition.errorCode}`);
       return;
     }
     const { divergingEpoch, snapshotId } = partition;
@@ -219,7 +219,7 @@ export class LogClient {
   /** Handles an error that applies to the whole answer. */
   #isRefused(errorCode: number): boolean {
     if (errorCode === ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) die('Received cluster authorization error');
-    if (errorCode !== ERROR_NUMBERS.NONE) this.troubles.push(`error ${errorCode}`);
+    if (errorCode !== ERROR_NUMBERS.NONE) this.errors.push(`error ${errorCode}`);
     return errorCode !== ERROR_NUMBERS.NONE;
   }
 
@@ -302,7 +302,7 @@ export class LogClient {
   #load(batch: DecodedKafkaBatch): void {
     if (!batch.control) {
       for (const record of batch.records) {
-        if (this.release === '3.9.2') dieOfNews(record);
+        if (this.release === '3.9.2') crashOnUnknownRecord(record);
         this.#image.apply(record);
       }
       return;
@@ -321,7 +321,7 @@ const READ_BY_3_9: Partial<Record<KafkaRecord['name'], number>> = {
 const NEWEST_LEVEL_OF_3_9 = 21;
 
 /** A broker of 3.9 ends when it receives a newer version of a record. */
-function dieOfNews(record: KafkaRecord & { readonly version: number }): void {
+function crashOnUnknownRecord(record: KafkaRecord & { readonly version: number }): void {
   const newest = READ_BY_3_9[record.name] ?? record.version;
   if (record.version > newest) die(`Unsupported version ${record.version} of ${record.name}`);
   const isLevel = record.name === 'FeatureLevelRecord' && record.fields.name === 'metadata.version';

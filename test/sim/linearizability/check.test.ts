@@ -125,8 +125,8 @@ test('agrees with a brute-force search on small histories', () => {
   );
   const operation = fc
     .tuple(input, fc.integer({ min: 0, max: 12 }), fc.integer({ min: 0, max: 6 }), fc.boolean())
-    .map(([[asked, answered], callMs, length, isLost]): Op => {
-      const op = { input: asked, output: answered, callMs, returnMs: callMs + length };
+    .map(([[asked, responded], callMs, length, isLost]): Op => {
+      const op = { input: asked, output: responded, callMs, returnMs: callMs + length };
       return isLost && asked.kind !== 'read' ? lost(op) : op;
     });
   const verdicts = { good: 0, bad: 0 };

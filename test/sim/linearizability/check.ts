@@ -31,13 +31,13 @@ interface Entry<I, O> {
   before: Entry<I, O> | null;
 }
 
-const MOST_STEPS = 2_000_000;
+const MAX_STEPS = 2_000_000;
 
 /** Checks the history of one object. */
 export function check<S, I, O>(
   model: Model<S, I, O>,
   history: readonly Operation<I, O>[],
-  mostSteps: number = MOST_STEPS,
+  maxSteps: number = MAX_STEPS,
 ): Verdict<I, O> {
   const head = listOf(history);
   const taken = new TakenSet(history.length);
@@ -48,7 +48,7 @@ export function check<S, I, O>(
   let state = model.initial;
   let at = head.next;
   for (let steps = 0; at !== null; steps++) {
-    if (steps >= mostSteps) return { kind: 'undecided' };
+    if (steps >= maxSteps) return { kind: 'undecided' };
     if (at.returns !== null) {
       const after = model.step(state, at.operation.input, at.operation.output);
       if (after !== null) {

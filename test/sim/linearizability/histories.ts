@@ -22,10 +22,10 @@ export class Histories<S, I, O> {
     return sum;
   }
 
-  /** `mostStaleMs`: how much older than the call the state may be that a read shows. */
-  answered(key: string, input: I, output: O, callMs: number, returnMs: number, mostStaleMs: number): void {
+  /** `maxStalenessMs`: how much older than the call the state may be that a read shows. */
+  completed(key: string, input: I, output: O, callMs: number, returnMs: number, maxStalenessMs: number): void {
     const isLook = this.#model.onlyLooks(input, output);
-    this.#add(key, { input, output, callMs: isLook ? callMs - mostStaleMs : callMs, returnMs });
+    this.#add(key, { input, output, callMs: isLook ? callMs - maxStalenessMs : callMs, returnMs });
   }
 
   /** An operation without a known outcome. */

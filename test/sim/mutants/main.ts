@@ -7,7 +7,7 @@ import { print } from '../cli/print.ts';
 import { Build } from './build.ts';
 import { type Mutant, readMutant, readMutants } from './mutant.ts';
 import { formatTables, formatVerdict, isGood, type Row } from './table.ts';
-import { Judge, type Kill, type Limits } from './verdict.ts';
+import { type Kill, type Limits, MutantTester } from './verdict.ts';
 
 const USAGE = `usage: npm run sim:mutants -- [options]
        npm run sim:challenge -- FILE.patch [options]     a bug of your own: a unified diff against .ts files of src
@@ -44,10 +44,10 @@ async function main(argv: readonly string[]): Promise<boolean> {
   const sound = Build.sound();
   const planted = sound.copy();
   try {
-    const judge = new Judge(sound, planted, limits);
+    const tester = new MutantTester(sound, planted, limits);
     for (const mutant of wanted) {
       const startedAt = performance.now();
-      const verdict = await judge.judge(mutant);
+      const verdict = await tester.test(mutant);
       rows.push({ mutant, verdict, limits });
       const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
       print(`${mutant.name}: ${formatVerdict(verdict)} (${seconds} s)`);
@@ -67,7 +67,7 @@ async function challenge(mutant: Mutant, limits: Limits): Promise<boolean> {
   const sound = Build.sound();
   const planted = sound.copy();
   try {
-    const verdict = await new Judge(sound, planted, limits).judge(mutant);
+    const verdict = await new MutantTester(sound, planted, limits).test(mutant);
     print(`${mutant.name}: ${formatVerdict(verdict)}`);
     if (verdict.kind === 'error') return false;
     const [kill] = verdict.kills;

@@ -1,5 +1,5 @@
 /** The process that answers one question (see `trial.ts`). The question is a JSON argument on the command line. */
-import { answerKill, answerReach, type KillQuestion, type ReachQuestion } from './trial.ts';
+import { type KillRequest, type ReachRequest, runKillTrial, runReachTrial } from './trial.ts';
 
-const question = JSON.parse(process.argv[2] ?? '') as KillQuestion | ReachQuestion;
-process.stdout.write(JSON.stringify(question.kind === 'kill' ? answerKill(question) : answerReach(question)));
+const request = JSON.parse(process.argv[2] ?? '') as KillRequest | ReachRequest;
+process.stdout.write(JSON.stringify(request.kind === 'kill' ? runKillTrial(request) : runReachTrial(request)));

@@ -9,7 +9,7 @@ import type { Profile } from '../scenario.ts';
 import type { PlantedLines } from './build.ts';
 import { Reach } from './reach.ts';
 
-export interface KillQuestion {
+export interface KillRequest {
   readonly kind: 'kill';
   readonly profile: Profile;
   /** Up to `count` seeds are run from each of these. */
@@ -17,7 +17,7 @@ export interface KillQuestion {
   readonly count: number;
 }
 
-export interface ReachQuestion {
+export interface ReachRequest {
   readonly kind: 'reach';
   readonly profile: Profile;
   /** The seeds to run. If the mutant was found: only the seed that did it, which then continues with all oracles. */
@@ -38,20 +38,20 @@ export interface TrialKill {
 const EVENTS_MORE = 4_000;
 
 /** One result for each first seed; null: no violation. */
-export type KillAnswer = readonly (TrialKill | null)[];
+export type KillResult = readonly (TrialKill | null)[];
 
-export interface ReachAnswer {
+export interface ReachResult {
   /** All oracles that report a violation when the run continues. */
   readonly fired: readonly string[];
   /** Planted code that was not reached. */
   readonly unreached: readonly string[];
 }
 
-export function answerKill({ profile, firsts, count }: KillQuestion): KillAnswer {
+export function runKillTrial({ profile, firsts, count }: KillRequest): KillResult {
   return firsts.map((first) => firstKill(profile, first, count));
 }
 
-export function answerReach({ profile, seeds, kill, planted }: ReachQuestion): ReachAnswer {
+export function runReachTrial({ profile, seeds, kill, planted }: ReachRequest): ReachResult {
   const reach = new Reach();
   const fired = kill === null ? [] : allThatFire(profile, kill);
   if (kill === null) for (const seed of seeds) run(generate(profile, seed));
@@ -73,7 +73,7 @@ function allThatFire(profile: Profile, { seed, events }: TrialKill): string[] {
   const fired = new Set<string>();
   run(generate(profile, seed), {
     untilEvent: events + EVENTS_MORE,
-    onWorld: (world) => world.bench.keepGoing((violation) => fired.add(violation.oracle)),
+    onWorld: (world) => world.oracles.keepGoing((violation) => fired.add(violation.oracle)),
   });
   return [...fired];
 }

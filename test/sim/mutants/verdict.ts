@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Profile } from '../scenario.ts';
 import { type Build, NotPlanted, type PlantedLines } from './build.ts';
 import type { Mutant } from './mutant.ts';
-import type { KillAnswer, KillQuestion, ReachAnswer, ReachQuestion, TrialKill } from './trial.ts';
+import type { KillRequest, KillResult, ReachRequest, ReachResult, TrialKill } from './trial.ts';
 
 /** Limits of the search for one mutant. */
 export interface Limits {
@@ -37,9 +37,9 @@ const BASES: readonly number[] = [1, 700_000_001, 3_100_000_001];
 /** If the mutant survives, this many seeds from each starting point must reach its code. */
 const SEEDS_TO_REACH = 10;
 /** A mutant may loop forever. No normal seed takes this long. */
-const PATIENCE_SECONDS = { usual: 45, swarm: 300 } as const;
+const TIMEOUT_SECONDS = { usual: 45, swarm: 300 } as const;
 
-export class Judge {
+export class MutantTester {
   readonly #sound: Build;
   readonly #planted: Build;
   readonly #limits: Limits;
@@ -52,7 +52,7 @@ export class Judge {
     this.#limits = limits;
   }
 
-  async judge(mutant: Mutant): Promise<Verdict> {
+  async test(mutant: Mutant): Promise<Verdict> {
     try {
       return await this.#run(mutant, this.#planted.plant(mutant.path, this.#sound));
     } catch (error) {
@@ -72,7 +72,7 @@ export class Judge {
     for (const profile of new Set<Profile>([mutant.profile, 'swarm'])) {
       const count = profile === 'swarm' ? this.#limits.maxSwarm : this.#limits.maxLite;
       if (open.length === 0 || count === 0) continue;
-      const asked = await ask<KillAnswer>(this.#planted, { kind: 'kill', profile, firsts: open, count });
+      const asked = await ask<KillResult>(this.#planted, { kind: 'kill', profile, firsts: open, count });
       if (typeof asked === 'string') return { kind: 'error', why: asked };
       for (const [index, kill] of asked.entries()) {
         if (kill === null) continue;
@@ -85,7 +85,7 @@ export class Judge {
     const tried = Math.min(this.#limits.maxLite, SEEDS_TO_REACH);
     const seeds = bases.flatMap((base) => Array.from({ length: tried }, (_, n) => base + n));
     const { profile, kill } = first ?? { profile: mutant.profile, kill: null };
-    const reached = await ask<ReachAnswer>(this.#planted, { kind: 'reach', profile, seeds, kill, planted });
+    const reached = await ask<ReachResult>(this.#planted, { kind: 'reach', profile, seeds, kill, planted });
     if (typeof reached === 'string') return { kind: 'error', why: reached };
     for (const oracle of reached.fired) fired.add(oracle);
     const { unreached } = reached;
@@ -107,7 +107,7 @@ export class Judge {
   async #isSound({ profile, seed }: Kill): Promise<boolean> {
     const name = `${profile}:${seed}`;
     if (this.#passed.has(name)) return true;
-    const asked = await ask<KillAnswer>(this.#sound, { kind: 'kill', profile, firsts: [seed], count: 1 });
+    const asked = await ask<KillResult>(this.#sound, { kind: 'kill', profile, firsts: [seed], count: 1 });
     if (typeof asked === 'string' || asked[0] !== null) return false;
     this.#passed.add(name);
     return true;
@@ -115,11 +115,14 @@ export class Judge {
 }
 
 /** Asks the build a question. Returns a string with the reason if there is no answer. */
-function ask<Answer>({ directory }: Build, question: KillQuestion | ReachQuestion): Promise<Answer | string> {
+function ask<CompletedCommand>(
+  { directory }: Build,
+  request: KillRequest | ReachRequest,
+): Promise<CompletedCommand | string> {
   const program = join('dist-test', 'test', 'sim', 'mutants', 'trial-main.js');
-  const child = spawn(process.execPath, [program, JSON.stringify(question)], { cwd: directory });
-  const seconds = PATIENCE_SECONDS[question.profile === 'swarm' ? 'swarm' : 'usual'];
-  let [said, complaint, isHanging] = ['', '', false];
+  const child = spawn(process.execPath, [program, JSON.stringify(request)], { cwd: directory });
+  const seconds = TIMEOUT_SECONDS[request.profile === 'swarm' ? 'swarm' : 'usual'];
+  let [said, stderr, isHanging] = ['', '', false];
   const giveUp = (): void => {
     isHanging = true;
     child.kill('SIGKILL');
@@ -129,15 +132,15 @@ function ask<Answer>({ directory }: Build, question: KillQuestion | ReachQuestio
     said += text.toString();
   });
   child.stderr.on('data', (text: Buffer) => {
-    complaint = `${complaint}${text.toString()}`.slice(-2000);
+    stderr = `${stderr}${text.toString()}`.slice(-2000);
     clearTimeout(timer);
     timer = setTimeout(giveUp, 1000 * seconds);
   });
   return new Promise((resolve) => {
     child.on('close', (status) => {
       clearTimeout(timer);
-      if (status === 0) resolve(JSON.parse(said) as Answer);
-      else resolve(isHanging ? `a seed has no end after ${seconds} s` : `the run broke off:\n${complaint}`);
+      if (status === 0) resolve(JSON.parse(said) as CompletedCommand);
+      else resolve(isHanging ? `a seed has no end after ${seconds} s` : `the run broke off:\n${stderr}`);
     });
   });
 }

@@ -1,11 +1,11 @@
-/** Laws on messages to and from brokers: the smallest history that breaks each one, and a valid one. */
+/** Invariants on messages to and from brokers: the smallest history that breaks each one, and a valid one. */
 import { beforeEach, describe, test } from 'vitest';
 import type { LeadershipEffect } from '../../../src/client/core/broker-events.ts';
-import { HonestHeartbeats } from './broker-laws.ts';
+import { CorrectHeartbeats } from './broker-invariants.ts';
 import { CommittedLog, heartbeat, partitionChange, TOPIC } from './committed-log.ts';
-import { PartitionEpochs } from './epoch-laws.ts';
+import { PartitionEpochs } from './epoch-invariants.ts';
 import { breaks } from './fixture.ts';
-import { ToldReplicas } from './told-replicas.ts';
+import { ReplicaNotifications } from './replica-notifications.ts';
 
 type Became = Extract<LeadershipEffect, { kind: 'becomeLeader' | 'leaderUpdated' }>;
 
@@ -25,10 +25,10 @@ const stop: LeadershipEffect = {
 };
 
 describe('notifications to a broker about its replicas (C5)', () => {
-  let oracle: ToldReplicas;
+  let oracle: ReplicaNotifications;
   let log: CommittedLog;
   beforeEach(() => {
-    oracle = new ToldReplicas();
+    oracle = new ReplicaNotifications();
     oracle.brokerStarted(1);
     log = new CommittedLog(new PartitionEpochs());
     log.topic();
@@ -36,41 +36,41 @@ describe('notifications to a broker about its replicas (C5)', () => {
 
   test('reports a missing notification about a new or removed replica', () => {
     breaks('C5', () => oracle.brokerSaw(1, log.state));
-    oracle.brokerTold(1, leads('becomeLeader', 0, 0));
+    oracle.brokerNotified(1, leads('becomeLeader', 0, 0));
     oracle.brokerSaw(1, log.state);
     log.commit({ kind: 'RemoveTopic', topicId: TOPIC });
     breaks('C5', () => oracle.brokerSaw(1, log.state));
-    oracle.brokerTold(1, stop);
+    oracle.brokerNotified(1, stop);
     oracle.brokerSaw(1, log.state);
   });
 
   test('reports a missing notification about a new ISR or leader epoch', () => {
-    oracle.brokerTold(1, leads('becomeLeader', 0, 0));
+    oracle.brokerNotified(1, leads('becomeLeader', 0, 0));
     log.commit(partitionChange({ isr: [1, 2] }));
     breaks('C5', () => oracle.brokerSaw(1, log.state));
-    oracle.brokerTold(1, leads('leaderUpdated', 0, 1));
+    oracle.brokerNotified(1, leads('leaderUpdated', 0, 1));
     oracle.brokerSaw(1, log.state);
     log.commit(partitionChange({ leader: 2 }));
     breaks('C5', () => oracle.brokerSaw(1, log.state));
   });
 
   test('reports a repeated leader epoch, an update for a non-leader, and a stop of an unknown replica', () => {
-    oracle.brokerTold(1, leads('becomeLeader', 3, 3));
-    breaks('C5', () => oracle.brokerTold(1, leads('becomeLeader', 3, 4)));
-    breaks('C5', () => oracle.brokerTold(1, leads('leaderUpdated', 4, 4)));
-    oracle.brokerTold(1, stop);
-    breaks('C5', () => oracle.brokerTold(1, stop));
+    oracle.brokerNotified(1, leads('becomeLeader', 3, 3));
+    breaks('C5', () => oracle.brokerNotified(1, leads('becomeLeader', 3, 4)));
+    breaks('C5', () => oracle.brokerNotified(1, leads('leaderUpdated', 4, 4)));
+    oracle.brokerNotified(1, stop);
+    breaks('C5', () => oracle.brokerNotified(1, stop));
   });
 
   test('accepts that a restarted broker has not been notified yet', () => {
-    oracle.brokerTold(1, leads('becomeLeader', 3, 3));
+    oracle.brokerNotified(1, leads('becomeLeader', 3, 3));
     oracle.brokerStarted(1);
-    oracle.brokerTold(1, leads('becomeLeader', 3, 3));
+    oracle.brokerNotified(1, leads('becomeLeader', 3, 3));
   });
 });
 
 test('reports a heartbeat that claims more metadata than the broker received (M10)', () => {
-  const oracle = new HonestHeartbeats({ givenTo: () => 7 });
+  const oracle = new CorrectHeartbeats({ givenTo: () => 7 });
   oracle.brokerSent(1, heartbeat(1, 3, 7));
   breaks('M10', () => oracle.brokerSent(1, heartbeat(1, 3, 8)));
 });

@@ -4,7 +4,7 @@ import { type BrokerInput, type BrokerOutput, brokerModel } from '../linearizabi
 import { Histories } from '../linearizability/histories.ts';
 import { type PartitionInput, type PartitionOutput, partitionModel } from '../linearizability/partition-model.ts';
 import { type TopicInput, type TopicOutput, topicModel } from '../linearizability/topic-model.ts';
-import { type Answer, Oracle, type Question } from './oracle.ts';
+import { type CompletedCommand, Oracle, type ReceivedCommand } from './oracle.ts';
 
 /**
  * Collects all commands of clients by topic name, broker and partition. Each lasts from its arrival at a controller until the answer.
@@ -12,23 +12,24 @@ import { type Answer, Oracle, type Question } from './oracle.ts';
  */
 export class ClientHistories extends Oracle {
   readonly id = 'C1';
-  readonly law = 'operations on a topic, a broker or a partition happen one at a time, between question and answer';
-  readonly #mostStaleMs: number;
-  readonly #ignorantMs: (controller: NodeId) => number;
+  readonly invariant =
+    'operations on a topic, a broker or a partition happen one at a time, between question and answer';
+  readonly #maxStalenessMs: number;
+  readonly #unawareMs: (controller: NodeId) => number;
   readonly #topics = new Histories('topic', topicModel);
   readonly #brokers = new Histories('broker', brokerModel);
   readonly #partitions = new Histories('partition', partitionModel);
-  readonly #open = new Map<number, Question>();
+  readonly #open = new Map<number, ReceivedCommand>();
   #undecided = 0;
 
   /**
-   * `mostStaleMs`: how much older than the question the state in a read's answer may be. `ignorantMs`: the same for answers that are not
+   * `maxStalenessMs`: how much older than the question the state in a read's answer may be. `unawareMs`: the same for answers that are not
    * confirmed by a quorum (heartbeats, rejections), for a controller that may not know that it was replaced.
    */
-  constructor(mostStaleMs: number, ignorantMs: (controller: NodeId) => number = () => 0) {
+  constructor(maxStalenessMs: number, unawareMs: (controller: NodeId) => number = () => 0) {
     super();
-    this.#mostStaleMs = mostStaleMs;
-    this.#ignorantMs = ignorantMs;
+    this.#maxStalenessMs = maxStalenessMs;
+    this.#unawareMs = unawareMs;
   }
 
   get operations(): number {
@@ -40,22 +41,22 @@ export class ClientHistories extends Oracle {
     return this.#undecided;
   }
 
-  override asked(question: Question): void {
-    this.#open.set(question.number, question);
+  override asked(received: ReceivedCommand): void {
+    this.#open.set(received.number, received);
   }
 
-  override answered(answer: Answer): void {
-    this.#open.delete(answer.number);
-    const { command, result } = answer;
-    // Local reads may be arbitrarily old. `LocalAnswers` checks them.
+  override completed(completed: CompletedCommand): void {
+    this.#open.delete(completed.number);
+    const { command, result } = completed;
+    // Local reads may be arbitrarily old. `LocalReads` checks them.
     if ('consistency' in command && command.consistency === 'local') return;
-    if (result.kind === 'reply') this.#replied(answer, command, result.reply);
-    else if (result.failure.code === 'OUTCOME_UNKNOWN') this.#unknown(answer);
-    else this.#failed(answer, result.failure.code);
+    if (result.kind === 'reply') this.#replied(completed, command, result.reply);
+    else if (result.failure.code === 'OUTCOME_UNKNOWN') this.#unknown(completed);
+    else this.#failed(completed, result.failure.code);
   }
 
   override atEnd(): void {
-    for (const question of this.#open.values()) this.#unknown(question);
+    for (const received of this.#open.values()) this.#unknown(received);
     this.#open.clear();
     for (const histories of [this.#topics, this.#brokers, this.#partitions]) {
       const { what, undecided } = histories.problem();
@@ -64,38 +65,38 @@ export class ClientHistories extends Oracle {
     }
   }
 
-  #replied(answer: Answer, command: Command, reply: Replies[Command['kind']]): void {
+  #replied(completed: CompletedCommand, command: Command, reply: Replies[Command['kind']]): void {
     switch (reply.kind) {
       case 'CreateTopics':
         if (command.kind !== 'CreateTopics' || command.validateOnly) break;
         for (const [index, { name, result }] of reply.topics.entries()) {
           const input: TopicInput = { kind: 'create', partitions: command.topics[index]?.partitions ?? 0 };
-          if (!('code' in result)) this.#topic(answer, name, input, { kind: 'created', id: result.topicId });
-          else if (result.code === 'TOPIC_ALREADY_EXISTS') this.#topic(answer, name, input, { kind: 'exists' });
+          if (!('code' in result)) this.#topic(completed, name, input, { kind: 'created', id: result.topicId });
+          else if (result.code === 'TOPIC_ALREADY_EXISTS') this.#topic(completed, name, input, { kind: 'exists' });
         }
         break;
       case 'DeleteTopics':
         for (const { name, topicId, failure } of reply.topics) {
           if (name === null) continue;
-          if (failure === null) this.#topic(answer, name, { kind: 'delete' }, { kind: 'deleted', id: topicId });
-          else if (isUnknownTopic(failure.code)) this.#topic(answer, name, { kind: 'delete' }, { kind: 'missing' });
+          if (failure === null) this.#topic(completed, name, { kind: 'delete' }, { kind: 'deleted', id: topicId });
+          else if (isUnknownTopic(failure.code)) this.#topic(completed, name, { kind: 'delete' }, { kind: 'missing' });
         }
         break;
       case 'CreatePartitions':
         if (command.kind !== 'CreatePartitions' || command.validateOnly) break;
         for (const [index, { name, failure }] of reply.topics.entries()) {
           const input: TopicInput = { kind: 'grow', count: command.topics[index]?.count ?? 0 };
-          if (failure === null) this.#topic(answer, name, input, { kind: 'grown' });
-          else if (isUnknownTopic(failure.code)) this.#topic(answer, name, input, { kind: 'missing' });
-          else if (failure.code === 'INVALID_PARTITIONS') this.#topic(answer, name, input, { kind: 'not more' });
+          if (failure === null) this.#topic(completed, name, input, { kind: 'grown' });
+          else if (isUnknownTopic(failure.code)) this.#topic(completed, name, input, { kind: 'missing' });
+          else if (failure.code === 'INVALID_PARTITIONS') this.#topic(completed, name, input, { kind: 'not more' });
         }
         break;
       case 'ListTopics': {
         const listed = new Map(reply.topics.map((topic) => [topic.name, topic]));
         for (const name of new Set([...this.#topics.keys, ...listed.keys()])) {
           const topic = listed.get(name);
-          if (topic === undefined) this.#topic(answer, name, { kind: 'read' }, { kind: 'missing' });
-          else this.#seen(answer, name, topic.topicId, topic.partitions);
+          if (topic === undefined) this.#topic(completed, name, { kind: 'read' }, { kind: 'missing' });
+          else this.#seen(completed, name, topic.topicId, topic.partitions);
         }
         break;
       }
@@ -103,13 +104,13 @@ export class ClientHistories extends Oracle {
         for (const topic of reply.topics) {
           if ('code' in topic) {
             if (!('name' in topic.topic) || !isUnknownTopic(topic.code)) continue;
-            this.#topic(answer, topic.topic.name, { kind: 'read' }, { kind: 'missing' });
+            this.#topic(completed, topic.topic.name, { kind: 'read' }, { kind: 'missing' });
             continue;
           }
-          this.#seen(answer, topic.name, topic.topicId, topic.partitions.length);
+          this.#seen(completed, topic.name, topic.topicId, topic.partitions.length);
           for (const { partition, partitionEpoch } of topic.partitions) {
             this.#partition(
-              answer,
+              completed,
               `${topic.topicId}-${partition}`,
               { kind: 'read' },
               { kind: 'seen', epoch: partitionEpoch },
@@ -120,7 +121,7 @@ export class ClientHistories extends Oracle {
       case 'RegisterBroker':
         if (command.kind !== 'RegisterBroker') break;
         this.#broker(
-          answer,
+          completed,
           command.brokerId,
           { kind: 'register', incarnation: command.incarnationId },
           {
@@ -131,11 +132,11 @@ export class ClientHistories extends Oracle {
         break;
       case 'UnregisterBroker':
         if (command.kind !== 'UnregisterBroker') break;
-        this.#broker(answer, command.brokerId, { kind: 'unregister' }, { kind: 'unregistered' });
+        this.#broker(completed, command.brokerId, { kind: 'unregister' }, { kind: 'unregistered' });
         break;
       case 'BrokerHeartbeat':
         if (command.kind !== 'BrokerHeartbeat') break;
-        this.#broker(answer, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'current' });
+        this.#broker(completed, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'current' });
         break;
       case 'DescribeBrokers':
         for (const broker of reply.brokers) {
@@ -143,11 +144,11 @@ export class ClientHistories extends Oracle {
             'code' in broker
               ? { kind: 'missing' }
               : { kind: 'seen', incarnation: broker.incarnationId, epoch: broker.brokerEpoch };
-          this.#broker(answer, broker.brokerId, { kind: 'read' }, output);
+          this.#broker(completed, broker.brokerId, { kind: 'read' }, output);
         }
         break;
       case 'AlterPartition':
-        if (command.kind === 'AlterPartition') this.#altered(answer, command, reply);
+        if (command.kind === 'AlterPartition') this.#altered(completed, command, reply);
         break;
       default:
         break;
@@ -155,83 +156,98 @@ export class ClientHistories extends Oracle {
   }
 
   #altered(
-    answer: Answer,
+    completed: CompletedCommand,
     command: Extract<Command, { kind: 'AlterPartition' }>,
     reply: Replies['AlterPartition'],
   ): void {
-    this.#broker(answer, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'current' });
+    this.#broker(completed, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'current' });
     for (const { topicId, partitions } of reply.topics) {
-      const wishes = command.topics.find((topic) => topic.topicId === topicId)?.partitions ?? [];
+      const requests = command.topics.find((topic) => topic.topicId === topicId)?.partitions ?? [];
       for (const { partition, result } of partitions) {
-        const wish = wishes.find((wanted) => wanted.partition === partition);
-        if (wish === undefined) continue;
+        const request = requests.find((wanted) => wanted.partition === partition);
+        if (request === undefined) continue;
         const key = `${topicId}-${partition}`;
-        const input: PartitionInput = { kind: 'swap', epoch: wish.partitionEpoch };
-        if (!('code' in result)) this.#partition(answer, key, input, { kind: 'swapped', epoch: result.partitionEpoch });
-        else if (result.code === 'INVALID_UPDATE_VERSION') this.#partition(answer, key, input, { kind: 'too late' });
+        const input: PartitionInput = { kind: 'swap', epoch: request.partitionEpoch };
+        if (!('code' in result))
+          this.#partition(completed, key, input, { kind: 'swapped', epoch: result.partitionEpoch });
+        else if (result.code === 'INVALID_UPDATE_VERSION') this.#partition(completed, key, input, { kind: 'too late' });
       }
     }
   }
 
   /** Some errors of a whole command reveal the state of its object. */
-  #failed(answer: Answer, code: string): void {
-    const { command } = answer;
+  #failed(completed: CompletedCommand, code: string): void {
+    const { command } = completed;
     if (code === 'STALE_BROKER_EPOCH' && (command.kind === 'BrokerHeartbeat' || command.kind === 'AlterPartition')) {
-      this.#broker(answer, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'stale' });
+      this.#broker(completed, command.brokerId, { kind: 'act', epoch: command.brokerEpoch }, { kind: 'stale' });
     }
     if (code === 'BROKER_ID_NOT_REGISTERED' && command.kind === 'UnregisterBroker') {
-      this.#broker(answer, command.brokerId, { kind: 'unregister' }, { kind: 'missing' });
+      this.#broker(completed, command.brokerId, { kind: 'unregister' }, { kind: 'missing' });
     }
   }
 
   /** The command may have been applied, or may still be. */
-  #unknown({ command, askedMs }: Question): void {
+  #unknown({ command, receivedMs }: ReceivedCommand): void {
     switch (command.kind) {
       case 'CreateTopics':
         if (command.validateOnly) break;
         for (const { name, partitions } of command.topics)
-          this.#topics.unknown(name, { kind: 'create', partitions }, askedMs);
+          this.#topics.unknown(name, { kind: 'create', partitions }, receivedMs);
         break;
       case 'DeleteTopics':
         for (const topic of command.topics)
-          if ('name' in topic) this.#topics.unknown(topic.name, { kind: 'delete' }, askedMs);
+          if ('name' in topic) this.#topics.unknown(topic.name, { kind: 'delete' }, receivedMs);
         break;
       case 'CreatePartitions':
-        for (const { name, count } of command.topics) this.#topics.unknown(name, { kind: 'grow', count }, askedMs);
+        for (const { name, count } of command.topics) this.#topics.unknown(name, { kind: 'grow', count }, receivedMs);
         break;
       case 'RegisterBroker':
         this.#brokers.unknown(
           String(command.brokerId),
           { kind: 'register', incarnation: command.incarnationId },
-          askedMs,
+          receivedMs,
         );
         break;
       case 'UnregisterBroker':
-        this.#brokers.unknown(String(command.brokerId), { kind: 'unregister' }, askedMs);
+        this.#brokers.unknown(String(command.brokerId), { kind: 'unregister' }, receivedMs);
         break;
       default:
         break;
     }
   }
 
-  #seen(answer: Answer, name: string, id: string, partitions: number): void {
-    this.#topic(answer, name, { kind: 'read' }, { kind: 'seen', id, partitions });
+  #seen(completed: CompletedCommand, name: string, id: string, partitions: number): void {
+    this.#topic(completed, name, { kind: 'read' }, { kind: 'seen', id, partitions });
   }
 
-  #topic(answer: Answer, name: string, input: TopicInput, output: TopicOutput): void {
-    this.#topics.answered(name, input, output, answer.askedMs, answer.answeredMs, this.#staleMs(answer));
+  #topic(completed: CompletedCommand, name: string, input: TopicInput, output: TopicOutput): void {
+    this.#topics.completed(name, input, output, completed.receivedMs, completed.completedMs, this.#staleMs(completed));
   }
 
-  #broker(answer: Answer, id: number, input: BrokerInput, output: BrokerOutput): void {
-    this.#brokers.answered(String(id), input, output, answer.askedMs, answer.answeredMs, this.#staleMs(answer));
+  #broker(completed: CompletedCommand, id: number, input: BrokerInput, output: BrokerOutput): void {
+    this.#brokers.completed(
+      String(id),
+      input,
+      output,
+      completed.receivedMs,
+      completed.completedMs,
+      this.#staleMs(completed),
+    );
   }
 
-  #partition(answer: Answer, key: string, input: PartitionInput, output: PartitionOutput): void {
-    this.#partitions.answered(key, input, output, answer.askedMs, answer.answeredMs, this.#staleMs(answer));
+  #partition(completed: CompletedCommand, key: string, input: PartitionInput, output: PartitionOutput): void {
+    this.#partitions.completed(
+      key,
+      input,
+      output,
+      completed.receivedMs,
+      completed.completedMs,
+      this.#staleMs(completed),
+    );
   }
 
-  #staleMs({ command, controller }: Answer): number {
-    return isRead(command) ? this.#mostStaleMs : Math.max(this.#mostStaleMs, this.#ignorantMs(controller));
+  #staleMs({ command, controller }: CompletedCommand): number {
+    return isRead(command) ? this.#maxStalenessMs : Math.max(this.#maxStalenessMs, this.#unawareMs(controller));
   }
 }
 

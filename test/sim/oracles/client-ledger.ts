@@ -16,7 +16,7 @@ export type StepState =
   /** No attempt was applied. */
   | 'refused';
 
-interface TopicStory {
+interface TopicHistory {
   created: StepState;
   deleted: StepState;
   topicId: string | null;
@@ -27,28 +27,28 @@ interface TopicStory {
 
 export class ClientLedger extends Oracle {
   readonly id = 'R10';
-  readonly law = 'acknowledged means present for good, a definite refusal means never present';
-  readonly #topics = new Map<string, TopicStory>();
+  readonly invariant = 'acknowledged means present for good, a definite refusal means never present';
+  readonly #topics = new Map<string, TopicHistory>();
   #newestActive = 0;
 
-  get topics(): ReadonlyMap<string, Readonly<TopicStory>> {
+  get topics(): ReadonlyMap<string, Readonly<TopicHistory>> {
     return this.#topics;
   }
 
   creating(name: string, partitions: number): void {
-    this.#story(name).created = 'maybe';
-    this.#story(name).partitions = partitions;
+    this.#historyOf(name).created = 'maybe';
+    this.#historyOf(name).partitions = partitions;
   }
 
   /** `topicId` null: only the existence of the topic is known. */
   created(name: string, topicId: string | null): void {
-    const story = this.#story(name);
-    story.created = 'done';
-    story.topicId = topicId;
+    const historyOf = this.#historyOf(name);
+    historyOf.created = 'done';
+    historyOf.topicId = topicId;
   }
 
   createRefused(name: string): void {
-    this.#story(name).created = 'refused';
+    this.#historyOf(name).created = 'refused';
   }
 
   /** The controller says that the name exists, although none of our attempts can have created it. */
@@ -57,41 +57,41 @@ export class ClientLedger extends Oracle {
   }
 
   deleting(name: string): void {
-    this.#story(name).deleted = 'maybe';
+    this.#historyOf(name).deleted = 'maybe';
   }
 
   deleted(name: string): void {
-    this.#story(name).deleted = 'done';
+    this.#historyOf(name).deleted = 'done';
   }
 
   deleteRefused(name: string): void {
-    this.#story(name).deleted = 'refused';
+    this.#historyOf(name).deleted = 'refused';
   }
 
   growing(name: string): void {
-    this.#story(name).growthInDoubt = true;
+    this.#historyOf(name).growthInDoubt = true;
   }
 
   grown(name: string, count: number): void {
-    const story = this.#story(name);
-    story.partitions = count;
+    const historyOf = this.#historyOf(name);
+    historyOf.partitions = count;
   }
 
   /** What a linearizable read that starts now must and must not show. */
   expectations(): { readonly present: readonly string[]; readonly absent: readonly string[] } {
     const present: string[] = [];
     const absent: string[] = [];
-    for (const [name, story] of this.#topics) {
-      if (mustExist(story)) present.push(name);
-      else if (mustNotExist(story)) absent.push(name);
+    for (const [name, historyOf] of this.#topics) {
+      if (mustExist(historyOf)) present.push(name);
+      else if (mustNotExist(historyOf)) absent.push(name);
     }
     return { present, absent };
   }
 
   /** Whether the topic must exist, as far as the client can know. */
   mustExist(name: string): boolean {
-    const story = this.#topics.get(name);
-    return story !== undefined && mustExist(story);
+    const historyOf = this.#topics.get(name);
+    return historyOf !== undefined && mustExist(historyOf);
   }
 
   /** The active controller of a new epoch must have everything that was ever acknowledged. */
@@ -104,22 +104,23 @@ export class ClientLedger extends Oracle {
   /** Checks a node that has applied everything that was ever acknowledged. */
   checkState(node: number, state: MetadataState): void {
     const byName = new Map([...state.topics.all()].map((topic) => [topic.name, topic]));
-    for (const [name, story] of this.#topics) {
+    for (const [name, historyOf] of this.#topics) {
       const topic = byName.get(name);
-      if (mustExist(story) && topic === undefined) this.fail(`${name} was acknowledged; node ${node} does not have it`);
-      if (mustNotExist(story) && topic !== undefined) {
+      if (mustExist(historyOf) && topic === undefined)
+        this.fail(`${name} was acknowledged; node ${node} does not have it`);
+      if (mustNotExist(historyOf) && topic !== undefined) {
         this.fail(
-          `node ${node} has ${name}, whose creation is ${story.created} and whose deletion is ${story.deleted}`,
+          `node ${node} has ${name}, whose creation is ${historyOf.created} and whose deletion is ${historyOf.deleted}`,
         );
       }
       if (topic === undefined) continue;
-      if (story.topicId !== null && topic.id !== story.topicId) {
-        this.fail(`${name} was acknowledged with id ${story.topicId}; node ${node} has ${topic.id}`);
+      if (historyOf.topicId !== null && topic.id !== historyOf.topicId) {
+        this.fail(`${name} was acknowledged with id ${historyOf.topicId}; node ${node} has ${topic.id}`);
       }
       // An active controller may be in the middle of creating it.
-      const isWhole = story.created === 'done' || state.openTransactionOffset === null;
-      if (isWhole && topic.partitionCount < story.partitions) {
-        this.fail(`${name} is to have ${story.partitions} partitions; node ${node} has ${topic.partitionCount}`);
+      const isWhole = historyOf.created === 'done' || state.openTransactionOffset === null;
+      if (isWhole && topic.partitionCount < historyOf.partitions) {
+        this.fail(`${name} is to have ${historyOf.partitions} partitions; node ${node} has ${topic.partitionCount}`);
       }
     }
     for (const name of byName.keys()) {
@@ -128,20 +129,20 @@ export class ClientLedger extends Oracle {
     }
   }
 
-  #story(name: string): TopicStory {
-    let story = this.#topics.get(name);
-    if (story === undefined) {
-      story = { created: 'none', deleted: 'none', topicId: null, partitions: 0, growthInDoubt: false };
-      this.#topics.set(name, story);
+  #historyOf(name: string): TopicHistory {
+    let historyOf = this.#topics.get(name);
+    if (historyOf === undefined) {
+      historyOf = { created: 'none', deleted: 'none', topicId: null, partitions: 0, growthInDoubt: false };
+      this.#topics.set(name, historyOf);
     }
-    return story;
+    return historyOf;
   }
 }
 
-function mustExist(story: TopicStory): boolean {
-  return story.created === 'done' && (story.deleted === 'none' || story.deleted === 'refused');
+function mustExist(historyOf: TopicHistory): boolean {
+  return historyOf.created === 'done' && (historyOf.deleted === 'none' || historyOf.deleted === 'refused');
 }
 
-function mustNotExist(story: TopicStory): boolean {
-  return story.deleted === 'done' || story.created === 'refused' || story.created === 'none';
+function mustNotExist(historyOf: TopicHistory): boolean {
+  return historyOf.deleted === 'done' || historyOf.created === 'refused' || historyOf.created === 'none';
 }

@@ -1,4 +1,4 @@
-/** Laws on what clients and followers receive: the smallest history that breaks each one. */
+/** Invariants on what clients and followers receive: the smallest history that breaks each one. */
 
 import { describe, expect, test } from 'vitest';
 import type { Failure } from '../../../src/base/error.ts';
@@ -12,15 +12,15 @@ import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { generate } from '../generate/generate.ts';
 import { ClientHistories } from './client-histories.ts';
 import { ClientLedger } from './client-ledger.ts';
-import { answer, question } from './committed-log.ts';
+import { completedCommand, receivedCommand } from './committed-log.ts';
 import { breaks, Fixture, node } from './fixture.ts';
-import { CommitLedger } from './log-laws.ts';
-import { FaithfulCodec } from './message-laws.ts';
-import { OwedAnswers } from './node-laws.ts';
+import { CommitLedger } from './log-invariants.ts';
+import { CodecRoundTrip } from './message-invariants.ts';
+import { PendingResponses } from './node-invariants.ts';
 import { ObserverStreams } from './observer-streams.ts';
-import type { Question } from './oracle.ts';
-import { StrongReads } from './read-laws.ts';
-import { mostStaleMs } from './staleness.ts';
+import type { ReceivedCommand } from './oracle.ts';
+import { StrongReads } from './read-invariants.ts';
+import { maxStalenessMs } from './staleness.ts';
 
 const DEAF: FollowSink = {
   snapshotBegin: () => true,
@@ -105,7 +105,7 @@ describe('the log streams of brokers (C2)', () => {
 });
 
 test('reports a message that loses data in encoding (X1)', () => {
-  const oracle = new FaithfulCodec();
+  const oracle = new CodecRoundTrip();
   const carry = (received: unknown): void => {
     for (let message = 0; message < 5; message++)
       oracle.carried({ number: 1, command: { kind: 'ListTopics' } }, received);
@@ -116,28 +116,28 @@ test('reports a message that loses data in encoding (X1)', () => {
 
 describe('client histories (C1)', () => {
   const topic = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
-  const create: Question['command'] = { kind: 'CreateTopics', topics: [topic], validateOnly: false };
+  const create: ReceivedCommand['command'] = { kind: 'CreateTopics', topics: [topic], validateOnly: false };
   const reply = (reply: Reply): CommandResult => ({ kind: 'reply', reply });
   const creation = (result: CreatedTopic | Failure) => reply({ kind: 'CreateTopics', topics: [{ name: 't', result }] });
   const created = creation({ topicId: ONE_UUID, partitions: 1, replicationFactor: 1 });
   const exists = creation({ code: 'TOPIC_ALREADY_EXISTS', message: '' });
-  const list: Question['command'] = { kind: 'ListTopics' };
+  const list: ReceivedCommand['command'] = { kind: 'ListTopics' };
 
-  type Step = [Question['command'], CommandResult, atMs?: number];
+  type Step = [ReceivedCommand['command'], CommandResult, atMs?: number];
   /** The steps are 10 ms apart, unless they have their own time. */
-  const told = (oracle: ClientHistories, ...steps: Step[]): ClientHistories => {
+  const reported = (oracle: ClientHistories, ...steps: Step[]): ClientHistories => {
     for (const [index, [command, result, atMs = 10 * index]] of steps.entries()) {
-      const asked = question(command, atMs);
+      const asked = receivedCommand(command, atMs);
       oracle.asked(asked);
-      oracle.answered(answer(asked, result, atMs + 1));
+      oracle.completed(completedCommand(asked, result, atMs + 1));
     }
     return oracle;
   };
 
   test('reports a list that lacks an earlier topic, once it is staler than allowed', () => {
     const empty = reply({ kind: 'ListTopics', topics: [] });
-    const history = (mostStale: number, askedMs: number) =>
-      told(new ClientHistories(mostStale), [create, created, 10], [list, empty, askedMs]);
+    const history = (maxStale: number, receivedMs: number) =>
+      reported(new ClientHistories(maxStale), [create, created, 10], [list, empty, receivedMs]);
     breaks('C1', () => history(0, 20).atEnd());
     history(50, 20).atEnd();
     breaks('C1', () => history(50, 200).atEnd());
@@ -148,7 +148,7 @@ describe('client histories (C1)', () => {
     const unknown: CommandResult = { kind: 'failed', failure: { code: 'OUTCOME_UNKNOWN', message: '' }, leader: null };
     const refused: CommandResult = { kind: 'failed', failure: { code: 'NOT_CONTROLLER', message: '' }, leader: null };
     const history = (first: CommandResult, second: CommandResult) =>
-      told(new ClientHistories(0), [create, first], [create, second]);
+      reported(new ClientHistories(0), [create, first], [create, second]);
     breaks('C1', () => history(created, created).atEnd());
     history(unknown, exists).atEnd();
     // C3: a command that was reported as not applied cannot be the reason why the name exists.
@@ -158,8 +158,8 @@ describe('client histories (C1)', () => {
   test('reports a stale rejection, unless it comes from a leader that may not know it was replaced', () => {
     const deleted = reply({ kind: 'DeleteTopics', topics: [{ name: 't', topicId: ONE_UUID, failure: null }] });
     const deletion: Step = [{ kind: 'DeleteTopics', topics: [{ name: 't' }] }, deleted];
-    const history = (ignorantMs: number, last: Step) =>
-      told(new ClientHistories(0, () => ignorantMs), [create, created], deletion, last);
+    const history = (unawareMs: number, last: Step) =>
+      reported(new ClientHistories(0, () => unawareMs), [create, created], deletion, last);
     breaks('C1', () => history(0, [create, exists]).atEnd());
     history(15, [create, exists]).atEnd();
     const listed = reply({ kind: 'ListTopics', topics: [{ name: 't', topicId: ONE_UUID, partitions: 1 }] });
@@ -170,9 +170,9 @@ describe('client histories (C1)', () => {
     const drawn = generate('lite', 1);
     const scenario = { ...drawn, faults: [], config: { ...drawn.config, readsAreProven: false } };
     const paused = { ...scenario, faults: [{ kind: 'pause', atMs: 1, node: 1, durationMs: 700 } as const] };
-    expect(mostStaleMs(paused) - mostStaleMs(scenario)).toBe(700);
-    expect(mostStaleMs(scenario)).toBeGreaterThan(2 * scenario.config.timers.fetchTimeoutMs);
-    expect(mostStaleMs({ ...scenario, config: { ...scenario.config, readsAreProven: true } })).toBe(0);
+    expect(maxStalenessMs(paused) - maxStalenessMs(scenario)).toBe(700);
+    expect(maxStalenessMs(scenario)).toBeGreaterThan(2 * scenario.config.timers.fetchTimeoutMs);
+    expect(maxStalenessMs({ ...scenario, config: { ...scenario.config, readsAreProven: true } })).toBe(0);
   });
 });
 
@@ -207,13 +207,13 @@ test('reports a request left unanswered by a former leader or a healed node (L2)
   let nowMs = 0;
   const leader = node(1, { role: 'leader' });
   const follower = node(1, {});
-  const owing = (readPatienceMs = 2_000, command: Command = { kind: 'ListTopics' }): OwedAnswers => {
+  const owing = (readTimeoutMs = 2_000, command: Command = { kind: 'ListTopics' }): PendingResponses => {
     nowMs = 0;
-    const oracle = new OwedAnswers({ now: () => nowMs, readPatienceMs });
-    oracle.asked(question(command));
+    const oracle = new PendingResponses({ now: () => nowMs, readTimeoutMs });
+    oracle.asked(receivedCommand(command));
     return oracle;
   };
-  const later = (oracle: OwedAnswers): void => {
+  const later = (oracle: PendingResponses): void => {
     nowMs = 5_000;
     oracle.afterEvent(leader);
     oracle.afterEvent(follower);
@@ -230,9 +230,9 @@ test('reports a request left unanswered by a former leader or a healed node (L2)
   const dead = owing();
   dead.died(1);
   later(dead);
-  const answered = owing();
-  const asked = question({ kind: 'ListTopics' });
-  answered.asked(asked);
-  answered.answered(answer(asked, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } }));
-  breaks('L2', () => later(answered));
+  const responded = owing();
+  const asked = receivedCommand({ kind: 'ListTopics' });
+  responded.asked(asked);
+  responded.completed(completedCommand(asked, { kind: 'reply', reply: { kind: 'ListTopics', topics: [] } }));
+  breaks('L2', () => later(responded));
 });

@@ -13,7 +13,7 @@ import {
   registerCommand,
   registerRecord,
 } from '../../fixtures/records.ts';
-import type { Answer, Question, RecordLaw } from './oracle.ts';
+import type { CompletedCommand, ReceivedCommand, RecordOracle } from './oracle.ts';
 
 const random = new SeededRandom(1, 'record laws');
 export const uuid = (): Uuid => randomUuid(random);
@@ -21,15 +21,15 @@ export const TOPIC = uuid();
 export const DIRECTORIES = [uuid(), uuid(), uuid(), uuid()];
 export const INCARNATIONS = [uuid(), uuid(), uuid(), uuid()];
 
-/** A committed log that a test writes, checked by some laws. */
+/** A committed log that a test writes, checked by some invariants. */
 export class CommittedLog {
   readonly state = new MetadataState();
-  readonly #laws: readonly Partial<RecordLaw<unknown>>[];
+  readonly #oracles: readonly Partial<RecordOracle<unknown>>[];
   nowMs = 0;
   offset = 0;
 
-  constructor(...laws: Partial<RecordLaw<unknown>>[]) {
-    this.#laws = laws;
+  constructor(...oracles: Partial<RecordOracle<unknown>>[]) {
+    this.#oracles = oracles;
   }
 
   /** Commits the records as one batch. */
@@ -37,11 +37,11 @@ export class CommittedLog {
     const unitStart = this.offset;
     for (const record of records) {
       const placed = { record, offset: this.offset, epoch: 1, appendTimeMs: this.nowMs, unitStart };
-      for (const law of this.#laws) law.before?.(placed, this.state);
+      for (const oracle of this.#oracles) oracle.before?.(placed, this.state);
       this.state.apply(record, this.offset++);
-      for (const law of this.#laws) law.after?.(placed, this.state);
+      for (const oracle of this.#oracles) oracle.after?.(placed, this.state);
     }
-    for (const law of this.#laws) law.unit?.(records, this.state);
+    for (const oracle of this.#oracles) oracle.unit?.(records, this.state);
   }
 
   /** Registers a broker and unfences it. */
@@ -106,23 +106,30 @@ export function partitionChange(to: Partial<PartitionChangeRecord>): PartitionCh
 }
 
 let asked = 0;
-export function question(command: Question['command'], askedMs = 0, controller = 1): Question {
-  return { number: ++asked, client: 201, controller, command, askedMs };
+export function receivedCommand(command: ReceivedCommand['command'], receivedMs = 0, controller = 1): ReceivedCommand {
+  return { number: ++asked, client: 201, controller, command, receivedMs };
 }
 
-export function answer(from: Question, result: CommandResult, answeredMs = from.askedMs): Answer {
-  return { ...from, result, answeredMs };
+export function completedCommand(
+  from: ReceivedCommand,
+  result: CommandResult,
+  completedMs = from.receivedMs,
+): CompletedCommand {
+  return { ...from, result, completedMs };
 }
 
 /** A command that was answered at once. */
-export function replied(command: Question['command'], reply: Reply, atMs = 0): Answer {
-  return answer(question(command, atMs), { kind: 'reply', reply });
+export function replied(command: ReceivedCommand['command'], reply: Reply, atMs = 0): CompletedCommand {
+  return completedCommand(receivedCommand(command, atMs), { kind: 'reply', reply });
 }
 
 export function heartbeat(brokerId: number, brokerEpoch: number, metadataEndOffset: number): BrokerHeartbeatCommand {
   return heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset });
 }
 
-export function registration(id: number, incarnation = id): Extract<Question['command'], { kind: 'RegisterBroker' }> {
+export function registration(
+  id: number,
+  incarnation = id,
+): Extract<ReceivedCommand['command'], { kind: 'RegisterBroker' }> {
   return registerCommand({ clusterId: 'ours', brokerId: id, incarnationId: INCARNATIONS[incarnation] as Uuid });
 }

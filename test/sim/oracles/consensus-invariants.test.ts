@@ -1,10 +1,10 @@
 import { test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { QUORUM_STATE } from '../../../src/engine/storage/layout.ts';
-import { BallotFiles } from './ballot-files.ts';
 import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
 import { HeldFetches } from './held-fetches.ts';
 import { NewerEpochs } from './newer-epochs.ts';
+import { QuorumStateFiles } from './quorum-state-files.ts';
 
 /** Node 1 has voted for 2 in epoch 3, and replaces its vote file by one with `votedId`. */
 function replaceVoteFile(votedId: number, isFlushed: boolean): void {
@@ -15,7 +15,7 @@ function replaceVoteFile(votedId: number, isFlushed: boolean): void {
   file.write(0, new TextEncoder().encode(JSON.stringify({ leaderEpoch: 3, votedId })));
   if (isFlushed) file.flushed(file.mark());
   const view = () => node(1, { epoch: epoch(3), votedId: 2 });
-  new BallotFiles({ witness, view }).diskOp(1, { kind: 'rename', from, to: QUORUM_STATE });
+  new QuorumStateFiles({ witness, view }).diskOp(1, { kind: 'rename', from, to: QUORUM_STATE });
 }
 
 test('the vote file may only be replaced by a durable one that keeps the vote', () => {

@@ -4,7 +4,7 @@ import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import { type PartitionView, partitionView } from '../../../src/metadata/image-readers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
-import { type PlacedRecord, partitionKey, RecordLaw } from './oracle.ts';
+import { type PlacedRecord, partitionKey, RecordOracle } from './oracle.ts';
 
 /** The state of a partition at one of its epochs. */
 export interface PartitionContent extends PartitionView {
@@ -22,10 +22,10 @@ export interface TopicLife {
   untilMs: number;
 }
 
-/** Keeps the state of every partition at each of its epochs. Other laws compare answers with it. */
-export class PartitionContents extends RecordLaw<{ readonly now: () => number }> {
+/** Keeps the state of every partition at each of its epochs. Other invariants compare answers with it. */
+export class PartitionContents extends RecordOracle<{ readonly now: () => number }> {
   readonly id = 'M5';
-  readonly law = 'a partition epoch stands for one content';
+  readonly invariant = 'a partition epoch stands for one content';
   readonly #contents = new Map<string, PartitionContent[]>();
   readonly #topics = new Map<string, TopicLife>();
 
@@ -61,8 +61,8 @@ export class PartitionContents extends RecordLaw<{ readonly now: () => number }>
       contents = [];
       this.#contents.set(key, contents);
     }
-    if (record.kind === 'PartitionChange') this.judged('M5: a partition changes');
-    if (record.leader !== null) this.judged('M4: a leader epoch begins');
+    if (record.kind === 'PartitionChange') this.countCheck('M5: a partition changes');
+    if (record.leader !== null) this.countCheck('M4: a leader epoch begins');
     if (view.partitionEpoch !== contents.length) {
       this.fail(`${key} has the epoch ${view.partitionEpoch} after the record at ${offset}, not ${contents.length}`);
     }
@@ -84,7 +84,7 @@ export interface BrokersContent {
   readonly brokers: ReadonlyMap<number, BrokerContent>;
 }
 
-/** Keeps the state of the brokers after each committed batch or transaction. Other laws compare answers with it. */
+/** Keeps the state of the brokers after each committed batch or transaction. Other invariants compare answers with it. */
 export class BrokerContents {
   readonly #now: () => number;
   /** Oldest first. */

@@ -63,7 +63,7 @@ export type BrokerKey = Pick<BrokerRegistration, 'brokerId' | 'brokerEpoch'>;
 /** Reports no violation by itself. `BrokerProcessState` asks it about each fencing. */
 export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly disconnectTimeoutMs: number }> {
   readonly id = 'M10';
-  readonly law = 'a broker counts as crashed only on evidence';
+  readonly invariant = 'a broker counts as crashed only on evidence';
   readonly #watchers = new Map<NodeId, Watcher>();
   /** By leader epoch. */
   readonly #terms = new Map<number, Term>();

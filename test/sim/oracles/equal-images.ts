@@ -5,7 +5,7 @@ import type { History } from './history.ts';
 import { isSampled, type NodeView, Oracle } from './oracle.ts';
 
 /** Used instead of a node id for the replay of the committed log. */
-const FOLD = -1;
+const REPLAY = -1;
 /** The name of the state in which nothing has been applied. */
 const NOTHING = 'the beginning';
 
@@ -15,7 +15,7 @@ const NOTHING = 'the beginning';
  */
 export class EqualImages extends Oracle {
   readonly id = 'M22';
-  readonly law = 'equal offset and epoch mean equal images, on leaders, standbys, brokers and after a roll back';
+  readonly invariant = 'equal offset and epoch mean equal images, on leaders, standbys, brokers and after a roll back';
   readonly #hashes = new Map<string, { readonly hash: string; readonly node: NodeId }>();
   /** The version at the last check of each node. Its state has not changed while these values are the same. */
   readonly #seen = new Map<NodeId, { readonly end: number; readonly generation: number; readonly epoch: number }>();
@@ -28,7 +28,7 @@ export class EqualImages extends Oracle {
     super();
     this.#history = history;
     // A node that rolls back to the beginning has an empty state.
-    this.#compare(FOLD, new MetadataState(), NOTHING);
+    this.#compare(REPLAY, new MetadataState(), NOTHING);
   }
 
   override started(node: NodeView): void {
@@ -48,8 +48,8 @@ export class EqualImages extends Oracle {
   }
 
   /** Compares the replay of the committed log, after a batch of this epoch. */
-  compareFold(state: MetadataState, epoch: number): void {
-    this.#compare(FOLD, state, `${state.appliedEndOffset}@${epoch}`);
+  compareReplay(state: MetadataState, epoch: number): void {
+    this.#compare(REPLAY, state, `${state.appliedEndOffset}@${epoch}`);
   }
 
   /** Compares the node's image with all others seen at the same offset and epoch. */
@@ -74,7 +74,7 @@ export class EqualImages extends Oracle {
     const other = this.#hashes.get(key);
     if (other === undefined) this.#hashes.set(key, { hash, node });
     else if (other.hash !== hash) {
-      const nameOf = (id: NodeId): string => (id === FOLD ? 'the committed log' : `node ${id}`);
+      const nameOf = (id: NodeId): string => (id === REPLAY ? 'the committed log' : `node ${id}`);
       this.fail(`at ${key} the image of ${nameOf(node)} is ${hash}; that of ${nameOf(other.node)} was ${other.hash}`);
     }
   }

@@ -12,8 +12,8 @@ import { fetchRequest, voteRequest as request } from '../../fixtures/raft-messag
 import { sealed } from '../../fixtures/stored.ts';
 import { SimDirectory } from '../world/sim-directory.ts';
 import { History } from './history.ts';
-import { LogBook } from './log-book.ts';
-import { LogMatching } from './log-laws.ts';
+import { LogMatching } from './log-invariants.ts';
+import { LogMirror } from './log-mirror.ts';
 import type { NodeView, Witness } from './oracle.ts';
 
 export const SEGMENT = segmentPath(offset(0));
@@ -22,10 +22,10 @@ export const SEGMENT = segmentPath(offset(0));
 export class Fixture implements Witness {
   readonly history = new History();
   readonly matching = new LogMatching(this.history);
-  readonly #disks = new Map([1, 2, 3].map((id) => [id, { names: new SimDirectory(), book: this.#book(id) }]));
+  readonly #disks = new Map([1, 2, 3].map((id) => [id, { names: new SimDirectory(), mirror: this.#mirror(id) }]));
   readonly #ends = new Map<number, { position: number; crc: number }>();
 
-  disk(node: number): { names: SimDirectory; book: LogBook } {
+  disk(node: number): { names: SimDirectory; mirror: LogMirror } {
     const disk = this.#disks.get(node);
     if (disk === undefined) throw new RangeError(`no disk ${node}`);
     return disk;
@@ -33,7 +33,7 @@ export class Fixture implements Witness {
 
   /** Writes a batch of one record at a node. */
   write(node: number, base: number, batchEpoch: number, content = 1, flush = true): void {
-    const { names, book } = this.disk(node);
+    const { names, mirror } = this.disk(node);
     const end = this.#ends.get(node) ?? { position: 0, crc: 0 };
     const bytes = sealed({
       baseOffset: base,
@@ -42,7 +42,7 @@ export class Fixture implements Witness {
       payload: new Uint8Array([content]),
     });
     const op: DiskOp = { kind: 'write', path: SEGMENT, position: end.position, chunks: [bytes] };
-    book.note(op);
+    mirror.note(op);
     names.makeDirectory(LOG_DIRECTORY);
     names.flushed('', names.mark());
     const file = names.file(SEGMENT) ?? names.create(SEGMENT);
@@ -63,8 +63,8 @@ export class Fixture implements Witness {
     names.flushed(LOG_DIRECTORY, names.mark());
   }
 
-  #book(id: number): LogBook {
-    return new LogBook(
+  #mirror(id: number): LogMirror {
+    return new LogMirror(
       (batch, before) => this.matching.written(id, batch, before),
       (end) => this.history.committedAt(end),
     );
@@ -154,6 +154,6 @@ export function vote(inEpoch: number, granted: boolean): RaftResponse {
   return { kind: 'Vote', error: 'NONE', epoch: epoch(inEpoch), leader: null, preVote: false, voteGranted: granted };
 }
 
-export function breaks(law: string, run: () => void): void {
-  expect(run).toThrow(expect.objectContaining({ name: 'Violation', oracle: law }));
+export function breaks(invariant: string, run: () => void): void {
+  expect(run).toThrow(expect.objectContaining({ name: 'Violation', oracle: invariant }));
 }

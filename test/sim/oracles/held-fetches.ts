@@ -20,7 +20,7 @@ interface OpenFetch {
  */
 export class HeldFetches extends Oracle<{ readonly now: () => number; readonly turnMs: number }> {
   readonly id = 'L14';
-  readonly law =
+  readonly invariant =
     `a leader keeps records from a waiting follower for at most ${LINGER_MS} ms, so a stalled one delays no commit for longer`;
   readonly #limitMs = LINGER_MS * CLOCK_MARGIN + TURNS * this.given.turnMs + 1;
   readonly #open = new Map<NodeId, Map<RaftRequest, OpenFetch>>();

@@ -4,7 +4,7 @@
  */
 
 import type { OffsetAndEpoch } from '../../../src/base/ids.ts';
-import { firstEndingPast, type LoggedBatch, type Place } from './log-book.ts';
+import { firstEndingPast, type LoggedBatch, type Place } from './log-mirror.ts';
 
 /** A batch and its position in the tree of all logs. */
 export interface KnownBatch {

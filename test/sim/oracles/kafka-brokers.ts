@@ -2,8 +2,8 @@ import { describeState, type StateDescription } from '../../../src/metadata/desc
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { LogClient } from '../kafka/log-client.ts';
-import { firstEndingPast } from './log-book.ts';
-import { isSampled, RecordLaw } from './oracle.ts';
+import { firstEndingPast } from './log-mirror.ts';
+import { isSampled, RecordOracle } from './oracle.ts';
 
 interface Unit {
   readonly end: number;
@@ -12,9 +12,9 @@ interface Unit {
 }
 
 /** Compares the image of a Kafka broker, which is built from Kafka's records, with the committed log. */
-export class KafkaBrokers extends RecordLaw<{ readonly isPresent: boolean }> {
+export class KafkaBrokers extends RecordOracle<{ readonly isPresent: boolean }> {
   readonly id = 'C6';
-  readonly law =
+  readonly invariant =
     "a Kafka broker that follows the log is told nothing that ends it, and shows the controllers' metadata";
   readonly #units: Unit[] = [{ end: 0, image: null }];
   #state: MetadataState | null = null;

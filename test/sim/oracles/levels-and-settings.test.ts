@@ -1,27 +1,27 @@
-/** Feature levels and settings: the smallest history that breaks each law, and a valid one. */
+/** Feature levels and settings: the smallest history that breaks each invariant, and a valid one. */
 
 import { beforeEach, describe, test } from 'vitest';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { FeatureUpgradeType } from '../../../src/schema/commands/features.ts';
-import { CommittedLog, question, replied, uuid } from './committed-log.ts';
-import { FeatureLevels } from './feature-laws.ts';
+import { CommittedLog, receivedCommand, replied, uuid } from './committed-log.ts';
+import { Settled } from './config-invariants.ts';
+import { FeatureLevels } from './feature-invariants.ts';
 import { breaks } from './fixture.ts';
-import { Settled } from './settings-laws.ts';
 
 describe('feature levels', () => {
   let log: CommittedLog;
-  let law: FeatureLevels;
+  let oracle: FeatureLevels;
   beforeEach(() => {
-    law = new FeatureLevels({ now: () => log.nowMs, mostStaleMs: 0 });
-    log = new CommittedLog(law);
+    oracle = new FeatureLevels({ now: () => log.nowMs, maxStalenessMs: 0 });
+    log = new CommittedLog(oracle);
     log.commit(level(29));
   });
 
   const level = (to: number): MetadataRecord => ({ kind: 'FeatureLevel', name: 'metadata.version', level: to });
   const ask = (maxVersionLevel: number, upgradeType: FeatureUpgradeType): void => {
     const updates = [{ feature: 'metadata.version', maxVersionLevel, upgradeType }];
-    law.asked(question({ kind: 'UpdateFeatures', updates, validateOnly: false }));
+    oracle.asked(receivedCommand({ kind: 'UpdateFeatures', updates, validateOnly: false }));
   };
 
   test('reports a feature level change that was not requested or goes the wrong way (M19)', () => {
@@ -60,7 +60,7 @@ describe('feature levels', () => {
     const describes = (is: number): void => {
       const features = [{ name: 'metadata.version', minVersion: 17, maxVersion: 33, level: is }];
       const reply = { kind: 'DescribeFeatures', features, endOffset: 1 } as const;
-      law.answered(replied({ kind: 'DescribeFeatures' }, reply));
+      oracle.completed(replied({ kind: 'DescribeFeatures' }, reply));
     };
     describes(29);
     breaks('M19', () => describes(30));
@@ -69,10 +69,10 @@ describe('feature levels', () => {
 
 describe('configs', () => {
   let log: CommittedLog;
-  let law: Settled;
+  let oracle: Settled;
   beforeEach(() => {
-    law = new Settled({ now: () => log.nowMs });
-    log = new CommittedLog(law);
+    oracle = new Settled({ now: () => log.nowMs });
+    log = new CommittedLog(oracle);
   });
 
   const set = (value: string | null, resourceName = 'g'): MetadataRecord => {
@@ -97,7 +97,7 @@ describe('configs', () => {
         validateOnly: false,
       };
       const reply = { kind: 'IncrementalAlterConfigs', resources: [{ ...resource, failure: null }] } as const;
-      law.answered(replied(command, reply));
+      oracle.completed(replied(command, reply));
     };
     log.commit(set('45000'));
     said('45000');

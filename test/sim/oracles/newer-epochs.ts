@@ -17,7 +17,7 @@ export class NewerEpochs extends Oracle<{
   readonly mayHaveStopped: (node: NodeId) => boolean;
 }> {
   readonly id = 'R30';
-  readonly law = 'a node that hears of a newer epoch from its quorum adopts it at once, in every role';
+  readonly invariant = 'a node that hears of a newer epoch from its quorum adopts it at once, in every role';
   readonly #sentMs = new WeakMap<RaftRequest, number>();
   /** The epoch of each node after its last event. Most messages need no closer look. */
   readonly #epochs = new Map<NodeId, number>();
@@ -52,7 +52,7 @@ export class NewerEpochs extends Oracle<{
     if (heard === undefined) return;
     this.#heard.delete(id);
     if (this.given.mayHaveStopped(id)) return;
-    this.judged('R30: a node hears of a newer epoch');
+    this.countCheck('R30: a node hears of a newer epoch');
     if (raft.epoch < heard.epoch) this.fail(`node ${id} stays in epoch ${raft.epoch} after ${heard.what}`);
   }
 

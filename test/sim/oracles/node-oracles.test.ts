@@ -1,18 +1,18 @@
-/** Laws on the state of nodes, and on the effect of messages: the smallest history that breaks each one. */
+/** Invariants on the state of nodes, and on the effect of messages: the smallest history that breaks each one. */
 import { describe, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { LOG_DIRECTORY, snapshotPath } from '../../../src/engine/storage/layout.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
-import { DEFAULT_CONFIG, STRANGER_ID } from '../scenario.ts';
+import { DEFAULT_CONFIG, UNKNOWN_NODE_ID } from '../scenario.ts';
 import { breaks, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
 import { History } from './history.ts';
-import { StaleResponses, Strangers } from './message-laws.ts';
-import { BoundedQueues, CutOffLeaders, LegalState, SameInstant } from './node-laws.ts';
+import { StaleResponses, UnknownSenders } from './message-invariants.ts';
+import { BoundedQueues, CutOffLeaders, LegalState, SameInstant } from './node-invariants.ts';
 import type { NodeView } from './oracle.ts';
-import { SentSnapshots } from './snapshot-laws.ts';
-import { VoterChanges } from './voter-laws.ts';
+import { SentSnapshots } from './snapshot-invariants.ts';
+import { VoterChanges } from './voter-invariants.ts';
 
 const FOLLOWS = { role: 'follower', leader: { id: 2, endpoints: [] } } as const;
 const LEADS = { role: 'leader', leader: { id: 1, endpoints: [] }, epochStartOffset: offset(0) } as const;
@@ -131,7 +131,7 @@ class Receiver {
 describe('invariants of messages', () => {
   test('reports a request for another cluster or directory that changes the state (R15)', () => {
     const receiver = new Receiver();
-    const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
+    const oracle = new UnknownSenders({ view: () => receiver.view, clusterId: 'c' });
     const foreign: RaftRequest = { ...voteRequest(2, 9), clusterId: 'other' };
     const misled: RaftRequest = {
       ...voteRequest(2, 9),
@@ -151,18 +151,18 @@ describe('invariants of messages', () => {
   test('accepts a change that was due anyway when a foreign request arrives (R15)', () => {
     const receiver = new Receiver();
     receiver.view = { ...receiver.view, isDue: true };
-    const oracle = new Strangers({ view: () => receiver.view, clusterId: 'c' });
+    const oracle = new UnknownSenders({ view: () => receiver.view, clusterId: 'c' });
     oracle.requestArrives(1, { ...fetch(2, 0), clusterId: 'other' }, () => receiver.become({ role: 'prospective' }));
   });
 
   test('reports a node that reveals its epoch to another cluster (R15)', () => {
-    const oracle = new Strangers({ view: () => null, clusterId: 'c' });
+    const oracle = new UnknownSenders({ view: () => null, clusterId: 'c' });
     const asked = fetch(2, 0);
     const refusal: RaftResponse = { ...vote(0, false), error: 'INCONSISTENT_CLUSTER_ID' };
     oracle.response(1, 9, refusal, asked);
     breaks('R15', () => oracle.response(1, 9, { ...refusal, epoch: epoch(4) }, asked));
     oracle.response(1, 2, vote(1, false), asked);
-    breaks('R15', () => oracle.response(1, STRANGER_ID, vote(1, false), asked));
+    breaks('R15', () => oracle.response(1, UNKNOWN_NODE_ID, vote(1, false), asked));
   });
 
   test('reports a response from an older epoch that changes the state (R16)', () => {

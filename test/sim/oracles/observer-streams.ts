@@ -9,7 +9,7 @@ import { Oracle, type Witness } from './oracle.ts';
 /** Checks the streams to followers of the log. M22 checks that the resulting state of brokers equals the replay. */
 export class ObserverStreams extends Oracle<Witness> {
   readonly id = 'C2';
-  readonly law =
+  readonly invariant =
     'a follower gets the committed log: in order, each batch once, no gap, whole units, resumed where it was';
   /** The end of the log that each client's present process has received. */
   readonly #received = new Map<NodeId, number>();

@@ -1,4 +1,4 @@
-/** The base class of oracles. Each checks a law that must always hold, at certain events. */
+/** The base class of oracles. Each checks an invariant that must always hold, at certain events. */
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
@@ -13,26 +13,26 @@ import type { RaftStatus } from '../../../src/raft/status.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import type { Counters } from '../counters.ts';
-import type { LawCase } from '../coverage/law-floors.ts';
+import type { InvariantCase } from '../coverage/invariant-coverage.ts';
 import type { SimDirectory } from '../world/sim-directory.ts';
 import type { History } from './history.ts';
-import type { LogBook } from './log-book.ts';
+import type { LogMirror } from './log-mirror.ts';
 
 /** Clocks are at most this much too fast or too slow. */
 export const CLOCK_MARGIN = 1.06;
 /** For a turn of the driver, and messages on their way. */
 export const TURN_SLACK_MS = 50;
 
-/** A broken law. Ends the run. */
+/** A broken invariant. Ends the run. */
 export class Violation extends Error {
   override readonly name = 'Violation';
   readonly oracle: string;
-  readonly law: string;
+  readonly invariant: string;
 
-  constructor(oracle: string, law: string, what: string) {
+  constructor(oracle: string, invariant: string, what: string) {
     super(what);
     this.oracle = oracle;
-    this.law = law;
+    this.invariant = invariant;
   }
 }
 
@@ -61,23 +61,23 @@ export interface NodeView {
 /** A disk, whether its node is running or not. */
 export interface DiskView {
   readonly names: SimDirectory;
-  readonly book: LogBook;
+  readonly mirror: LogMirror;
 }
 
 /** A command that has reached a controller. */
-export interface Question {
+export interface ReceivedCommand {
   /** Consecutive number of the question. */
   readonly number: number;
   readonly client: number;
   readonly controller: NodeId;
   readonly command: Command;
-  readonly askedMs: number;
+  readonly receivedMs: number;
 }
 
 /** A question and the controller's answer. The time is that of the answer, even if it never arrives. */
-export interface Answer extends Question {
+export interface CompletedCommand extends ReceivedCommand {
   readonly result: CommandResult;
-  readonly answeredMs: number;
+  readonly completedMs: number;
 }
 
 /** Data that all oracles may use. */
@@ -90,8 +90,8 @@ export interface Witness {
 export abstract class Oracle<Given = void> {
   abstract readonly id: string;
   /** In one line. */
-  abstract readonly law: string;
-  /** Counts the cases that the law has checked; null: they are not counted. */
+  abstract readonly invariant: string;
+  /** Counts the cases that the invariant has checked; null: they are not counted. */
   counters: Counters | null = null;
   /** Clocks and settings of the run, or other oracles. */
   protected readonly given: Given;
@@ -114,7 +114,7 @@ export abstract class Oracle<Given = void> {
   /** The process of a controller or broker does not run from now until this time. */
   paused(_node: NodeId, _untilMs: number): void {}
   /** The client library notifies a broker of a change of one of its replicas. */
-  brokerTold(_broker: NodeId, _effect: LeadershipEffect): void {}
+  brokerNotified(_broker: NodeId, _effect: LeadershipEffect): void {}
   /** The broker sends a command. */
   brokerSent(_broker: NodeId, _command: BrokerCommand): void {}
   /** After each event at a running broker that has metadata. */
@@ -134,19 +134,19 @@ export abstract class Oracle<Given = void> {
   /** A request is cancelled because its connection broke. */
   cancelled(_at: NodeId, _request: RaftRequest): void {}
   /** A command has reached a controller. */
-  asked(_question: Question): void {}
+  asked(_received: ReceivedCommand): void {}
   /** After the event in which a controller answered a command. */
-  answered(_answer: Answer): void {}
+  completed(_completed: CompletedCommand): void {}
   /** The run is over without a violation, and the healed nodes are quiet. */
   atEnd(): void {}
 
-  /** Counts a case that the law has checked. */
-  protected judged(what: LawCase, times = 1): void {
-    this.counters?.add(`law.${what}`, times);
+  /** Counts a case that the invariant has checked. */
+  protected countCheck(what: InvariantCase, times = 1): void {
+    this.counters?.add(`invariant.${what}`, times);
   }
 
   protected fail(what: string): never {
-    throw new Violation(this.id, this.law, what);
+    throw new Violation(this.id, this.invariant, what);
   }
 }
 
@@ -162,8 +162,8 @@ export interface PlacedRecord {
   readonly unitStart: number;
 }
 
-/** A law on each committed record, batch or transaction. The state is the replay of the committed log, not the state of a node. */
-export abstract class RecordLaw<Given = void> extends Oracle<Given> {
+/** An invariant on each committed record, batch or transaction. The state is the replay of the committed log, not the state of a node. */
+export abstract class RecordOracle<Given = void> extends Oracle<Given> {
   /** Before the record is applied. */
   before(_placed: PlacedRecord, _state: MetadataState): void {}
   /** After the record was applied. */

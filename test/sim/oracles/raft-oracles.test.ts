@@ -1,4 +1,4 @@
-/** Each oracle must report the smallest history that breaks its law, and accept a similar valid one. */
+/** Each oracle must report the smallest history that breaks its invariant, and accept a similar valid one. */
 
 import { beforeEach, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
@@ -7,10 +7,22 @@ import type { VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 import { TWIN_ID } from '../scenario.ts';
 import { breaks, endOfEpoch, Fixture, fetch, node, VOTERS, vote, voteRequest } from './fixture.ts';
-import { DurableEpochs, LeaderCompleteness, OneLeaderPerEpoch, OneVotePerEpoch, Succession } from './leader-laws.ts';
-import { CommitLedger, DurableMajority, HighWatermarkRises, OwnEpochFirst, VouchedOffsets } from './log-laws.ts';
+import {
+  DurableEpochs,
+  LeaderCompleteness,
+  OneLeaderPerEpoch,
+  OneVotePerEpoch,
+  Succession,
+} from './leader-invariants.ts';
+import {
+  AcknowledgedOffsets,
+  CommitLedger,
+  DurableMajority,
+  HighWatermarkRises,
+  OwnEpochFirst,
+} from './log-invariants.ts';
 import type { NodeView } from './oracle.ts';
-import { RemovedVoters } from './voter-laws.ts';
+import { RemovedVoters } from './voter-invariants.ts';
 
 let world: Fixture;
 beforeEach(() => {
@@ -201,7 +213,7 @@ test('reports a leader that commits without a record of its own epoch (R9)', () 
 });
 
 test('reports an acknowledged offset that is not durable or is missing after a restart (R14)', () => {
-  const oracle = new VouchedOffsets(world);
+  const oracle = new AcknowledgedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
   oracle.started(node(1, {}, [1], 2));
@@ -211,7 +223,7 @@ test('reports an acknowledged offset that is not durable or is missing after a r
 });
 
 test('accepts a shorter log after a restart if it ends in a later epoch (R14)', () => {
-  const oracle = new VouchedOffsets(world);
+  const oracle = new AcknowledgedOffsets(world);
   world.write(1, 0, 1);
   world.write(1, 1, 1);
   oracle.request(1, 2, fetch(1, 2));
@@ -219,7 +231,7 @@ test('accepts a shorter log after a restart if it ends in a later epoch (R14)', 
 });
 
 test('accepts a shorter log after a restart if the running node had truncated it (R14)', () => {
-  const oracle = new VouchedOffsets(world);
+  const oracle = new AcknowledgedOffsets(world);
   world.write(1, 0, 1);
   oracle.request(1, 2, fetch(1, 1));
   oracle.afterEvent(node(1, {}, []));

@@ -17,7 +17,8 @@ const NOTHING: Replayed = { voters: null, kraftVersion: null };
 /** Compares with a replay of the whole log: every snapshot file, and every node that starts or replaces its log. */
 export class ReplayedConsensus extends Oracle<History> {
   readonly id = 'R31';
-  readonly law = 'voters, removed voters and kraft.version are the same after a snapshot as after a replay of the log';
+  readonly invariant =
+    'voters, removed voters and kraft.version are the same after a snapshot as after a replay of the log';
   readonly #replayed = new WeakMap<KnownBatch, Replayed>();
   readonly #generations = new Map<NodeId, number>();
 
@@ -44,7 +45,7 @@ export class ReplayedConsensus extends Oracle<History> {
   #compare(who: string, last: KnownBatch, voters: Omit<VotersRecord, 'kind'>, kraftVersion: number): void {
     const replayed = this.#replay(last);
     if (replayed.voters === null) return;
-    this.judged('R31: voters are compared with a replay');
+    this.countCheck('R31: voters are compared with a replay');
     const actual = `${textOf(voters)}, kraft.version ${kraftVersion}`;
     const expected = `${textOf(replayed.voters)}, kraft.version ${replayed.kraftVersion?.kraftVersion ?? kraftVersion}`;
     if (actual !== expected) this.fail(`${who} has ${actual}; the log up to ${last.end} has ${expected}`);

@@ -1,4 +1,4 @@
-/** Laws on two processes of one replica: the smallest history that breaks each one, and a valid one. */
+/** Invariants on two processes of one replica: the smallest history that breaks each one, and a valid one. */
 
 import { beforeEach, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
@@ -6,7 +6,7 @@ import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { fetchResponse } from '../../fixtures/raft-messages.ts';
 import { FIRST_COPY_ID } from '../scenario.ts';
 import { breaks, endOfEpoch, Fixture, fetch, node, vote, voteRequest } from './fixture.ts';
-import { OneVotePerEpoch, Succession } from './leader-laws.ts';
+import { OneVotePerEpoch, Succession } from './leader-invariants.ts';
 import { OneProcessServed, RefusedProcessStops } from './second-processes.ts';
 
 const FETCH_TIMEOUT_MS = 400;
@@ -17,7 +17,7 @@ function fetchBy(incarnationId: Uuid, fetchOffset = 0): RaftRequest {
   return { ...fetch(2, fetchOffset), incarnationId };
 }
 
-function answer(error: 'NONE' | 'DUPLICATE_INCARNATION'): RaftResponse {
+function response(error: 'NONE' | 'DUPLICATE_INCARNATION'): RaftResponse {
   return fetchResponse({ error });
 }
 
@@ -31,7 +31,7 @@ const ask = (oracle: OneProcessServed, incarnationId: Uuid, error: 'NONE' | 'DUP
   const request = fetchBy(incarnationId);
   oracle.arrived(1, request);
   nowMs += 10;
-  oracle.response(1, incarnationId === FIRST ? 2 : FIRST_COPY_ID, answer(error), request);
+  oracle.response(1, incarnationId === FIRST ? 2 : FIRST_COPY_ID, response(error), request);
   return request;
 };
 
@@ -56,7 +56,7 @@ test('accepts a second process once the first has disconnected, but not the firs
 
 const refuse = (oracle: RefusedProcessStops, untilMs: number): void => {
   for (; nowMs < untilMs; nowMs += 20) {
-    oracle.response(1, FIRST_COPY_ID, answer('DUPLICATE_INCARNATION'), fetchBy(SECOND));
+    oracle.response(1, FIRST_COPY_ID, response('DUPLICATE_INCARNATION'), fetchBy(SECOND));
   }
 };
 
@@ -65,7 +65,7 @@ test('reports a process that keeps running after four fetch timeouts of rejectio
   refuse(oracle, 4 * FETCH_TIMEOUT_MS);
   nowMs += FETCH_TIMEOUT_MS;
   refuse(oracle, 8 * FETCH_TIMEOUT_MS);
-  oracle.response(1, FIRST_COPY_ID, answer('NONE'), fetchBy(SECOND));
+  oracle.response(1, FIRST_COPY_ID, response('NONE'), fetchBy(SECOND));
   refuse(oracle, 12 * FETCH_TIMEOUT_MS);
   breaks('R22', () => refuse(oracle, 14 * FETCH_TIMEOUT_MS));
 });
@@ -99,7 +99,7 @@ test('ignores the log end that a rejected process claims (R18)', () => {
   ];
   for (const [request, from] of followers) {
     oracle.arrived(1, request);
-    oracle.response(1, from, answer('NONE'), request);
+    oracle.response(1, from, response('NONE'), request);
     oracle.afterEvent(leader);
   }
   oracle.arrived(1, fetchBy(SECOND, 1));

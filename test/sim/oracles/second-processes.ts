@@ -1,4 +1,4 @@
-/** Laws on two processes that run as the same replica. */
+/** Invariants on two processes that run as the same replica. */
 
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
@@ -15,7 +15,7 @@ interface Served {
 
 export class OneProcessServed extends Oracle<{ readonly now: () => number; readonly fetchTimeoutMs: number }> {
   readonly id = 'R23';
-  readonly law =
+  readonly invariant =
     'a leader serves one process of a replica; another one only after a fetch timeout without the first, or when its ' +
     'connection broke';
   /** By leader, epoch and replica. */
@@ -67,7 +67,7 @@ interface Refusals {
 
 export class RefusedProcessStops extends Oracle<{ readonly now: () => number; readonly fetchTimeoutMs: number }> {
   readonly id = 'R22';
-  readonly law =
+  readonly invariant =
     'a process stops when leaders have refused it for another one of its replica for four fetch timeouts, and not before';
   /** Refusals since the process was last served, by its host. */
   readonly #refusals = new Map<NodeId, Refusals>();

@@ -119,7 +119,7 @@ export function quotaProblem(entity: QuotaEntity, key: string, value: number | n
 }
 
 /** An operation that a principal wants to perform on a topic. */
-export interface Wish {
+export interface AccessRequest {
   readonly principal: string;
   readonly host: string;
   readonly operation: AclOperation;
@@ -127,8 +127,8 @@ export interface Wish {
 }
 
 /** DENY takes precedence. Without a matching ALLOW, the operation is not allowed. */
-export function allows(acls: readonly Acl[], wish: Wish): boolean {
-  const about = acls.filter((acl) => isAbout(acl, wish));
+export function allows(acls: readonly Acl[], request: AccessRequest): boolean {
+  const about = acls.filter((acl) => isAbout(acl, request));
   if (about.some(({ permissionType }) => permissionType === 'DENY')) return false;
   return about.length > 0;
 }
@@ -138,7 +138,7 @@ const SHOWS: Readonly<Record<string, readonly AclOperation[]>> = {
   DESCRIBE_CONFIGS: ['ALTER_CONFIGS'],
 };
 
-function isAbout(acl: Acl, { principal, host, operation, topic }: Wish): boolean {
+function isAbout(acl: Acl, { principal, host, operation, topic }: AccessRequest): boolean {
   if (acl.principal !== principal && acl.principal !== 'User:*') return false;
   if (!appliesTo(acl, topic) || !hostMeans(acl.host, host)) return false;
   if (acl.operation === 'ALL' || acl.operation === operation) return true;

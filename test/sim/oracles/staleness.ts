@@ -7,8 +7,8 @@ import { CLOCK_MARGIN } from './oracle.ts';
 const SLACK_MS = 500;
 
 /** Confirmed reads must not be stale at all. */
-export function mostStaleMs(scenario: Scenario): number {
-  return scenario.config.readsAreProven ? 0 : longestIgnoranceMs(scenario);
+export function maxStalenessMs(scenario: Scenario): number {
+  return scenario.config.readsAreProven ? 0 : longestUnawareMs(scenario);
 }
 
 /**
@@ -16,7 +16,7 @@ export function mostStaleMs(scenario: Scenario): number {
  * fetch timeouts have passed without a majority (L8). A fetch that seems to prove a majority may have been delayed, by a connection that
  * holds undelivered messages or by a pause of the leader.
  */
-export function longestIgnoranceMs({ config, faults }: Scenario): number {
+export function longestUnawareMs({ config, faults }: Scenario): number {
   const { network, timers } = config;
   let pausedMs = 0;
   let delayedMs = 0;
@@ -25,6 +25,6 @@ export function longestIgnoranceMs({ config, faults }: Scenario): number {
     if (fault.kind === 'message') delayedMs = Math.max(delayedMs, fault.delayMs ?? 0);
     if (fault.kind === 'slowLink') delayedMs = Math.max(delayedMs, network.longestDelayMs * fault.factor);
   }
-  const ignoranceMs = 2 * timers.fetchTimeoutMs * CLOCK_MARGIN;
-  return ignoranceMs + network.keepAliveMs + 2 * network.longestDelayMs + 2 * delayedMs + pausedMs + SLACK_MS;
+  const unawareMs = 2 * timers.fetchTimeoutMs * CLOCK_MARGIN;
+  return unawareMs + network.keepAliveMs + 2 * network.longestDelayMs + 2 * delayedMs + pausedMs + SLACK_MS;
 }

@@ -1,4 +1,4 @@
-/** Laws on changes of voters and on confirmed reads: the smallest history that breaks each one, and a valid one. */
+/** Invariants on changes of voters and on confirmed reads: the smallest history that breaks each one, and a valid one. */
 
 import { describe, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
@@ -9,11 +9,11 @@ import type { VoterSet } from '../../../src/raft/membership/voters.ts';
 import type { RaftStatus } from '../../../src/raft/status.ts';
 import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
 import { sealed } from '../../fixtures/stored.ts';
-import { answer, question, replied } from './committed-log.ts';
+import { completedCommand, receivedCommand, replied } from './committed-log.ts';
 import { breaks, fetch, node } from './fixture.ts';
 import { History } from './history.ts';
-import { LocalAnswers, ProvenReads } from './read-laws.ts';
-import { ChangesInTurn, VoterChanges } from './voter-laws.ts';
+import { LocalReads, ProvenReads } from './read-invariants.ts';
+import { ChangesInTurn, VoterChanges } from './voter-invariants.ts';
 
 const FETCH_TIMEOUT_MS = 400;
 
@@ -110,8 +110,8 @@ describe('linearizable reads', () => {
     oracle.afterEvent(node(1, leads));
     oracle.request(2, 1, fetch(2, 0, 2));
     nowMs = 10;
-    const read = question({ kind: 'ListTopics' }, nowMs);
-    return { oracle, reply: () => oracle.answered(answer(read, READ)) };
+    const read = receivedCommand({ kind: 'ListTopics' }, nowMs);
+    return { oracle, reply: () => oracle.completed(completedCommand(read, READ)) };
   };
 
   test('reports a read that is answered before a majority has fetched (R19)', () => {
@@ -144,11 +144,11 @@ describe('linearizable reads', () => {
     leads: Partial<RaftStatus> = LEADS,
   ): {
     oracle: ProvenReads;
-    tell: (offset: number, leads?: Partial<RaftStatus>) => void;
+    notify: (offset: number, leads?: Partial<RaftStatus>) => void;
     reply: (end: number) => void;
   } => {
     const { oracle } = asked(leads);
-    const read = question({ kind: 'ListTopics' }, nowMs, 2);
+    const read = receivedCommand({ kind: 'ListTopics' }, nowMs, 2);
     const head = {
       clusterId: 'c',
       replica: { id: 2, directoryId: ZERO_UUID },
@@ -161,66 +161,70 @@ describe('linearizable reads', () => {
     oracle.arrived(1, { ...head, kind: 'ReadOffset' });
     return {
       oracle,
-      tell: (at, now = leads) => {
-        const told = { error: 'NONE', epoch: epoch(2), leader: null, readOffset: offset(at) } as const;
-        oracle.response(1, 2, { kind: 'ReadOffset', ...told });
+      notify: (at, now = leads) => {
+        const reported = { error: 'NONE', epoch: epoch(2), leader: null, readOffset: offset(at) } as const;
+        oracle.response(1, 2, { kind: 'ReadOffset', ...reported });
         oracle.afterEvent(node(1, now));
       },
       reply: (endOffset) => {
         const readFrom = { nodeId: 2, endOffset, msSinceLeader: 0 };
-        oracle.answered(answer(read, { kind: 'reply', reply: { kind: 'ListTopics', topics: [], readFrom } }));
+        oracle.completed(
+          completedCommand(read, { kind: 'reply', reply: { kind: 'ListTopics', topics: [], readFrom } }),
+        );
       },
     };
   };
 
   test('reports a read offset that is sent before a majority has fetched (R19)', () => {
-    const { oracle, tell } = askedAtFollower();
+    const { oracle, notify } = askedAtFollower();
     nowMs = 13;
-    breaks('R19', () => tell(7));
+    breaks('R19', () => notify(7));
     oracle.request(3, 1, fetch(3, 0, 2));
-    tell(7);
+    notify(7);
   });
 
   test('counts only the remaining voters for a read offset sent during a removal (R19)', () => {
     const four = { ...LEADS, voters: voters(1, 2, 3, 4) };
-    const { oracle, tell } = askedAtFollower(four);
+    const { oracle, notify } = askedAtFollower(four);
     nowMs = 13;
     oracle.request(3, 1, fetch(3, 0, 2));
-    breaks('R19', () => tell(7, four));
-    tell(7, LEADS);
+    breaks('R19', () => notify(7, four));
+    notify(7, LEADS);
   });
 
   test('reports a follower that answers before it has received and reached the read offset (R19)', () => {
-    const { oracle, tell, reply } = askedAtFollower();
+    const { oracle, notify, reply } = askedAtFollower();
     breaks('R19', () => reply(9));
     nowMs = 13;
     oracle.request(3, 1, fetch(3, 0, 2));
-    tell(7);
+    notify(7);
     breaks('R19', () => reply(6));
     reply(7);
   });
 
   test('reports a follower that uses a read offset from before the read arrived (R19)', () => {
-    const { oracle, tell } = askedAtFollower();
+    const { oracle, notify } = askedAtFollower();
     nowMs = 13;
     oracle.request(3, 1, fetch(3, 0, 2));
-    tell(7);
+    notify(7);
     nowMs = 14;
-    const late = question({ kind: 'ListTopics' }, nowMs, 2);
+    const late = receivedCommand({ kind: 'ListTopics' }, nowMs, 2);
     const readFrom = { nodeId: 2, endOffset: 9, msSinceLeader: 0 };
     const reply = { kind: 'ListTopics', topics: [], readFrom } as const;
-    breaks('R19', () => oracle.answered(answer(late, { kind: 'reply', reply })));
+    breaks('R19', () => oracle.completed(completedCommand(late, { kind: 'reply', reply })));
   });
 
   test('accepts a local read without any fetch (R19)', () => {
     const { oracle } = asked();
-    oracle.answered(answer(question({ kind: 'ListTopics', consistency: 'local' }, nowMs), READ));
+    oracle.completed(completedCommand(receivedCommand({ kind: 'ListTopics', consistency: 'local' }, nowMs), READ));
   });
 
   test('the result of a write also needs fetches of a majority', () => {
     const { oracle } = asked();
-    const write = question({ kind: 'UnregisterBroker', brokerId: 101 }, nowMs);
-    breaks('R19', () => oracle.answered(answer(write, { kind: 'reply', reply: { kind: 'UnregisterBroker' } })));
+    const write = receivedCommand({ kind: 'UnregisterBroker', brokerId: 101 }, nowMs);
+    breaks('R19', () =>
+      oracle.completed(completedCommand(write, { kind: 'reply', reply: { kind: 'UnregisterBroker' } })),
+    );
   });
 });
 
@@ -228,18 +232,18 @@ describe('local reads', () => {
   const topic = (name: string): MetadataRecord => ({ kind: 'Topic', name, topicId: ONE_UUID });
 
   /** A topic at offset 4. */
-  const withTopic = (): LocalAnswers => {
-    const law = new LocalAnswers();
+  const withTopic = (): LocalReads => {
+    const oracle = new LocalReads();
     const state = new MetadataState();
     state.apply(topic('t'), 4);
-    law.unit([topic('t')], state);
-    return law;
+    oracle.unit([topic('t')], state);
+    return oracle;
   };
 
-  const local = (law: LocalAnswers, endOffset: number, names: readonly string[], nodeId = 1): void => {
+  const local = (oracle: LocalReads, endOffset: number, names: readonly string[], nodeId = 1): void => {
     const topics = names.map((name) => ({ name, topicId: ONE_UUID, partitions: 0 }));
     const reply = { kind: 'ListTopics', topics, readFrom: { nodeId, endOffset, msSinceLeader: null } } as const;
-    law.answered(replied({ kind: 'ListTopics', consistency: 'local' }, reply));
+    oracle.completed(replied({ kind: 'ListTopics', consistency: 'local' }, reply));
   };
 
   test('reports a local read that shows more or less than was committed at its offset (R20)', () => {
@@ -250,11 +254,11 @@ describe('local reads', () => {
   });
 
   test('reports a local read that goes back in time, except after a restart (R20)', () => {
-    const law = withTopic();
-    local(law, 5, ['t']);
-    breaks('R20', () => local(law, 4, []));
-    law.died(1);
-    local(law, 4, []);
+    const oracle = withTopic();
+    local(oracle, 5, ['t']);
+    breaks('R20', () => local(oracle, 4, []));
+    oracle.died(1);
+    local(oracle, 4, []);
   });
 
   test('reports a local read that names the wrong node (R20)', () => {

@@ -34,16 +34,16 @@ export interface Investigation {
   readonly said: ReadonlyMap<number, readonly string[]>;
 }
 
-const MOST_CAUSES = 24;
-const MOST_MARKS = 12;
-const MOST_DIFFERENCES = 30;
+const MAX_CAUSES = 24;
+const MAX_MARKS = 12;
+const MAX_DIFFERENCES = 30;
 /** The message of M22, see EqualImages. */
 const UNEQUAL_IMAGES = /^at (\d+)@(\w+) the image of (.+) is \w+; that of (.+) was /;
-const FOLD = 'the committed log';
+const REPLAY = 'the committed log';
 
 export function investigate({ world: failed, violation, again }: RunOutcome): Investigation {
   const { trace } = failed.timeline;
-  const wanted = new Set(trace.causesOf(trace.count, MOST_CAUSES));
+  const wanted = new Set(trace.causesOf(trace.count, MAX_CAUSES));
   const causes: Cause[] = [];
   const images = unequalImages(violation?.message ?? '');
   const said = new Map<number, string[]>();
@@ -75,7 +75,7 @@ export function investigate({ world: failed, violation, again }: RunOutcome): In
       images?.look(world, node);
     },
   });
-  return { causes, difference: images?.difference() ?? [], marks: [...marks.values()].slice(-MOST_MARKS), said };
+  return { causes, difference: images?.difference() ?? [], marks: [...marks.values()].slice(-MAX_MARKS), said };
 }
 
 function wordsOf(detail: Readonly<Record<string, unknown>>): string {
@@ -107,16 +107,16 @@ class ImageWatch {
   /** Called after an event at `node`. */
   look(world: World, node: number): void {
     this.#note(`node ${node}`, stateOf(world, node), epochAtEnd(world, node));
-    const { state } = world.bench.fold;
-    this.#note(FOLD, state, world.bench.history.committedAt(state.appliedEndOffset)?.epoch);
+    const { state } = world.oracles.replay;
+    this.#note(REPLAY, state, world.oracles.history.committedAt(state.appliedEndOffset)?.epoch);
   }
 
   difference(): string[] {
     const [one, other] = [this.#images.get(this.#one), this.#images.get(this.#other)];
     if (one === undefined || other === undefined) return [];
     const lines = differences(one, other, [this.#one, this.#other]);
-    const more = lines.length > MOST_DIFFERENCES ? [`(${lines.length - MOST_DIFFERENCES} more)`] : [];
-    return [...lines.slice(0, MOST_DIFFERENCES), ...more];
+    const more = lines.length > MAX_DIFFERENCES ? [`(${lines.length - MAX_DIFFERENCES} more)`] : [];
+    return [...lines.slice(0, MAX_DIFFERENCES), ...more];
   }
 
   #note(name: string, state: MetadataState | null, epoch: number | null | undefined): void {
@@ -128,7 +128,7 @@ class ImageWatch {
 function epochAtEnd(world: World, node: number): number | null | undefined {
   const end = stateOf(world, node)?.appliedEndOffset ?? 0;
   const view = world.nodes.get(node)?.view() ?? null;
-  return view === null ? world.bench.history.committedAt(end)?.epoch : view.epochAt(end - 1);
+  return view === null ? world.oracles.history.committedAt(end)?.epoch : view.epochAt(end - 1);
 }
 
 function stateOf(world: World, node: number): MetadataState | null {

@@ -6,7 +6,7 @@ import type { TracedEvent } from '../world/trace.ts';
 const WIDTH = 6;
 const MARGIN = 2;
 /** Longer texts are truncated, so that lines fit. */
-const MOST_TEXT = 110;
+const MAX_TEXT = 110;
 
 /** `always`: nodes that have a lane even without events. `said`: log lines to print below events, by event number. */
 export function formatLanes(
@@ -19,7 +19,7 @@ export function formatLanes(
   const names = lanes.map((id) => (id === CLIENT_ID ? 'client' : String(id)));
   const head = names.reduce((line, name, lane) => put(line, columnOf(lane) - (name.length >> 1), name), '');
   const lineOf = (when: string, lane: string, text: string): string => {
-    const cut = text.length > MOST_TEXT ? `${text.slice(0, MOST_TEXT)}…` : text;
+    const cut = text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text;
     return `${when.padStart(19)} ${lane.padEnd(columnOf(lanes.length))} ${cut}`;
   };
   const rows = events.flatMap(({ number, event }) => {

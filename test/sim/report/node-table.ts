@@ -2,7 +2,7 @@
 
 import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
-import { ballotIn } from '../oracles/quorum-state-on-disk.ts';
+import { quorumStateIn } from '../oracles/quorum-state-on-disk.ts';
 import type { SimNode } from '../world/node.ts';
 import type { World } from '../world/world.ts';
 
@@ -42,14 +42,14 @@ export function alignedRows(rows: readonly (readonly (string | number)[])[]): st
 }
 
 function rowOf(world: World, node: SimNode): (string | number)[] {
-  const { names, book } = world.bench.disk(node.id);
+  const { names, mirror } = world.oracles.disk(node.id);
   const snapshot = names
     .list(LOG_DIRECTORY)
     .flatMap((name) => snapshotIdOf(name) ?? [])
     .at(-1);
   const disk = [
     snapshot === undefined ? '-' : `${snapshot.offset}@${snapshot.epoch}`,
-    `${book.durableEnd(names)} of ${book.endOffset}`,
+    `${mirror.durableEnd(names)} of ${mirror.endOffset}`,
   ];
   const vote = voteOf(node);
   const view = node.view();
@@ -78,6 +78,6 @@ function rowOf(world: World, node: SimNode): (string | number)[] {
 function voteOf(node: SimNode): string {
   const file = node.disk.names.file(QUORUM_STATE)?.volatile;
   if (file === undefined) return '-';
-  const { epoch, votedId } = ballotIn(file);
+  const { epoch, votedId } = quorumStateIn(file);
   return votedId === null ? '-' : `${votedId} in ${epoch}`;
 }

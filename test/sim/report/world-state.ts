@@ -4,7 +4,7 @@ import type { World } from '../world/world.ts';
 import { alignedRows, nodeTable } from './node-table.ts';
 
 export function formatWorld(world: World): string {
-  const { timeline, scenario, brokers, admin, bench, links } = world;
+  const { timeline, scenario, brokers, admin, oracles, links } = world;
   const { last } = timeline.trace;
   const cut = allPairs([...controllerIds(scenario.config), ...brokerIds(scenario.config)]).filter(([from, to]) =>
     links.isCut(from, to),
@@ -23,7 +23,7 @@ export function formatWorld(world: World): string {
     'brokers:',
     ...alignedRows(brokerRows).map((row) => `  ${row}`),
     `links that are cut: ${cut.length === 0 ? 'none' : cut.map((pair) => pair.join('→')).join(' ')}`,
-    `operations of the client without an outcome: ${admin.running}; committed: ${bench.history.committedEnd}`,
+    `operations of the client without an outcome: ${admin.running}; committed: ${oracles.history.committedEnd}`,
     '',
   ].join('\n');
 }

@@ -5,7 +5,7 @@ import type { Disturbed } from '../world/links.ts';
 type MessageFault = Extract<Fault, { kind: 'message' }>;
 
 /** More messages than this do not explain a failure. */
-const MOST_MESSAGES = 64;
+const MAX_MESSAGES = 64;
 
 /** Replaces a network fault by faults of the single messages that it affected; empty: it is not a network fault. */
 export function disturbedMessages(scenario: Scenario, fault: Fault): MessageFault[] {
@@ -23,7 +23,7 @@ export function disturbedMessages(scenario: Scenario, fault: Fault): MessageFaul
       world.links.onDisturbed = note;
     },
   });
-  return found.length > MOST_MESSAGES ? [] : found;
+  return found.length > MAX_MESSAGES ? [] : found;
 }
 
 function linksOf(fault: Fault): readonly (readonly [from: number, to: number])[] {

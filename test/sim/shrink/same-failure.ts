@@ -4,19 +4,19 @@ import { type RunOptions, type RunOutcome, run } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** A smaller scenario may take this much longer than the original failure. */
-const PATIENCE_MS = 1500;
+const TIMEOUT_MS = 1500;
 
 export class SameFailure {
   readonly #kind: string;
-  readonly #wishes: Partial<RunOptions>;
+  readonly #requests: Partial<RunOptions>;
   #atMs: number;
   /** Number of scenarios that were run. */
   runs = 0;
 
-  /** `outcome` is the result of the original scenario, which ran with `wishes`. */
-  constructor(outcome: RunOutcome, violation: Violation, wishes: Partial<RunOptions>) {
+  /** `outcome` is the result of the original scenario, which ran with `requests`. */
+  constructor(outcome: RunOutcome, violation: Violation, requests: Partial<RunOptions>) {
     this.#kind = kindOf(violation);
-    this.#wishes = wishes;
+    this.#requests = requests;
     this.#atMs = outcome.world.timeline.nowMs;
   }
 
@@ -25,7 +25,7 @@ export class SameFailure {
     this.runs++;
     let outcome: RunOutcome;
     try {
-      outcome = run(scenario, { ...this.#wishes, untilMs: this.#atMs + PATIENCE_MS });
+      outcome = run(scenario, { ...this.#requests, untilMs: this.#atMs + TIMEOUT_MS });
     } catch (error) {
       if (error instanceof RangeError) return null; // the scenario cannot be simulated
       throw error;
@@ -39,6 +39,6 @@ export class SameFailure {
 /** The oracle. For oracles that report various errors, also the message without its numbers. */
 function kindOf({ oracle, message }: Violation): string {
   if (oracle !== 'R13' && oracle !== 'M*') return oracle;
-  const gist = (message.split('\n')[0] ?? '').replaceAll(/\d+/g, '#').replace(/^node #( at #)?/, '');
-  return `${oracle} ${gist.slice(0, 60)}`;
+  const summary = (message.split('\n')[0] ?? '').replaceAll(/\d+/g, '#').replace(/^node #( at #)?/, '');
+  return `${oracle} ${summary.slice(0, 60)}`;
 }

@@ -11,7 +11,7 @@ import { shrinkScenario } from './shrink-scenario.ts';
 /** The test checks only whether shrinking ends, not when. */
 const LONG_MS = 600_000;
 
-/** A law that is broken when an operation follows a controller's crash. */
+/** An invariant that is broken when an operation follows a controller's crash. */
 function noOpAfterCrash(): Partial<RunOptions> {
   const crashed = new WeakSet<World>();
   return {
@@ -19,7 +19,7 @@ function noOpAfterCrash(): Partial<RunOptions> {
       const { kind, node } = world.timeline.trace.last?.event ?? {};
       if (kind === 'fault.crash' && world.nodes.has(node ?? -1)) crashed.add(world);
       if (kind === 'op' && crashed.has(world) && world.timeline.nowMs < world.scenario.config.activeMs) {
-        world.bench.report(new Violation('T1', 'no operation comes after a crash', 'one did'));
+        world.oracles.report(new Violation('T1', 'no operation comes after a crash', 'one did'));
       }
     },
   };

@@ -21,12 +21,16 @@ export interface Shrunk {
 /** The part of the time that the first stage may use. */
 const FIRST_STAGE = 0.75;
 
-/** null: the scenario does not fail. `wishes` are the options of the runs. */
-export function shrinkScenario(scenario: Scenario, withinMs: number, wishes: Partial<RunOptions> = {}): Shrunk | null {
+/** null: the scenario does not fail. `requests` are the options of the runs. */
+export function shrinkScenario(
+  scenario: Scenario,
+  withinMs: number,
+  requests: Partial<RunOptions> = {},
+): Shrunk | null {
   const startedAt = performance.now();
-  const original = run(scenario, wishes);
+  const original = run(scenario, requests);
   if (original.violation === null) return null;
-  const failure = new SameFailure(original, original.violation, wishes);
+  const failure = new SameFailure(original, original.violation, requests);
   let best = scenario;
   let outcome: RunOutcome = original;
   const details = fc.check(

@@ -117,7 +117,7 @@ export class BrokerFleet extends Actor {
     broker.process.die();
     const { brokerEpoch } = broker.core;
     if (brokerEpoch !== null) this.#formerEpochs.set(id, brokerEpoch);
-    if (brokerEpoch !== null) this.world.bench.tell('brokerDied', brokerEpoch);
+    if (brokerEpoch !== null) this.world.oracles.notify('brokerDied', brokerEpoch);
     this.#listeners.died(broker, silently);
     this.world.rpc.died(broker.process, silently);
     this.#running.delete(id);

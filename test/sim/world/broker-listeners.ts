@@ -82,7 +82,7 @@ export class BrokerListeners extends Actor {
       process.run(() => {
         for (const kind of kinds) {
           const evidence = { kind, brokerId, brokerEpoch, address: `broker-${brokerId}:9092` };
-          this.world.bench.evidenceSeen(node.id, evidence);
+          this.world.oracles.evidenceSeen(node.id, evidence);
           driver.noteEvidence(evidence);
         }
       }),

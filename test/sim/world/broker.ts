@@ -25,7 +25,7 @@ import { SnapshotDecoder } from '../../../src/schema/bytes/snapshot.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { allPartitions } from '../oracles/oracle.ts';
-import { isOnline } from '../oracles/placement-laws.ts';
+import { isOnline } from '../oracles/placement-invariants.ts';
 import { Actor } from './actor.ts';
 import { SimClock } from './clock.ts';
 import { addressOf } from './network.ts';
@@ -76,12 +76,12 @@ export class SimBroker extends Actor {
   /** The active brokers when the last of these was added. */
   #activeBrokers = '';
   /** Partitions by the number of the ISR request for them. */
-  readonly #wished = new Map<number, string>();
+  readonly #requested = new Map<number, string>();
   #requestNumber = 0;
   readonly #offline = new Set<Uuid>();
   #isCalm = false;
   readonly #isEager: boolean;
-  readonly #errands: SeededRandom;
+  readonly #requestRandom: SeededRandom;
 
   constructor(world: World, parts: BrokerParts) {
     super(world);
@@ -90,7 +90,7 @@ export class SimBroker extends Actor {
     const { nodeId, incarnation } = parts.process;
     this.#random = new SeededRandom(world.seed, `broker ${nodeId}/${incarnation}`);
     this.#isEager = chance(new SeededRandom(world.seed, `eager ${nodeId}/${incarnation}`), EAGER_PROBABILITY);
-    this.#errands = new SeededRandom(world.seed, `errands ${nodeId}/${incarnation}`);
+    this.#requestRandom = new SeededRandom(world.seed, `errands ${nodeId}/${incarnation}`);
     this.#clock = new SimClock(world.timeline, 1, 0, 0);
     this.#scheduler = new SimScheduler(world.timeline, parts.process, this.#clock, this.#random, () => 0);
     this.core = new BrokerCore(
@@ -110,7 +110,7 @@ export class SimBroker extends Actor {
   }
 
   start(): void {
-    this.world.bench.tell('brokerStarted', this.process.nodeId);
+    this.world.oracles.notify('brokerStarted', this.process.nodeId);
     this.#step({ kind: 'start' });
     this.#step({ kind: 'ready' });
   }
@@ -147,8 +147,8 @@ export class SimBroker extends Actor {
   }
 
   #run(effect: BrokerEffect): void {
-    const { counters, bench } = this.world;
-    if (isLeadership(effect)) bench.tell('brokerTold', this.process.nodeId, effect);
+    const { counters, oracles } = this.world;
+    if (isLeadership(effect)) oracles.notify('brokerNotified', this.process.nodeId, effect);
     switch (effect.kind) {
       case 'openLink':
         this.#openLink(effect.link, effect.address);
@@ -162,9 +162,9 @@ export class SimBroker extends Actor {
         const isBeat = effect.command.kind === 'BrokerHeartbeat';
         const eager = isBeat && this.#isEager ? { ...effect.command, wantFence: false } : effect.command;
         const command = eager.kind === 'BrokerHeartbeat' ? { ...eager, offlineLogDirs: [...this.#offline] } : eager;
-        bench.tell('brokerSent', this.process.nodeId, command);
+        oracles.notify('brokerSent', this.process.nodeId, command);
         this.#links.get(link)?.call(command, (result) => this.#step({ kind: 'reply', link, correlationId, result }));
-        if (isBeat && this.world.scenario.config.errands) this.#runErrand(link);
+        if (isBeat && this.world.scenario.config.errands) this.#sendBrokerRequest(link);
         break;
       }
       case 'follow': {
@@ -182,7 +182,7 @@ export class SimBroker extends Actor {
       case 'leaderUpdated':
         counters.add(`broker.${effect.kind}`);
         this.#led.set(`${effect.topicId}/${effect.partition}`, effect);
-        this.#wishLater(effect);
+        this.#scheduleIsrRequest(effect);
         break;
       case 'becomeFollower':
       case 'stopReplica':
@@ -190,7 +190,7 @@ export class SimBroker extends Actor {
         break;
       case 'isrAltered':
         counters.add('code' in effect.result ? `broker.isrRefused.${effect.result.code}` : 'broker.isrAltered');
-        this.#wishAgain(effect.requestNumber, 'code' in effect.result);
+        this.#retryIsrRequest(effect.requestNumber, 'code' in effect.result);
         break;
       case 'registered':
       case 'fenced':
@@ -207,7 +207,7 @@ export class SimBroker extends Actor {
         break;
       case 'fatal':
         counters.add(`broker.fatal.${effect.failure.code}`);
-        this.world.bench.brokerFailed(this.process.nodeId, effect.failure);
+        this.world.oracles.brokerFailed(this.process.nodeId, effect.failure);
         this.#parts.onStopped(null);
         break;
       default:
@@ -216,13 +216,13 @@ export class SimBroker extends Actor {
   }
 
   /** Ignores the result, because another request follows with a later heartbeat. */
-  #runErrand(link: LinkNumber): void {
+  #sendBrokerRequest(link: LinkNumber): void {
     const { brokerEpoch, metadata } = this.core;
     if (brokerEpoch === null || metadata === null) return;
     const { logDirs } = this.#parts;
     const done = ({ kind }: CommandResult): void => this.world.counters.add(`broker.errand.${kind}`);
-    const errand = nextErrand(this.process.nodeId, brokerEpoch, logDirs, metadata, this.#errands);
-    if (errand !== null) this.#links.get(link)?.call(errand, done);
+    const command = nextBrokerRequest(this.process.nodeId, brokerEpoch, logDirs, metadata, this.#requestRandom);
+    if (command !== null) this.#links.get(link)?.call(command, done);
   }
 
   #openLink(link: LinkNumber, address: string): void {
@@ -264,13 +264,13 @@ export class SimBroker extends Actor {
   }
 
   /** Schedules a possible request for another ISR. */
-  #wishLater(partition: LocalPartition): void {
+  #scheduleIsrRequest(partition: LocalPartition): void {
     if (partition.leaderRecoveryState === 'RECOVERING') this.world.recovering();
     const shrink = !this.#isCalm && partition.isr.length > 1 && chance(this.#random, SHRINK_PROBABILITY);
     if (!shrink && partition.isr.length === partition.replicas.length) return;
     const delay = uniform(this.#random, 0.2, 1) * CATCH_UP_MS;
     this.world.timeline.after(delay, 'broker.wish', this.process.nodeId, () =>
-      this.process.run(() => this.#wish(partition, shrink)),
+      this.process.run(() => this.#requestIsr(partition, shrink)),
     );
   }
 
@@ -281,7 +281,7 @@ export class SimBroker extends Actor {
     this.#parked.clear();
     for (const key of parked) {
       const partition = this.#led.get(key);
-      if (partition !== undefined) this.#wishLater(partition);
+      if (partition !== undefined) this.#scheduleIsrRequest(partition);
     }
   }
 
@@ -291,11 +291,11 @@ export class SimBroker extends Actor {
   }
 
   /** A rejected request may succeed later, when a member is active again, without a change of the partition itself. */
-  #wishAgain(requestNumber: number, wasRefused: boolean): void {
-    const key = this.#wished.get(requestNumber);
-    this.#wished.delete(requestNumber);
+  #retryIsrRequest(requestNumber: number, wasRefused: boolean): void {
+    const key = this.#requested.get(requestNumber);
+    this.#requested.delete(requestNumber);
     const partition = key === undefined ? undefined : this.#led.get(key);
-    if (wasRefused && partition !== undefined) this.#wishLater(partition);
+    if (wasRefused && partition !== undefined) this.#scheduleIsrRequest(partition);
   }
 
   /** A replica whose directory is lost does not fetch. */
@@ -308,7 +308,7 @@ export class SimBroker extends Actor {
     return isOnline(metadata.partitions.directoryAt(topic.rowOf(partition), place), logDirs);
   }
 
-  #wish(partition: LocalPartition, shrink: boolean): void {
+  #requestIsr(partition: LocalPartition, shrink: boolean): void {
     const { topicId, partition: number } = partition;
     if (this.#led.get(`${topicId}/${number}`) !== partition) return;
     const brokers = [...(this.core.metadata?.brokers.all() ?? [])];
@@ -324,7 +324,7 @@ export class SimBroker extends Actor {
       }
       return;
     }
-    this.#wished.set(++this.#requestNumber, `${topicId}/${number}`);
+    this.#requested.set(++this.#requestNumber, `${topicId}/${number}`);
     this.#step({
       kind: 'alterIsr',
       requestNumber: this.#requestNumber,
@@ -338,10 +338,10 @@ export class SimBroker extends Actor {
 
 const TAKES_IDS = 0.3;
 /** Maximum number of replicas in a request. */
-const MOST_REPLICAS = 50;
+const MAX_REPLICAS = 50;
 
 /** An optional request, for producer ids or about directories of replicas; null: nothing to request now. */
-function nextErrand(
+function nextBrokerRequest(
   brokerId: number,
   brokerEpoch: number,
   logDirs: readonly Uuid[],
@@ -351,7 +351,7 @@ function nextErrand(
   if (chance(random, TAKES_IDS)) return { kind: 'AllocateProducerIds', brokerId, brokerEpoch };
   if (logDirs.length < 2) return null;
   const topics: { topicId: Uuid; partitions: number[] }[] = [];
-  let left = MOST_REPLICAS;
+  let left = MAX_REPLICAS;
   for (const topic of metadata.topics.all()) {
     const partitions: number[] = [];
     for (let partition = 0; partition < topic.partitionCount && left > 0; partition++) {

@@ -17,7 +17,7 @@ import {
 import type { CorrelationId, ReplyTo } from '../../../src/raft/events.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import { describeMessage } from './describe-message.ts';
-import { isKnownToFormer, withoutNews, withUnknownFields } from './former-release.ts';
+import { isKnownToFormer, withoutNewFields, withUnknownFields } from './former-release.ts';
 import type { Links, Mangling } from './links.ts';
 import { mangled } from './mangled.ts';
 import { Pipe } from './pipe.ts';
@@ -78,8 +78,8 @@ export interface ConnectionParts {
   readonly tap: NetworkTap;
   readonly client: Peer;
   readonly server: Peer;
-  /** The connection has just broken. `unanswered` are the client's requests without an answer. */
-  readonly onBroken: (unanswered: readonly CorrelationId[]) => void;
+  /** The connection has just broken. `pending` are the client's requests without an answer. */
+  readonly onBroken: (pending: readonly CorrelationId[]) => void;
 }
 
 export class Connection {
@@ -111,14 +111,14 @@ export class Connection {
   }
 
   /** The arrival time of the oldest request without an answer; infinity: there is none. */
-  get unansweredSinceMs(): number {
+  get pendingSinceMs(): number {
     return Math.min(...[...this.#serving.values()].map(({ sinceMs }) => sinceMs));
   }
 
   send(correlationId: CorrelationId, request: RaftRequest): void {
     this.#outstanding.set(correlationId, request);
     const { codec } = this.#parts;
-    const bytes = this.#asReadBy(this.server, codec.encodeRequest(this.#isMixed ? withoutNews(request) : request));
+    const bytes = this.#asReadBy(this.server, codec.encodeRequest(this.#isMixed ? withoutNewFields(request) : request));
     const mangling = this.#manglingOn(this.#up);
     this.#up.send(
       'net.request',
@@ -163,9 +163,9 @@ export class Connection {
     links.counters.add('net.connectionBroken');
     this.#up.close();
     this.#down.close();
-    const unanswered = [...this.#outstanding.keys()];
+    const pending = [...this.#outstanding.keys()];
     this.#outstanding.clear();
-    onBroken(unanswered);
+    onBroken(pending);
     const { server } = this;
     const delay = links.delayMs(this.#up.from, this.#up.to);
     timeline.after(delay, 'net.cancelled', server.process.nodeId, () => {
@@ -190,7 +190,7 @@ export class Connection {
   }
 
   /** The server does not know this kind of request. The client gets an error, and the connection continues. */
-  #answerUnknown(correlationId: CorrelationId): void {
+  #respondUnknown(correlationId: CorrelationId): void {
     this.#parts.links.counters.add('net.unknownToFormer');
     const { client, server } = this;
     const fail = (): void => {
@@ -206,7 +206,7 @@ export class Connection {
     server.process.run(() => {
       const asked = this.#outstanding.get(correlationId);
       if (asked !== undefined && this.#isMixed && !isKnownToFormer(asked.kind)) {
-        this.#answerUnknown(correlationId);
+        this.#respondUnknown(correlationId);
         return;
       }
       const replyTo = server.nextReplyTo++ as ReplyTo;

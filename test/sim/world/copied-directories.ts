@@ -1,13 +1,13 @@
 /**
  * Second processes on copies of controllers' directories. They run the production driver with the ids of the originals. Each runs until it
- * stops by itself, as it must, or until it would be accepted as the replica (see fault-atlas.ts).
+ * stops by itself, as it must, or until it would be accepted as the replica (see fault-tolerance.ts).
  */
 
 import { QuorateError } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { RaftResponse } from '../../../src/raft/messages.ts';
-import { COPY_ENDS, type CopyEnd } from '../fault-atlas.ts';
-import { LogBook } from '../oracles/log-book.ts';
+import { COPY_ENDS, type CopyEnd } from '../fault-tolerance.ts';
+import { LogMirror } from '../oracles/log-mirror.ts';
 import { FIRST_COPY_ID } from '../scenario.ts';
 import { Actor } from './actor.ts';
 import { SimClock } from './clock.ts';
@@ -30,7 +30,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
 
   /** Copies the durable data of a controller's disk. The caller starts the second process. */
   copy(original: SimNode): SimNode {
-    const { scenario, timeline, counters, bench, network, rpc } = this.world;
+    const { scenario, timeline, counters, oracles, network, rpc } = this.world;
     const host = this.#hosts++;
     const disk = this.world.newDisk(host);
     disk.copyFrom(original.disk);
@@ -38,7 +38,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
       id: host,
       timeline,
       disk,
-      book: new LogBook(),
+      mirror: new LogMirror(),
       clock: new SimClock(timeline, 1, 1000 * host, 0),
       network,
       rpc,
@@ -50,8 +50,8 @@ export class CopiedDirectories extends Actor implements NodeHost {
       isLucky: null,
       host: this,
     });
-    const { names, book } = bench.disk(original.id);
-    this.#copies.set(host, { second, original: original.id, copiedEnd: book.durableEnd(names) });
+    const { names, mirror } = oracles.disk(original.id);
+    this.#copies.set(host, { second, original: original.id, copiedEnd: mirror.durableEnd(names) });
     return second;
   }
 
@@ -77,7 +77,8 @@ export class CopiedDirectories extends Actor implements NodeHost {
   /** Must be called after each operation on a controller's disk has been recorded. */
   originalHasWritten(original: NodeId): void {
     for (const [host, copy] of this.#copies) {
-      const isShorter = copy.original === original && this.world.bench.disk(original).book.endOffset < copy.copiedEnd;
+      const isShorter =
+        copy.original === original && this.world.oracles.disk(original).mirror.endOffset < copy.copiedEnd;
       if (isShorter) this.#end(host, 'originalCut');
     }
   }
@@ -98,7 +99,7 @@ export class CopiedDirectories extends Actor implements NodeHost {
 
   /** It must stop because another process runs as its node, and for no other reason. */
   fatal(node: SimNode, error: Error): void {
-    const { bench, counters } = this.world;
+    const { oracles, counters } = this.world;
     this.world.log(node.id, 'error', 'fatal', { why: error.message });
     const original = this.#copies.get(node.id)?.original;
     const says = `another process is running as node ${original} with the same directory`;
@@ -107,13 +108,13 @@ export class CopiedDirectories extends Actor implements NodeHost {
       return;
     }
     counters.add('copy.gaveUp');
-    bench.gaveUp(node.id);
+    oracles.gaveUp(node.id);
     this.#forget(node);
   }
 
   failed(node: SimNode, error: unknown): void {
     const what = error instanceof Error ? error.stack : String(error);
-    this.world.bench.crashed(`the second process of node ${this.#copies.get(node.id)?.original} failed: ${what}`);
+    this.world.oracles.crashed(`the second process of node ${this.#copies.get(node.id)?.original} failed: ${what}`);
   }
 
   log(node: SimNode, level: string, event: string, detail: Readonly<Record<string, unknown>>): void {

@@ -7,7 +7,7 @@ import {
   encodeRaftResponse,
 } from '../../../src/net/peer/raft-messages.ts';
 import { aRaftRequest, aRaftResponse } from '../../net/peer/arbitraries.ts';
-import { withoutNews, withUnknownFields } from './former-release.ts';
+import { withoutNewFields, withUnknownFields } from './former-release.ts';
 
 test('skips the fields of a later release in any message, inside and outside its body', () => {
   fc.assert(
@@ -15,8 +15,8 @@ test('skips the fields of a later release in any message, inside and outside its
       const asked = encodeRaftRequest(request);
       expect(withUnknownFields(asked).length).toBeGreaterThan(asked.length + 40);
       expect(decodeRaftRequest(withUnknownFields(asked))).toEqual(request);
-      const answered = encodeRaftResponse(response);
-      expect(decodeRaftResponse(withUnknownFields(answered))).toEqual(decodeRaftResponse(answered));
+      const responded = encodeRaftResponse(response);
+      expect(decodeRaftResponse(withUnknownFields(responded))).toEqual(decodeRaftResponse(responded));
     }),
   );
 });
@@ -24,10 +24,10 @@ test('skips the fields of a later release in any message, inside and outside its
 test('an older release sends no incarnation id, join flag or state hashes', () => {
   fc.assert(
     fc.property(aRaftRequest, (request) => {
-      const told = withoutNews(request);
-      expect(told).toMatchObject({ kind: request.kind, incarnationId: null, epoch: request.epoch });
-      if (told.kind === 'Fetch') expect(told).toMatchObject({ joins: false, stateHashes: [] });
-      expect(decodeRaftRequest(encodeRaftRequest(told))).toEqual(told);
+      const reported = withoutNewFields(request);
+      expect(reported).toMatchObject({ kind: request.kind, incarnationId: null, epoch: request.epoch });
+      if (reported.kind === 'Fetch') expect(reported).toMatchObject({ joins: false, stateHashes: [] });
+      expect(decodeRaftRequest(encodeRaftRequest(reported))).toEqual(reported);
     }),
   );
 });

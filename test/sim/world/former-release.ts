@@ -10,12 +10,19 @@ export function isKnownToFormer(kind: RaftRequest['kind']): boolean {
 }
 
 /** Removes fields that the former release does not know, if one of the two ends runs it. */
-export function withoutNews<R extends RaftRequest>(request: R): R {
-  const told = { ...request, incarnationId: null };
-  if (told.kind === 'Vote') return { ...told, endpoints: [] };
-  return told.kind === 'Fetch'
-    ? { ...told, joins: false, stateHashes: [], committedVoters: [], newestMetadataVersion: 0, newestQuorateVersion: 0 }
-    : told;
+export function withoutNewFields<R extends RaftRequest>(request: R): R {
+  const reported = { ...request, incarnationId: null };
+  if (reported.kind === 'Vote') return { ...reported, endpoints: [] };
+  return reported.kind === 'Fetch'
+    ? {
+        ...reported,
+        joins: false,
+        stateHashes: [],
+        committedVoters: [],
+        newestMetadataVersion: 0,
+        newestQuorateVersion: 0,
+      }
+    : reported;
 }
 
 /** Fields of a later release, with all wire types in use: 900, 901, 902 and 903. */

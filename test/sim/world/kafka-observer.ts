@@ -6,7 +6,7 @@ import { chance, pick, uniform } from './random-streams.ts';
 import type { RpcConnection } from './rpc.ts';
 
 /** How long a broker waits for an answer. */
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 /** Probability that it gives up earlier, while the controller may still hold its fetch or read its snapshot. */
 const GIVES_UP_EARLY = 0.1;
 const RETRY_MS = 50;
@@ -21,7 +21,7 @@ export class KafkaObserver extends Client {
   #client = this.#newClient();
   #connection: { readonly to: number; readonly rpc: RpcConnection } | null = null;
   /** The number of the present request. Answers to others are ignored. */
-  #question = 0;
+  #query = 0;
   #isCalm = false;
   readonly #boundaries = this.world.scenario.config.kafkaAtBoundaries ? new KafkaBoundaries(this.world) : null;
 
@@ -31,12 +31,12 @@ export class KafkaObserver extends Client {
 
   /** The last check, when everything is quiet. */
   checkFully(): void {
-    this.world.bench.kafkaBrokers.checkFully(this.#client);
+    this.world.oracles.kafkaBrokers.checkFully(this.#client);
   }
 
   start(): void {
     this.#ask();
-    this.#troubleLater();
+    this.#scheduleFault();
     if (this.#boundaries !== null) this.#restartAtBoundaryLater(this.#boundaries);
   }
 
@@ -59,12 +59,12 @@ export class KafkaObserver extends Client {
     });
   }
 
-  #troubleLater(): void {
+  #scheduleFault(): void {
     const { timeline } = this.world;
     timeline.after(uniform(this.random, 0, QUIET_MS), 'kafka.trouble', this.process.nodeId, () => {
       if (this.#isCalm) return;
-      this.process.run(() => this.#suffer());
-      this.#troubleLater();
+      this.process.run(() => this.#injectFault());
+      this.#scheduleFault();
     });
   }
 
@@ -84,7 +84,7 @@ export class KafkaObserver extends Client {
     });
   }
 
-  #suffer(): void {
+  #injectFault(): void {
     const { counters } = this.world;
     this.#leave();
     if (chance(this.random, 0.3)) {
@@ -100,41 +100,41 @@ export class KafkaObserver extends Client {
   }
 
   #leave(): void {
-    this.#question++;
+    this.#query++;
     this.#connection?.rpc.close();
     this.#connection = null;
   }
 
   /** No controller answers at this address. */
-  #lookElsewhere(question: number): void {
-    if (question !== this.#question) return;
+  #lookElsewhere(query: number): void {
+    if (query !== this.#query) return;
     const { timeline } = this.world;
     this.#leave();
     this.#client.disconnected();
-    const waiting = this.#question;
+    const waiting = this.#query;
     timeline.after(RETRY_MS, 'kafka.retry', this.process.nodeId, () =>
-      this.process.run(() => waiting === this.#question && this.#ask()),
+      this.process.run(() => waiting === this.#query && this.#ask()),
     );
   }
 
   #ask(): void {
     const { timeline, rpc, controllers } = this.world;
-    const question = ++this.#question;
+    const query = ++this.#query;
     const to = this.#client.leaderId ?? pick(this.random, controllers);
     if (this.#connection?.to !== to) {
       this.#connection?.rpc.close();
-      this.#connection = { to, rpc: rpc.connect(this.process, to, () => this.#lookElsewhere(this.#question)) };
+      this.#connection = { to, rpc: rpc.connect(this.process, to, () => this.#lookElsewhere(this.#query)) };
     }
     const isEarly = !this.#isCalm && chance(this.random, GIVES_UP_EARLY);
-    const timeoutMs = isEarly ? pick(this.random, [1, 20, 200]) : PATIENCE_MS;
-    const patience = timeline.after(timeoutMs, 'kafka.patience', this.process.nodeId, () => {
-      if (isEarly && question === this.#question) this.world.counters.add('kafka.gaveUpEarly');
-      this.process.run(() => this.#lookElsewhere(question));
+    const timeoutMs = isEarly ? pick(this.random, [1, 20, 200]) : TIMEOUT_MS;
+    const timer = timeline.after(timeoutMs, 'kafka.patience', this.process.nodeId, () => {
+      if (isEarly && query === this.#query) this.world.counters.add('kafka.gaveUpEarly');
+      this.process.run(() => this.#lookElsewhere(query));
     });
-    this.#connection.rpc.askKafka(this.#client.release, this.#client.question(), (frame) => {
-      patience.cancelled = true;
-      if (question !== this.#question) return;
-      if (frame === null) this.#lookElsewhere(question);
+    this.#connection.rpc.askKafka(this.#client.release, this.#client.nextRequest(), (frame) => {
+      timer.cancelled = true;
+      if (query !== this.#query) return;
+      if (frame === null) this.#lookElsewhere(query);
       else this.#take(frame);
     });
   }
@@ -143,7 +143,7 @@ export class KafkaObserver extends Client {
     const { counters } = this.world;
     const { snapshots, pieces } = this.#client.counts;
     const { receivingId, leaderId } = this.#client;
-    this.#guarded(() => this.#client.answer(frame));
+    this.#guarded(() => this.#client.handleResponse(frame));
     if (receivingId !== null) this.#countTransfer(receivingId.endOffset, leaderId);
     counters.add('kafka.answers');
     counters.add('kafka.snapshots', this.#client.counts.snapshots - snapshots);
@@ -175,9 +175,9 @@ export class KafkaObserver extends Client {
     try {
       work();
     } catch (thrown) {
-      if (thrown instanceof BrokerDeath) this.world.bench.kafkaBrokers.ended(thrown.message);
+      if (thrown instanceof BrokerDeath) this.world.oracles.kafkaBrokers.ended(thrown.message);
       throw thrown;
     }
-    this.world.bench.kafkaBrokers.shows(this.#client);
+    this.world.oracles.kafkaBrokers.shows(this.#client);
   }
 }

@@ -15,7 +15,7 @@ export interface LinkParameters {
 }
 
 /** Host ids are below this. */
-const MOST_HOSTS = 1000;
+const MAX_HOSTS = 1000;
 
 /** A message that was lost, or took longer than the wire's normal delay. */
 export interface Disturbed {
@@ -158,7 +158,7 @@ export class Links {
   }
 
   wire(from: number, to: number): Wire {
-    const key = from * MOST_HOSTS + to;
+    const key = from * MAX_HOSTS + to;
     let wire = this.#wires.get(key);
     if (wire === undefined) {
       wire = {

@@ -10,18 +10,18 @@ const PAYLOAD = 600;
 
 const BATCH = sealed({ epoch: 3, appendTimeMs: 1, payload: new Uint8Array(PAYLOAD).fill(7) });
 
-function answer(content: FetchContent): RaftResponse {
+function response(content: FetchContent): RaftResponse {
   return fetchResponse({ epoch: epoch(3), content });
 }
 
 /** An answer that consists mostly of records. */
-function fetchAnswer(): Uint8Array {
+function responseWith(): Uint8Array {
   const content: FetchContent = { kind: 'records', fetchOffset: offset(0), endOffset: offset(1), maxBytes: 1000 };
-  return encodeRaftResponse(answer(content), [BATCH]);
+  return encodeRaftResponse(response(content), [BATCH]);
 }
 
 test('the codec detects any flipped bit in the records', () => {
-  const sent = fetchAnswer();
+  const sent = responseWith();
   expect(decodeRaftResponse(sent).kind).toBe('Fetch');
   for (let bit = (sent.length - PAYLOAD) * 8; bit < sent.length * 8; bit += 101) {
     const place = (bit + 0.5) / (sent.length * 8);
@@ -30,10 +30,10 @@ test('the codec detects any flipped bit in the records', () => {
 });
 
 test('reports a decoder that accepts corrupt records', () => {
-  const sent = fetchAnswer();
+  const sent = responseWith();
   const blind = (bytes: Uint8Array): RaftResponse => {
     const batch = { baseOffset: offset(0), endOffset: offset(1), epoch: epoch(3), control: null, bytes };
-    return answer({ kind: 'batches', batches: [batch] });
+    return response({ kind: 'batches', batches: [batch] });
   };
   expect(() => mangled(sent, { how: 'flip', place: 0.9 }, blind)).toThrow('taken for good');
 });

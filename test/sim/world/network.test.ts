@@ -15,7 +15,7 @@ import { RandomStreams } from './random-streams.ts';
 import { Timeline } from './timeline.ts';
 
 const FETCH: RaftRequest = fetchRequest({ replica: { id: 1, directoryId: ONE_UUID } });
-const ANSWER: RaftResponse = fetchResponse();
+const RESPONSE: RaftResponse = fetchResponse();
 
 const JSON_CODEC: RaftCodec = {
   encodeRequest: (request) => new TextEncoder().encode(JSON.stringify(request)),
@@ -29,7 +29,7 @@ class TestHost implements RaftInbox {
   readonly transport: Transport;
   readonly outcomes: string[] = [];
   readonly requests: ReplyTo[] = [];
-  answer = true;
+  responds = true;
 
   constructor(world: TestWorld, id: number) {
     this.process = new SimProcess(world.timeline, id, 1);
@@ -42,7 +42,7 @@ class TestHost implements RaftInbox {
   }
   request(replyTo: ReplyTo): void {
     this.requests.push(replyTo);
-    if (this.answer) this.transport.respond(replyTo, ANSWER, []);
+    if (this.responds) this.transport.respond(replyTo, RESPONSE, []);
   }
   requestCancelled(replyTo: ReplyTo): void {
     this.outcomes.push(`cancelled ${replyTo}`);
@@ -85,9 +85,9 @@ function twoHosts(seed: number) {
 }
 
 /** The first request of `a` has arrived at `b`, which answers it or not. */
-function connected(seed: number, answers = true) {
+function connected(seed: number, responses = true) {
   const { world, a, b } = twoHosts(seed);
-  b.answer = answers;
+  b.responds = responses;
   a.send(2, 0);
   world.runFor(200);
   return { world, a, b };
@@ -132,7 +132,7 @@ test('cancels a waiting request at the server when its caller is gone', () => {
   world.network.died(a.process, false);
   world.runFor(1000);
   expect(b.outcomes).toEqual([`cancelled ${b.requests[0]}`]);
-  b.transport.respond(b.requests[0] as ReplyTo, ANSWER, []);
+  b.transport.respond(b.requests[0] as ReplyTo, RESPONSE, []);
   world.runFor(1000);
   expect(a.outcomes).toEqual([]);
 });
@@ -221,7 +221,7 @@ test('every request has exactly one outcome under any mix of faults', () => {
     const sent = 40;
     for (let i = 0; i < sent; i++) {
       a.send(2, i);
-      b.answer = random.nextInt(4) > 0;
+      b.responds = random.nextInt(4) > 0;
       const draw = random.nextInt(8);
       if (draw === 0) world.links.cut(1, 2);
       if (draw === 1) world.links.cut(2, 1);

@@ -107,11 +107,11 @@ export class SimNetwork {
   }
 
   /** How long the oldest request between these nodes has waited at its server, on a working connection. */
-  longestUnansweredMs(nodes: readonly NodeId[]): number {
+  longestPendingMs(nodes: readonly NodeId[]): number {
     let oldestMs = this.#timeline.nowMs;
-    for (const { client, server, unansweredSinceMs } of this.#connections) {
+    for (const { client, server, pendingSinceMs } of this.#connections) {
       if (!nodes.includes(client.process.nodeId) || !nodes.includes(server.process.nodeId)) continue;
-      oldestMs = Math.min(oldestMs, unansweredSinceMs);
+      oldestMs = Math.min(oldestMs, pendingSinceMs);
     }
     return this.#timeline.nowMs - oldestMs;
   }
@@ -193,9 +193,9 @@ export class SimNetwork {
       tap: this.#tap,
       client: host,
       server,
-      onBroken: (unanswered) => {
+      onBroken: (pending) => {
         this.#connections.delete(connection);
-        this.#clientNoticesBreak(host, channel, unanswered);
+        this.#clientNoticesBreak(host, channel, pending);
       },
     });
     this.#connections.add(connection);
@@ -212,10 +212,10 @@ export class SimNetwork {
     connection.respond(replyTo, response, batches);
   }
 
-  #clientNoticesBreak(host: Host, channel: ClientChannel, unanswered: readonly CorrelationId[]): void {
+  #clientNoticesBreak(host: Host, channel: ClientChannel, pending: readonly CorrelationId[]): void {
     if (!host.process.alive) return;
     channel.connection = null;
-    this.#failLater(host, channel.to, unanswered);
+    this.#failLater(host, channel.to, pending);
     this.#connect(host, channel, true);
   }
 

@@ -13,7 +13,7 @@ import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
 import type { Counters } from '../counters.ts';
-import type { LogBook } from '../oracles/log-book.ts';
+import type { LogMirror } from '../oracles/log-mirror.ts';
 import type { NodeView } from '../oracles/oracle.ts';
 import type { CrashTrigger } from '../scenario.ts';
 import type { SimClock } from './clock.ts';
@@ -31,7 +31,7 @@ export interface NodeParts {
   readonly id: number;
   readonly timeline: Timeline;
   readonly disk: SimDisk;
-  readonly book: LogBook;
+  readonly mirror: LogMirror;
   readonly clock: SimClock;
   readonly network: SimNetwork;
   readonly rpc: RpcLinks;
@@ -250,8 +250,8 @@ export class SimNode {
   view(): NodeView | null {
     const { driver, process } = this;
     if (driver === null || process === null) return null;
-    const { book, clock } = this.#parts;
-    return driverView(process, driver, book, clock.monotonicMs());
+    const { mirror, clock } = this.#parts;
+    return driverView(process, driver, mirror, clock.monotonicMs());
   }
 
   #countSends(transport: Transport): Transport {
@@ -279,7 +279,7 @@ export class SimNode {
 }
 
 /** A running controller as oracles see it: the present state of its driver, and the disk's log book for data that is no longer in memory. */
-export function driverView(process: SimProcess, driver: Driver, book: LogBook, nowMs: number): NodeView {
+export function driverView(process: SimProcess, driver: Driver, mirror: LogMirror, nowMs: number): NodeView {
   const { raft, state, stableOffset, active, log } = driver.inspect();
   return {
     id: process.nodeId,
@@ -294,10 +294,10 @@ export function driverView(process: SimProcess, driver: Driver, book: LogBook, n
     load: () => driver.load(),
     epochAt(at) {
       if (at >= log.endOffset) return null;
-      if (at < log.startOffset) return book.epochInSnapshot(at);
+      if (at < log.startOffset) return mirror.epochInSnapshot(at);
       const cached = log.readCached(offset(at), log.endOffset, 1)?.[0];
       // Records that are no longer in memory are on disk, and in the disk's log book.
-      return cached === undefined ? book.epochAt(at) : readBatchHeader(cached).epoch;
+      return cached === undefined ? mirror.epochAt(at) : readBatchHeader(cached).epoch;
     },
   };
 }

@@ -12,7 +12,7 @@ import type { RpcConnection } from './rpc.ts';
 
 /** The longest time at one controller. */
 const STAY_MS = 3_000;
-const BEGINS_ANEW = 0.25;
+const RESTART_PROBABILITY = 0.25;
 const RETRY_MS = 300;
 
 export class Observer extends Client {
@@ -23,7 +23,7 @@ export class Observer extends Client {
 
   /** Connects to a controller, and to another one after a while. */
   start(): void {
-    if (chance(this.random, BEGINS_ANEW)) this.#position = null;
+    if (chance(this.random, RESTART_PROBABILITY)) this.#position = null;
     this.#go(pick(this.random, this.world.controllers), this.#position);
   }
 
@@ -45,7 +45,7 @@ export class Observer extends Client {
   }
 
   /** As if its process had died and lost all its data. */
-  startAnew(): void {
+  restart(): void {
     this.#position = null;
     this.start();
   }

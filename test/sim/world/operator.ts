@@ -21,35 +21,35 @@ export interface LogLine {
 
 export class Operator extends Actor implements NodeHost {
   mayStart(node: SimNode): boolean {
-    return this.world.atlas.atStart(node.id) !== 'never';
+    return this.world.tolerance.atStart(node.id) !== 'never';
   }
 
   started(node: SimNode): void {
-    const { atlas, bench } = this.world;
-    if (atlas.atStart(node.id) === 'must stop') bench.report(unnoticed(node.id));
+    const { tolerance, oracles } = this.world;
+    if (tolerance.atStart(node.id) === 'must stop') oracles.report(unnoticed(node.id));
     const view = node.view();
-    if (view !== null) bench.started(view);
+    if (view !== null) oracles.started(view);
   }
 
   died(node: SimNode): void {
-    this.world.bench.died(node.id);
+    this.world.oracles.died(node.id);
   }
 
   /** A node may stop itself right after an injected error. */
   fatal(node: SimNode, error: Error): void {
-    const { atlas, bench } = this.world;
+    const { tolerance, oracles } = this.world;
     this.world.log(node.id, 'error', 'fatal', { why: error.message.split('\n')[0] });
-    if (atlas.excuses(node.id, error)) this.#staysDown(node, 'damage.foundByReading');
+    if (tolerance.excuses(node.id, error)) this.#staysDown(node, 'damage.foundByReading');
     else if (node.disk.hasFailed) this.#restartLater(node, 'stoppedByFlushError');
-    else bench.crashed(`node ${node.id} stopped itself: ${error.stack ?? error.message}`);
+    else oracles.crashed(`node ${node.id} stopped itself: ${error.stack ?? error.message}`);
   }
 
   failed(node: SimNode, error: unknown): void {
-    const { atlas, bench } = this.world;
-    if (atlas.excuses(node.id, error)) this.#staysDown(node, 'damage.foundAtStart');
+    const { tolerance, oracles } = this.world;
+    if (tolerance.excuses(node.id, error)) this.#staysDown(node, 'damage.foundAtStart');
     else if (node.disk.hasFailed) this.#restartLater(node, 'flushErrorAtStart');
     else if (isNoSpace(error)) this.#restartLater(node, 'noSpaceAtStart');
-    else bench.crashed(`node ${node.id} failed: ${error instanceof Error ? error.stack : String(error)}`);
+    else oracles.crashed(`node ${node.id} failed: ${error instanceof Error ? error.stack : String(error)}`);
   }
 
   stopped(node: SimNode): void {
@@ -57,7 +57,7 @@ export class Operator extends Actor implements NodeHost {
   }
 
   powerLost(node: SimNode, mode: CrashMode): void {
-    this.world.bench.powerLost(node.id);
+    this.world.oracles.powerLost(node.id);
     this.world.counters.add(`power.${mode}`);
   }
 
@@ -68,9 +68,9 @@ export class Operator extends Actor implements NodeHost {
     this.world.log(node.id, level, event, detail);
     // The node reports this, undoes the change and continues. Nothing else would reveal it.
     if (event === 'record-not-applicable')
-      this.world.bench.report(new Violation('M25', REPLAYABLE, `node ${node.id}: ${String(detail.reason)}`));
+      this.world.oracles.report(new Violation('M25', REPLAYABLE, `node ${node.id}: ${String(detail.reason)}`));
     if (event === 'states-differ')
-      this.world.bench.report(new Violation('M31', SAME_HASHES, `node ${node.id}: ${JSON.stringify(detail)}`));
+      this.world.oracles.report(new Violation('M31', SAME_HASHES, `node ${node.id}: ${JSON.stringify(detail)}`));
   }
 
   #restartLater(node: SimNode, why: string): void {
@@ -82,19 +82,19 @@ export class Operator extends Actor implements NodeHost {
 
   /** The node stays down until it has its own disk again. If that is damaged, it stays down for good. */
   #staysDown(node: SimNode, why: string): void {
-    const { timeline, atlas, counters } = this.world;
-    const isAstray = atlas.isAstray(node.id);
-    counters.add(isAstray ? 'damage.foundForeign' : why);
+    const { timeline, tolerance, counters } = this.world;
+    const isMisdirected = tolerance.isMisdirected(node.id);
+    counters.add(isMisdirected ? 'damage.foundForeign' : why);
     timeline.after(0, 'exit', node.id, () => {
       node.kill(null, false);
-      if (!isAstray) node.freeze();
+      if (!isMisdirected) node.freeze();
     });
   }
 }
 
 function unnoticed(node: NodeId): Violation {
-  const law = 'what was durable and is so no more is noticed: the node stops, and names the file';
-  return new Violation('R14', law, `node ${node} runs on a disk that is damaged, or another's`);
+  const invariant = 'what was durable and is so no more is noticed: the node stops, and names the file';
+  return new Violation('R14', invariant, `node ${node} runs on a disk that is damaged, or another's`);
 }
 
 /** A node that cannot write need not start. A running one waits for space. */

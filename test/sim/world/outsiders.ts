@@ -7,7 +7,7 @@ import type { RaftRequest } from '../../../src/raft/messages.ts';
 import type { RegisterBrokerCommand } from '../../../src/schema/commands/commands.ts';
 import { fetchRequest } from '../../fixtures/raft-messages.ts';
 import { registerCommand } from '../../fixtures/records.ts';
-import { durableBallot } from '../oracles/quorum-state-on-disk.ts';
+import { durableQuorumState } from '../oracles/quorum-state-on-disk.ts';
 import { type ClientOp, OUTSIDER_ID } from '../scenario.ts';
 import { Client } from './actor.ts';
 import { simEndpoint } from './network.ts';
@@ -15,7 +15,7 @@ import { simEndpoint } from './network.ts';
 /** An id that no broker of the cluster has. */
 const FOREIGN_BROKER_ID = 999;
 
-export type StrangerOp = Extract<ClientOp, { kind: 'stranger' }>;
+export type UnknownNodeOp = Extract<ClientOp, { kind: 'stranger' }>;
 
 /** Sends requests of the quorum's protocol. It does not listen, so all answers are ignored. */
 abstract class Outsider extends Client {
@@ -32,11 +32,11 @@ abstract class Outsider extends Client {
  * another disk), or a broker of another cluster. Or an observer of this cluster that starts an epoch. It sends one message when told to,
  * and ignores all answers.
  */
-export class Stranger extends Outsider {
+export class UnknownNode extends Outsider {
   readonly #foreignClusterId = randomUuid(this.random);
 
   /** `nowEpoch` is the quorum's present epoch, so that the message can have a later one. */
-  speak(op: StrangerOp, nowEpoch: number): void {
+  speak(op: UnknownNodeOp, nowEpoch: number): void {
     if (op.guise === 'broker') {
       this.world.rpc.connect(this.process, op.node, () => {}).call(this.#registration(), () => {});
       return;
@@ -44,19 +44,19 @@ export class Stranger extends Outsider {
     this.send(op.node, this.#request(op, nowEpoch + op.epochsAhead));
   }
 
-  #request({ node, guise, message }: StrangerOp, inEpoch: number): RaftRequest {
+  #request({ node, guise: disguise, message }: UnknownNodeOp, inEpoch: number): RaftRequest {
     const head = {
-      clusterId: guise === 'otherCluster' ? this.#foreignClusterId : this.world.clusterId,
+      clusterId: disguise === 'otherCluster' ? this.#foreignClusterId : this.world.clusterId,
       // The id may belong to a node of this cluster, even to the receiver.
       replica: {
-        id: guise === 'withoutVote' ? OUTSIDER_ID : node + this.random.nextInt(2),
+        id: disguise === 'withoutVote' ? OUTSIDER_ID : node + this.random.nextInt(2),
         directoryId: randomUuid(this.random),
       },
       incarnationId: randomUuid(this.random),
       epoch: epoch(inEpoch),
     };
     // A message from another cluster may be valid in all other respects.
-    const voter = { id: node, directoryId: guise !== 'otherVoter' ? null : randomUuid(this.random) };
+    const voter = { id: node, directoryId: disguise !== 'otherVoter' ? null : randomUuid(this.random) };
     const endpoints = [simEndpoint(node + 1)];
     switch (message) {
       case 'Vote':
@@ -104,10 +104,10 @@ export class Twin extends Outsider {
   /** Asks the first of `nodes` that voted for another node for the same vote. Returns false if there is none. */
   askAgain(nodes: readonly number[]): boolean {
     for (const node of nodes) {
-      const ballot = durableBallot(this.world.bench, node);
+      const quorumState = durableQuorumState(this.world.oracles, node);
       // Requests with the receiver's own id are rejected for that reason alone.
-      if (ballot.votedId === null || ballot.votedId === node) continue;
-      this.#ask(node, ballot.votedId, ballot.epoch);
+      if (quorumState.votedId === null || quorumState.votedId === node) continue;
+      this.#ask(node, quorumState.votedId, quorumState.epoch);
       return true;
     }
     return false;

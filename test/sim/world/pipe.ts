@@ -109,7 +109,7 @@ export class Pipe {
       if (survivors-- > 0 && this.#held.length === 0) this.#links.counters.add('net.lateDelivery');
       else {
         message.lost = true;
-        this.#tell(message, null);
+        this.#notify(message, null);
       }
     }
     this.#held.length = 0;
@@ -156,7 +156,7 @@ export class Pipe {
     }
     this.#inFlight.delete(message);
     const lateMs = this.#timeline.nowMs - message.dueMs;
-    if (lateMs > 0) this.#tell(message, lateMs);
+    if (lateMs > 0) this.#notify(message, lateMs);
     message.deliver();
   }
 
@@ -165,7 +165,7 @@ export class Pipe {
     for (const message of this.#inFlight) {
       if (message.lost) continue;
       message.lost = true;
-      this.#tell(message, null);
+      this.#notify(message, null);
     }
     this.#inFlight.clear();
   }
@@ -174,7 +174,7 @@ export class Pipe {
     return this.#inFlight.values().next().value;
   }
 
-  #tell({ sentMs, dueMs }: InFlight, lateMs: number | null): void {
+  #notify({ sentMs, dueMs }: InFlight, lateMs: number | null): void {
     this.#links.onDisturbed?.({ from: this.from, to: this.to, sentMs, dueMs, lateMs });
   }
 

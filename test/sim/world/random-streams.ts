@@ -53,17 +53,17 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
 }
 
 /**
- * At least `least`, median 1.4 × least, one in a hundred above 10 × least, at most `most`. It uses only square roots, which are exact in
+ * At least `min`, median 1.4 × least, one in a hundred above 10 × least, at most `max`. It uses only square roots, which are exact in
  * every engine, so that the same seed always gives the same run.
  */
-export function heavyTail(random: Random, least: number, most: number): number {
-  return Math.min(most, least / Math.sqrt((random.nextUint32() + 1) / 0x1_0000_0000));
+export function heavyTail(random: Random, min: number, max: number): number {
+  return Math.min(max, min / Math.sqrt((random.nextUint32() + 1) / 0x1_0000_0000));
 }
 
 /** Numbers come from the lowest or the highest of this many parts. */
 const PARTS = 4;
 /** Smaller ranges are choices, not times. */
-const LEAST_BOUND = 32;
+const MIN_LIMIT = 32;
 
 /**
  * Random whole numbers from a large range are always low, or always high, so that some timers always fire first, or last. Other random
@@ -73,10 +73,10 @@ export function luckyRandom(fair: Random, isGood: boolean): Random {
   return {
     nextUint32: () => fair.nextUint32(),
     bytes: (n) => fair.bytes(n),
-    nextInt(bound) {
-      if (bound < LEAST_BOUND) return fair.nextInt(bound);
-      const drawn = fair.nextInt(Math.ceil(bound / PARTS));
-      return isGood ? drawn : bound - 1 - drawn;
+    nextInt(limit) {
+      if (limit < MIN_LIMIT) return fair.nextInt(limit);
+      const drawn = fair.nextInt(Math.ceil(limit / PARTS));
+      return isGood ? drawn : limit - 1 - drawn;
     },
   };
 }

@@ -63,7 +63,7 @@ export interface RpcTap {
 /** For events that are not messages in the product. */
 const EMPTY = new Uint8Array(0);
 
-const SOMEBODY: CallerIdentity = { name: null, isAnonymous: false, isSuper: false };
+const SOME_CALLER: CallerIdentity = { name: null, isAnonymous: false, isSuper: false };
 
 /** After this many messages, a follower must confirm that it has read them. */
 const FOLLOW_WINDOW = 4;
@@ -196,7 +196,7 @@ export class RpcConnection {
   }
 
   /** `done` is called at most once, and never after the connection was lost or closed. `who` is the authenticated client. */
-  call(command: Command, done: (result: CommandResult) => void, who: CallerIdentity = SOMEBODY): void {
+  call(command: Command, done: (result: CommandResult) => void, who: CallerIdentity = SOME_CALLER): void {
     const stream = isBrokerCommand(command) ? 'session' : 'commands';
     this.#hasSentForBroker ||= stream === 'session';
     const number = ++this.#calls;
@@ -206,19 +206,19 @@ export class RpcConnection {
       const received = only(decodeCommandFrame(stream, request));
       this.#tap.carried({ number, command }, received);
       this.#broker?.noteCommand(command);
-      const answer = (result: CommandResult): void => {
+      const respond = (result: CommandResult): void => {
         this.#broker?.noteResult(command, result);
         if (this.#served?.process.alive === true) settled(result);
         const frame = encodeResultFrame(number, result);
         const take = (): void => {
-          const answered = only(decodeResultFrame(stream, frame));
-          this.#tap.carried({ number, result }, answered);
-          done(answered.result);
+          const responded = only(decodeResultFrame(stream, frame));
+          this.#tap.carried({ number, result }, responded);
+          done(responded.result);
         };
-        this.#answer('rpc.result', frame, take, () => `${command.kind}: ${describeResult(result)}`);
+        this.#respond('rpc.result', frame, take, () => `${command.kind}: ${describeResult(result)}`);
       };
-      if ('code' in received.command) answer({ kind: 'failed', failure: received.command, leader: null });
-      else service.submit(askedBy(who, received.command), answer);
+      if ('code' in received.command) respond({ kind: 'failed', failure: received.command, leader: null });
+      else service.submit(askedBy(who, received.command), respond);
     });
   }
 
@@ -255,21 +255,21 @@ export class RpcConnection {
     return (result) => {
       const error = result !== null && 'code' in result ? (result.code as ErrorCode) : null;
       if (this.#served?.process.alive === true && (checksSuccess || error !== null)) responded(error);
-      this.#answer('rpc.result', EMPTY, () => done(result), null);
+      this.#respond('rpc.result', EMPTY, () => done(result), null);
     };
   }
 
   /** Sends a request of a Kafka broker of this release. `done` gets null if the controller closes the connection. */
-  askKafka(release: string, frame: Uint8Array, done: (answer: Uint8Array | null) => void): void {
+  askKafka(release: string, frame: Uint8Array, done: (response: Uint8Array | null) => void): void {
     this.#hasAskedToFollow = true;
     this.#send('rpc.kafka', frame, () => {
       this.#kafka ??= kafkaConnection(this.#timeline, must(this.#served, 'the connection is open'), release);
-      this.#kafka.send(frame, (answer) =>
-        this.#answer(
+      this.#kafka.send(frame, (response) =>
+        this.#respond(
           'rpc.kafkaAnswer',
-          answer ?? EMPTY,
-          () => done(answer),
-          () => `${answer?.length ?? 'no'} bytes`,
+          response ?? EMPTY,
+          () => done(response),
+          () => `${response?.length ?? 'no'} bytes`,
         ),
       );
     });
@@ -288,7 +288,7 @@ export class RpcConnection {
       const received = followRequest.decode(request);
       this.#tap.carried(asked, received);
       const send = (frame: Uint8Array, take: () => void, what: string): void =>
-        this.#answer(
+        this.#respond(
           'rpc.followed',
           frame,
           () => stopped || take(),
@@ -363,7 +363,7 @@ export class RpcConnection {
     this.#up.send(kind, arrive, detail, crc32c(bytes), bytes.length);
   }
 
-  #answer(kind: string, bytes: Uint8Array, take: () => void, detail: (() => string) | null): void {
+  #respond(kind: string, bytes: Uint8Array, take: () => void, detail: (() => string) | null): void {
     if (this.#ended || this.#served?.process.alive !== true) return;
     const arrive = (): unknown => this.#ended || this.#client.run(() => this.#ended || take());
     this.#down.send(kind, arrive, detail, crc32c(bytes), bytes.length);

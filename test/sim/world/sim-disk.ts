@@ -46,7 +46,7 @@ export class SimDisk {
   readonly #timeline: Timeline;
   readonly #parameters: DiskParameters;
   readonly #latency: Random;
-  readonly #whim: Random;
+  readonly #random: Random;
   readonly #counters: Counters;
   #slowFactor = 1;
   #hangUntilMs = 0;
@@ -58,11 +58,11 @@ export class SimDisk {
   #rebootWanted = false;
   #cacheIsAhead = false;
 
-  constructor(timeline: Timeline, parameters: DiskParameters, latency: Random, whim: Random, counters: Counters) {
+  constructor(timeline: Timeline, parameters: DiskParameters, latency: Random, random: Random, counters: Counters) {
     this.#timeline = timeline;
     this.#parameters = parameters;
     this.#latency = latency;
-    this.#whim = whim;
+    this.#random = random;
     this.#counters = counters;
   }
 
@@ -151,15 +151,15 @@ export class SimDisk {
   losePower(mode: CrashMode): void {
     this.processEnded();
     this.#cacheIsAhead = false;
-    const { lost, torn } = this.names.crash(this.#whim, mode);
+    const { lost, torn } = this.names.crash(this.#random, mode);
     if (lost > 0) this.#counters.add('disk.lostChange', lost);
     if (torn > 0) this.#counters.add('disk.tornWrite', torn);
   }
 
   durationOf(kind: DiskOp['kind'] | 'read'): number {
     const { writeMs, flushMs, readMs } = this.#parameters;
-    const least = kind === 'read' ? readMs : kind === 'flush' || kind === 'flushDirectory' ? flushMs : writeMs;
-    const ms = Math.min(SLOWEST_OP_MS, heavyTail(this.#latency, least, LONGEST_OP_MS) * this.#slowFactor);
+    const min = kind === 'read' ? readMs : kind === 'flush' || kind === 'flushDirectory' ? flushMs : writeMs;
+    const ms = Math.min(SLOWEST_OP_MS, heavyTail(this.#latency, min, LONGEST_OP_MS) * this.#slowFactor);
     const hangs = this.#hangUntilMs - this.#timeline.nowMs;
     if (hangs > 0) this.#counters.add('disk.hung');
     return hangs > 0 ? hangs + ms : ms;
@@ -238,7 +238,7 @@ export class SimDisk {
     if (failing !== undefined) {
       this.#flushesToFail.splice(this.#flushesToFail.indexOf(failing), 1);
       this.#cacheIsAhead = true;
-      file.flushFailed(this.#whim);
+      file.flushFailed(this.#random);
       if (failing.code === 'NO_SPACE') {
         this.#counters.add('disk.flushWithoutSpace');
         return { error: noSpace(path) };

@@ -53,9 +53,9 @@ export class Trace {
   }
 
   /** The numbers of the events that led to this one, which is last. Each was scheduled by the previous one. */
-  causesOf(number: number, most: number): number[] {
+  causesOf(number: number, max: number): number[] {
     const causes: number[] = [];
-    for (let at = number; at > 0 && causes.length < most; at = this.#parents[at - 1] ?? 0) causes.push(at);
+    for (let at = number; at > 0 && causes.length < max; at = this.#parents[at - 1] ?? 0) causes.push(at);
     return causes.reverse();
   }
 

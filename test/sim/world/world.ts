@@ -7,9 +7,9 @@ import type { NodeId } from '../../../src/base/ids.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { AdminClient } from '../admin-client.ts';
 import { Counters } from '../counters.ts';
-import { FaultAtlas } from '../fault-atlas.ts';
+import { FaultTolerance } from '../fault-tolerance.ts';
 import { Violation } from '../oracles/oracle.ts';
-import { OracleBench } from '../oracles/oracle-bench.ts';
+import { OracleSet } from '../oracles/oracle-set.ts';
 import {
   brokerIds,
   CLIENT_ID,
@@ -18,8 +18,8 @@ import {
   KAFKA_OBSERVER_ID,
   OBSERVER_ID,
   type Scenario,
-  STRANGER_ID,
   TWIN_ID,
+  UNKNOWN_NODE_ID,
 } from '../scenario.ts';
 import { type LateHeartbeat, lateHeartbeat } from '../wrong-requests.ts';
 import { Addresses } from './addresses.ts';
@@ -36,7 +36,7 @@ import { SimNetwork } from './network.ts';
 import { SimNode } from './node.ts';
 import { Observer } from './observer.ts';
 import { type LogLine, Operator } from './operator.ts';
-import { Stranger, Twin } from './outsiders.ts';
+import { Twin, UnknownNode } from './outsiders.ts';
 import { SimProcess } from './process.ts';
 import { RandomStreams } from './random-streams.ts';
 import { RpcLinks } from './rpc.ts';
@@ -59,8 +59,8 @@ export class World {
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly brokers: BrokerFleet;
   readonly admin: AdminClient;
-  readonly bench: OracleBench;
-  readonly atlas: FaultAtlas = new FaultAtlas();
+  readonly oracles: OracleSet;
+  readonly tolerance: FaultTolerance = new FaultTolerance();
   readonly copies: CopiedDirectories = new CopiedDirectories(this);
   readonly addresses: Addresses;
   /** Called for each line that a node logs. */
@@ -68,7 +68,7 @@ export class World {
   readonly streams: RandomStreams;
   readonly network: SimNetwork;
   readonly rpc: RpcLinks;
-  readonly #stranger: Stranger;
+  readonly #unknownNode: UnknownNode;
   readonly #twin: Twin;
   readonly observer: Observer;
   /** null: this scenario has none. */
@@ -89,21 +89,21 @@ export class World {
     this.clusterId = randomUuid(this.streams.stream('cluster'));
     this.links = new Links(config.network, this.streams, this.counters);
     const disks = new Map(ids.map((id) => [id, this.newDisk(id)]));
-    this.bench = new OracleBench(this, disks);
-    const tap = this.copies.watch(this.bench);
+    this.oracles = new OracleSet(this, disks);
+    const tap = this.copies.watch(this.oracles);
     this.network = new SimNetwork(this.timeline, this.links, RAFT_CODEC, tap, (id) => this.addresses.of(id));
-    this.rpc = new RpcLinks(this.timeline, this.links, (id) => this.#served(id), this.bench);
+    this.rpc = new RpcLinks(this.timeline, this.links, (id) => this.#served(id), this.oracles);
     const { timeline, clusterId } = this;
     this.directories = formatDisks({ timeline, disks, clusterId, config, streams: this.streams });
     this.nodes = new Map(ids.map((id) => [id, this.#newNode(id, disks.get(id) as SimDisk)]));
     for (const [id, disk] of disks) {
       disk.beforeOp = (op) => {
-        this.bench.diskOp(id, op);
+        this.oracles.diskOp(id, op);
         this.nodes.get(id)?.noteDiskOp(op);
         this.copies.originalHasWritten(id);
       };
     }
-    this.#stranger = new Stranger(this, STRANGER_ID, 'stranger');
+    this.#unknownNode = new UnknownNode(this, UNKNOWN_NODE_ID, 'stranger');
     this.#twin = new Twin(this, TWIN_ID, 'twin');
     this.observer = new Observer(this, OBSERVER_ID, 'observer');
     this.kafkaObserver = config.kafkaObserver ? new KafkaObserver(this, KAFKA_OBSERVER_ID, 'kafka observer') : null;
@@ -117,7 +117,7 @@ export class World {
 
   /** Called when a broker checks a partition that it leads, and that is recovering. */
   recovering(): void {
-    if (this.admin.waitsForRecovering) this.timeline.after(0, 'op', CLIENT_ID, () => this.admin.someoneRecovers());
+    if (this.admin.waitsForRecovering) this.timeline.after(0, 'op', CLIENT_ID, () => this.admin.noteRecovery());
   }
 
   /** Starts everything that runs from the beginning, at slightly different times. */
@@ -148,7 +148,7 @@ export class World {
   /** Runs the next event, and checks its effect. Returns false if no event is left. */
   step(): boolean {
     let event: SimEvent | null = null;
-    this.bench.guard(() => {
+    this.oracles.guard(() => {
       event = this.timeline.step();
     });
     if (event === null) return false;
@@ -161,26 +161,26 @@ export class World {
     const node = this.nodes.get(id);
     if (node?.process?.takeActed() === true) {
       const view = node.view();
-      if (view !== null) this.bench.afterEvent(view);
+      if (view !== null) this.oracles.afterEvent(view);
       return;
     }
     const broker = this.brokers.get(id);
     if (broker?.process.takeActed() !== true) return;
     const { metadata } = broker.core;
-    if (metadata !== null) this.bench.tell('brokerSaw', id, metadata);
+    if (metadata !== null) this.oracles.notify('brokerSaw', id, metadata);
   }
 
   #begin(op: ClientOp): void {
     switch (op.kind) {
       case 'stranger':
         this.counters.add(`op.${op.kind}`);
-        this.#stranger.speak(op, this.#newestEpoch());
+        this.#unknownNode.speak(op, this.#newestEpoch());
         break;
       case 'twin':
         this.#askAgain(op.node);
         break;
       case 'strayFollow':
-        this.#followAstray(op);
+        this.#followFromWrongPosition(op);
         break;
       case 'lateHeartbeat':
         this.#beatLate(op);
@@ -190,14 +190,14 @@ export class World {
     }
   }
 
-  #followAstray({ node, epochsOff, fromLogStart }: Extract<ClientOp, { kind: 'strayFollow' }>): void {
+  #followFromWrongPosition({ node, epochsOff, fromLogStart }: Extract<ClientOp, { kind: 'strayFollow' }>): void {
     const logStart = this.nodes.get(node)?.view()?.raft.logStartOffset ?? null;
     const isSomewhere = this.observer.stray(node, epochsOff, fromLogStart ? logStart : null);
     this.counters.add(isSomewhere ? 'op.strayFollow' : 'op.strayFollow.nowhere');
   }
 
   #beatLate(op: LateHeartbeat): void {
-    const { state } = this.bench.fold;
+    const { state } = this.oracles.replay;
     const command = lateHeartbeat(op, state, (id) => this.brokers.formerEpochOf(id));
     this.counters.add(command === null ? 'op.lateHeartbeat.waits' : 'op.lateHeartbeat');
     if (command === null) this.#lateHeartbeats.push(op);
@@ -250,8 +250,8 @@ export class World {
 
   newProcess(id: NodeId, incarnation: number): SimProcess {
     return new SimProcess(this.timeline, id, incarnation, (error) => {
-      if (error instanceof Violation) this.bench.report(error);
-      else this.bench.crashed(`${id} threw ${error instanceof Error ? error.stack : String(error)}`);
+      if (error instanceof Violation) this.oracles.report(error);
+      else this.oracles.crashed(`${id} threw ${error instanceof Error ? error.stack : String(error)}`);
     });
   }
 
@@ -273,7 +273,7 @@ export class World {
       id,
       timeline: this.timeline,
       disk,
-      book: this.bench.disk(id).book,
+      mirror: this.oracles.disk(id).mirror,
       clock: new SimClock(this.timeline, own.rate, 1000 * id, own.wallOffsetMs),
       network: this.network,
       rpc: this.rpc,

@@ -15,7 +15,7 @@ function bend(small: SmallCluster, id: NodeId): void {
   small.driver(id).inspect().state.features.set('bent', 1);
 }
 
-function mend(small: SmallCluster, id: NodeId): void {
+function repair(small: SmallCluster, id: NodeId): void {
   small.driver(id).inspect().state.features.set('bent', 0);
 }
 
@@ -129,7 +129,7 @@ test('keeps the alarm for a corrected state until the hashes agree at a later of
   bend(small, bent);
   small.grow(INTERVAL);
   small.settled();
-  mend(small, bent);
+  repair(small, bent);
   expect(small.describe().stateAlarm).toMatchObject({ suspects: [bent] });
   small.grow(INTERVAL);
   small.settled();

@@ -234,19 +234,19 @@ describe('large responses', () => {
   test('the active controller keeps executing commands while it builds a response', () => {
     const node = nodeWithBroker();
     node.run(create('large', 2_000));
-    const answered: string[] = [];
+    const responded: string[] = [];
     const shown: string[] = [];
     const describe = { kind: 'DescribeTopics', topics: null } as const;
     node.driver.submit(describe, (result) => {
-      answered.push('described');
+      responded.push('described');
       if (result.kind !== 'reply' || result.reply.kind !== 'DescribeTopics') return;
       for (const topic of result.reply.topics) {
         if ('partitions' in topic) shown.push(`${topic.name} ${topic.partitions.length}`);
       }
     });
-    node.driver.submit(create('b'), () => answered.push('created'));
+    node.driver.submit(create('b'), () => responded.push('created'));
     node.settle();
-    expect(answered).toEqual(['created', 'described']);
+    expect(responded).toEqual(['created', 'described']);
     expect(shown).toContain('large 2000');
   });
 });

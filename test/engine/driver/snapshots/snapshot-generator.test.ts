@@ -14,13 +14,13 @@ const LOG_OPTIONS = { segmentBytes: 1 << 24, preallocateBytes: 1 << 16, tailCach
 /** More log than a newcomer is asked to read. */
 const LONG = offset(60_000);
 
-class Bench {
+class Fixture {
   readonly disk: MemoryDisk = newDisk();
   readonly harness = new LogHarness(this.disk, LOG_OPTIONS);
   readonly state = new MetadataState();
   readonly taken: unknown[] = [];
   readonly store: SnapshotStore;
-  readonly taker: SnapshotGenerator;
+  readonly generator: SnapshotGenerator;
   nowMs = 0;
   raftEpoch = 1;
 
@@ -46,7 +46,7 @@ class Bench {
       raft: { snapshotWritten: () => {}, status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
     };
     this.store = new SnapshotStore(context, []);
-    this.taker = new SnapshotGenerator(context, this.store);
+    this.generator = new SnapshotGenerator(context, this.store);
   }
 
   /** Appends batches until the log is long, without flushing them. */
@@ -57,7 +57,7 @@ class Bench {
 
   /** One turn; true: it wants another one at once. */
   turn(): boolean {
-    return this.taker.run(this.nowMs + 3, this.harness.log.endOffset, true);
+    return this.generator.run(this.nowMs + 3, this.harness.log.endOffset, true);
   }
 
   get named(): readonly string[] {
@@ -88,93 +88,93 @@ function statusOf({ log }: LogHarness): RaftStatus {
 }
 
 test('does not publish a snapshot until the local log is flushed up to its end', () => {
-  const bench = new Bench();
-  bench.fillLog();
-  bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
+  const fixture = new Fixture();
+  fixture.fillLog();
+  fixture.generator.request(fixture.harness.log.endOffset, (snapshot) => fixture.taken.push(snapshot));
   for (let turns = 0; turns < 10; turns++) {
-    bench.turn();
-    bench.disk.pump();
+    fixture.turn();
+    fixture.disk.pump();
   }
-  expect(bench.named).toEqual([]);
-  bench.harness.log.flush();
-  bench.disk.pump();
-  bench.turn();
-  bench.disk.pump();
-  expect(bench.named).toHaveLength(1);
-  expect(bench.taken).toHaveLength(1);
+  expect(fixture.named).toEqual([]);
+  fixture.harness.log.flush();
+  fixture.disk.pump();
+  fixture.turn();
+  fixture.disk.pump();
+  expect(fixture.named).toHaveLength(1);
+  expect(fixture.taken).toHaveLength(1);
 });
 
 test('waits with the snapshot of an inherited log until an epoch of this cluster is committed', () => {
-  const bench = new Bench(1);
-  bench.raftEpoch = 5;
-  bench.harness.append();
+  const fixture = new Fixture(1);
+  fixture.raftEpoch = 5;
+  fixture.harness.append();
   const turns = (): void => {
-    bench.harness.log.flush();
-    bench.disk.pump();
-    bench.state.advanceTo(bench.harness.log.endOffset);
+    fixture.harness.log.flush();
+    fixture.disk.pump();
+    fixture.state.advanceTo(fixture.harness.log.endOffset);
     for (let turn = 0; turn < 10; turn++) {
-      bench.turn();
-      bench.disk.pump();
+      fixture.turn();
+      fixture.disk.pump();
     }
   };
-  bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
+  fixture.generator.request(fixture.harness.log.endOffset, (snapshot) => fixture.taken.push(snapshot));
   turns();
-  expect([bench.taken, bench.named]).toEqual([[], []]);
-  bench.harness.append(1, 5);
+  expect([fixture.taken, fixture.named]).toEqual([[], []]);
+  fixture.harness.append(1, 5);
   turns();
-  expect(bench.taken).toMatchObject([{ id: { offset: 2, epoch: 5 } }]);
+  expect(fixture.taken).toMatchObject([{ id: { offset: 2, epoch: 5 } }]);
   // The next one may start from this one.
-  bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
-  expect(bench.taken).toHaveLength(2);
+  fixture.generator.request(fixture.harness.log.endOffset, (snapshot) => fixture.taken.push(snapshot));
+  expect(fixture.taken).toHaveLength(2);
 });
 
 test('waits for a slow disk with a timer instead of spinning', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const value = 'v'.repeat(200_000);
   for (let i = 0; i < 100; i++) {
-    bench.state.apply({ kind: 'Config', resourceType: 'BROKER', resourceName: `${i}`, name: 'x', value }, i);
+    fixture.state.apply({ kind: 'Config', resourceType: 'BROKER', resourceName: `${i}`, name: 'x', value }, i);
   }
-  bench.fillLog();
-  bench.harness.log.flush();
-  bench.disk.pump();
-  bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
+  fixture.fillLog();
+  fixture.harness.log.flush();
+  fixture.disk.pump();
+  fixture.generator.request(fixture.harness.log.endOffset, (snapshot) => fixture.taken.push(snapshot));
   let turns = 0;
-  while (bench.turn() && turns < 1000) turns++;
+  while (fixture.turn() && turns < 1000) turns++;
   expect(turns).toBeLessThan(1000);
-  expect(bench.taker.nextDeadlineMs).toBeGreaterThan(bench.nowMs);
-  expect(bench.taker.nextDeadlineMs).toBeLessThan(bench.nowMs + 100);
-  for (let rounds = 0; rounds < 100 && bench.taken.length === 0; rounds++) {
-    bench.disk.pump();
-    bench.nowMs += 10;
-    bench.turn();
+  expect(fixture.generator.nextDeadlineMs).toBeGreaterThan(fixture.nowMs);
+  expect(fixture.generator.nextDeadlineMs).toBeLessThan(fixture.nowMs + 100);
+  for (let rounds = 0; rounds < 100 && fixture.taken.length === 0; rounds++) {
+    fixture.disk.pump();
+    fixture.nowMs += 10;
+    fixture.turn();
   }
-  expect(bench.taken).toHaveLength(1);
-  expect(bench.taker.nextDeadlineMs).toBe(Number.POSITIVE_INFINITY);
+  expect(fixture.taken).toHaveLength(1);
+  expect(fixture.generator.nextDeadlineMs).toBe(Number.POSITIVE_INFINITY);
 });
 
 test('takes exactly one new snapshot if the newest becomes unreadable', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const turns = (): void => {
     for (let turn = 0; turn < 10; turn++) {
-      bench.turn();
-      bench.harness.log.flush();
-      bench.disk.pump();
+      fixture.turn();
+      fixture.harness.log.flush();
+      fixture.disk.pump();
     }
   };
-  bench.fillLog();
-  bench.taker.request(bench.harness.log.endOffset, (snapshot) => bench.taken.push(snapshot));
+  fixture.fillLog();
+  fixture.generator.request(fixture.harness.log.endOffset, (snapshot) => fixture.taken.push(snapshot));
   turns();
-  const first = bench.store.latest ?? { id: { offset: offset(0), epoch: epoch(0) } };
-  bench.harness.append(5000);
-  bench.state.advanceTo(bench.harness.log.endOffset);
+  const first = fixture.store.latest ?? { id: { offset: offset(0), epoch: epoch(0) } };
+  fixture.harness.append(5000);
+  fixture.state.advanceTo(fixture.harness.log.endOffset);
   turns();
-  expect(bench.store.latest).toEqual(first);
-  bench.disk.runSync([{ kind: 'remove', path: snapshotPath(first.id) }]);
-  bench.store.read(first.id, 0, 10, () => {});
+  expect(fixture.store.latest).toEqual(first);
+  fixture.disk.runSync([{ kind: 'remove', path: snapshotPath(first.id) }]);
+  fixture.store.read(first.id, 0, 10, () => {});
   turns();
-  expect(bench.store.latest?.id.offset).toBe(bench.harness.log.endOffset);
-  bench.harness.append(5000);
-  bench.state.advanceTo(bench.harness.log.endOffset);
+  expect(fixture.store.latest?.id.offset).toBe(fixture.harness.log.endOffset);
+  fixture.harness.append(5000);
+  fixture.state.advanceTo(fixture.harness.log.endOffset);
   turns();
-  expect(bench.store.latest?.id.offset).toBeLessThan(bench.harness.log.endOffset);
+  expect(fixture.store.latest?.id.offset).toBeLessThan(fixture.harness.log.endOffset);
 });

@@ -27,7 +27,7 @@ function snapshot(id: OffsetAndEpoch, batches = 5, name = 'f'): Uint8Array {
   return disk.raw(snapshotPath(id));
 }
 
-class Bench {
+class Fixture {
   readonly disk: MemoryDisk = newDisk();
   readonly asked: string[] = [];
   readonly received: OffsetAndEpoch[] = [];
@@ -60,44 +60,44 @@ class Bench {
 }
 
 test('requests a snapshot chunk by chunk, and publishes it once it is complete', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
   const bytes = snapshot(id);
-  bench.receiving.begin(id);
-  for (let at = 0; at < bytes.length; at += 100) bench.give(id, bytes, at, Math.min(at + 100, bytes.length));
-  expect(bench.asked.slice(0, 3)).toEqual(['90 from 0', '90 from 100', '90 from 200']);
-  expect(bench.received).toEqual([]);
-  bench.disk.pump();
-  expect(bench.received).toEqual([id]);
-  expect(bench.disk.raw(snapshotPath(id))).toEqual(bytes);
-  expect(bench.disk.crash(null).list(LOG_DIRECTORY)).toHaveLength(1);
+  fixture.receiving.begin(id);
+  for (let at = 0; at < bytes.length; at += 100) fixture.give(id, bytes, at, Math.min(at + 100, bytes.length));
+  expect(fixture.asked.slice(0, 3)).toEqual(['90 from 0', '90 from 100', '90 from 200']);
+  expect(fixture.received).toEqual([]);
+  fixture.disk.pump();
+  expect(fixture.received).toEqual([id]);
+  expect(fixture.disk.raw(snapshotPath(id))).toEqual(bytes);
+  expect(fixture.disk.crash(null).list(LOG_DIRECTORY)).toHaveLength(1);
 });
 
 test('resumes an interrupted download, even from another leader', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
   const bytes = snapshot(id);
-  bench.receiving.begin(id);
-  bench.give(id, bytes, 0, 100);
-  bench.receiving.begin(id);
-  expect(bench.asked.at(-1)).toBe('90 from 100');
-  bench.give(id, bytes, 100, bytes.length);
-  bench.disk.pump();
-  expect(bench.received).toEqual([id]);
+  fixture.receiving.begin(id);
+  fixture.give(id, bytes, 0, 100);
+  fixture.receiving.begin(id);
+  expect(fixture.asked.at(-1)).toBe('90 from 100');
+  fixture.give(id, bytes, 100, bytes.length);
+  fixture.disk.pump();
+  expect(fixture.received).toEqual([id]);
 });
 
 test('discards a partial download when another snapshot is offered', () => {
-  const bench = new Bench();
-  bench.receiving.begin(idOf(90));
-  bench.give(idOf(90), snapshot(idOf(90)), 0, 100);
+  const fixture = new Fixture();
+  fixture.receiving.begin(idOf(90));
+  fixture.give(idOf(90), snapshot(idOf(90)), 0, 100);
   const newer = snapshot(idOf(95));
-  bench.receiving.begin(idOf(95));
-  expect(bench.asked.at(-1)).toBe('95 from 0');
-  bench.give(idOf(90), snapshot(idOf(90)), 100, 200);
-  bench.give(idOf(95), newer, 0, newer.length);
-  bench.disk.pump();
-  expect(bench.received).toEqual([idOf(95)]);
-  expect(bench.files).toHaveLength(1);
+  fixture.receiving.begin(idOf(95));
+  expect(fixture.asked.at(-1)).toBe('95 from 0');
+  fixture.give(idOf(90), snapshot(idOf(90)), 100, 200);
+  fixture.give(idOf(95), newer, 0, newer.length);
+  fixture.disk.pump();
+  expect(fixture.received).toEqual([idOf(95)]);
+  expect(fixture.files).toHaveLength(1);
 });
 
 test.each([
@@ -105,64 +105,64 @@ test.each([
   ['a missing footer', (bytes: Uint8Array): Uint8Array => bytes.subarray(0, -1)],
   ['bytes after the footer', (bytes: Uint8Array): Uint8Array => Uint8Array.of(...bytes, 1)],
 ])('discards a download with %s and restarts it after a pause', (_what, change) => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
   const bad = change(snapshot(id));
-  bench.receiving.begin(id);
-  bench.give(id, bad, 0, bad.length);
-  expect([bench.abandoned, bench.reports]).toEqual([1, ['snapshot-transfer-failed']]);
-  expect(bench.files).toEqual([]);
-  bench.receiving.begin(id);
-  expect([bench.abandoned, bench.asked.length]).toEqual([2, 1]);
-  bench.nowMs = 1000;
-  bench.receiving.begin(id);
-  expect(bench.asked).toEqual(['90 from 0', '90 from 0']);
+  fixture.receiving.begin(id);
+  fixture.give(id, bad, 0, bad.length);
+  expect([fixture.abandoned, fixture.reports]).toEqual([1, ['snapshot-transfer-failed']]);
+  expect(fixture.files).toEqual([]);
+  fixture.receiving.begin(id);
+  expect([fixture.abandoned, fixture.asked.length]).toEqual([2, 1]);
+  fixture.nowMs = 1000;
+  fixture.receiving.begin(id);
+  expect(fixture.asked).toEqual(['90 from 0', '90 from 0']);
 });
 
 test('discards a download if the size changes or a chunk has the wrong position', () => {
   for (const size of [9999, null]) {
-    const bench = new Bench();
+    const fixture = new Fixture();
     const id = idOf(90);
     const bytes = snapshot(id);
-    bench.receiving.begin(id);
-    bench.give(id, bytes, 0, 100);
-    bench.receiving.take(id, size === null ? 99 : 100, size ?? bytes.length, bytes.subarray(100, 200));
-    expect(bench.abandoned).toBe(1);
+    fixture.receiving.begin(id);
+    fixture.give(id, bytes, 0, 100);
+    fixture.receiving.take(id, size === null ? 99 : 100, size ?? bytes.length, bytes.subarray(100, 200));
+    expect(fixture.abandoned).toBe(1);
   }
 });
 
 test('discards a download and reports it when the disk is full', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
   const bytes = snapshot(id);
-  bench.disk.fault = (op) => (op.kind === 'write' ? { code: 'NO_SPACE', message: 'full' } : null);
-  bench.receiving.begin(id);
-  bench.give(id, bytes, 0, bytes.length);
-  bench.disk.pump();
-  expect([bench.abandoned, bench.received, bench.reports]).toEqual([1, [], ['snapshot-transfer-failed']]);
+  fixture.disk.fault = (op) => (op.kind === 'write' ? { code: 'NO_SPACE', message: 'full' } : null);
+  fixture.receiving.begin(id);
+  fixture.give(id, bytes, 0, bytes.length);
+  fixture.disk.pump();
+  expect([fixture.abandoned, fixture.received, fixture.reports]).toEqual([1, [], ['snapshot-transfer-failed']]);
 });
 
 test('stops requesting chunks while too many wait to be written', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
   const bytes = snapshot(id, 10, 'x'.repeat(1024 * 1024));
-  bench.receiving.begin(id);
-  bench.give(id, bytes, 0, 9 * 1024 * 1024);
-  expect(bench.asked).toHaveLength(1);
-  expect(bench.receiving.nextDeadlineMs).toBe(5);
-  bench.disk.pump();
-  bench.nowMs = 5;
-  bench.receiving.run();
-  expect(bench.asked).toHaveLength(2);
+  fixture.receiving.begin(id);
+  fixture.give(id, bytes, 0, 9 * 1024 * 1024);
+  expect(fixture.asked).toHaveLength(1);
+  expect(fixture.receiving.nextDeadlineMs).toBe(5);
+  fixture.disk.pump();
+  fixture.nowMs = 5;
+  fixture.receiving.run();
+  expect(fixture.asked).toHaveLength(2);
 });
 
 test('discards a download once the log has passed the snapshot', () => {
-  const bench = new Bench();
+  const fixture = new Fixture();
   const id = idOf(90);
-  bench.receiving.begin(id);
-  bench.give(id, snapshot(id), 0, 100);
-  bench.receiving.overtaken(offset(89));
-  bench.receiving.overtaken(offset(90));
-  bench.receiving.begin(id);
-  expect(bench.asked).toEqual(['90 from 0', '90 from 100', '90 from 0']);
+  fixture.receiving.begin(id);
+  fixture.give(id, snapshot(id), 0, 100);
+  fixture.receiving.overtaken(offset(89));
+  fixture.receiving.overtaken(offset(90));
+  fixture.receiving.begin(id);
+  expect(fixture.asked).toEqual(['90 from 0', '90 from 100', '90 from 0']);
 });

@@ -12,7 +12,7 @@ function idOf(end: number): OffsetAndEpoch {
   return { offset: offset(end), epoch: 1 as Epoch };
 }
 
-class Bench {
+class Fixture {
   readonly disk = newDisk();
   readonly log = new LogHarness(this.disk);
   readonly offers: [OffsetAndEpoch, Offset][] = [];
@@ -65,81 +65,81 @@ class Bench {
 }
 
 test('a new snapshot replaces the old one and the log that it covers', () => {
-  const bench = new Bench();
-  bench.add(40);
-  bench.tidy(0);
-  const { startOffset } = bench.log.log;
+  const fixture = new Fixture();
+  fixture.add(40);
+  fixture.tidy(0);
+  const { startOffset } = fixture.log.log;
   expect(startOffset).toBeGreaterThan(20);
   expect(startOffset).toBeLessThanOrEqual(40);
-  bench.add(80);
-  bench.tidy(0);
-  expect(bench.snapshots).toEqual([80]);
-  expect(bench.log.log.startOffset).toBeGreaterThan(60);
-  expect(bench.offers.at(-1)).toEqual([idOf(80), bench.log.log.startOffset]);
+  fixture.add(80);
+  fixture.tidy(0);
+  expect(fixture.snapshots).toEqual([80]);
+  expect(fixture.log.log.startOffset).toBeGreaterThan(60);
+  expect(fixture.offers.at(-1)).toEqual([idOf(80), fixture.log.log.startOffset]);
 });
 
 test('keeps the configured amount of log before a snapshot', () => {
-  const bench = new Bench(3000);
-  bench.add(90);
-  bench.tidy(0);
-  expect(bench.log.log.bytesFrom(bench.log.log.startOffset)).toBeGreaterThanOrEqual(3000);
-  expect(bench.log.log.startOffset).toBeGreaterThan(0);
+  const fixture = new Fixture(3000);
+  fixture.add(90);
+  fixture.tidy(0);
+  expect(fixture.log.log.bytesFrom(fixture.log.log.startOffset)).toBeGreaterThanOrEqual(3000);
+  expect(fixture.log.log.startOffset).toBeGreaterThan(0);
 });
 
 test('keeps a snapshot and the log after it until a grace period after the last chunk was sent', () => {
-  const bench = new Bench();
-  bench.add(40);
-  bench.tidy(0);
-  bench.nowMs = 10;
-  expect(bench.read(40, 0)).toEqual({ sizeBytes: 4, bytes: Uint8Array.of(1, 2, 3) });
-  bench.nowMs = 20;
-  bench.add(80);
-  bench.tidy(20);
-  expect(bench.snapshots).toEqual([40, 80]);
-  expect(bench.log.log.startOffset).toBeLessThanOrEqual(40);
-  expect(bench.store.nextDeadlineMs).toBe(20 + GRACE_MS);
-  bench.tidy(20 + GRACE_MS);
-  expect(bench.snapshots).toEqual([80]);
-  expect(bench.log.log.startOffset).toBeGreaterThan(60);
+  const fixture = new Fixture();
+  fixture.add(40);
+  fixture.tidy(0);
+  fixture.nowMs = 10;
+  expect(fixture.read(40, 0)).toEqual({ sizeBytes: 4, bytes: Uint8Array.of(1, 2, 3) });
+  fixture.nowMs = 20;
+  fixture.add(80);
+  fixture.tidy(20);
+  expect(fixture.snapshots).toEqual([40, 80]);
+  expect(fixture.log.log.startOffset).toBeLessThanOrEqual(40);
+  expect(fixture.store.nextDeadlineMs).toBe(20 + GRACE_MS);
+  fixture.tidy(20 + GRACE_MS);
+  expect(fixture.snapshots).toEqual([80]);
+  expect(fixture.log.log.startOffset).toBeGreaterThan(60);
 });
 
 test('keeps a snapshot while a slow disk reads a chunk, and for a grace period afterwards', () => {
-  const bench = new Bench();
-  bench.add(40);
-  bench.tidy(0);
-  bench.store.read(idOf(40), 0, 3, () => {});
-  bench.add(80);
-  bench.tidy(2 * GRACE_MS);
-  expect(bench.disk.list(LOG_DIRECTORY)).toContain(snapshotPath(idOf(40)).slice(LOG_DIRECTORY.length + 1));
-  bench.disk.pump();
-  bench.tidy(3 * GRACE_MS - 1);
-  expect(bench.snapshots).toEqual([40, 80]);
-  bench.tidy(bench.store.nextDeadlineMs);
-  expect(bench.snapshots).toEqual([80]);
+  const fixture = new Fixture();
+  fixture.add(40);
+  fixture.tidy(0);
+  fixture.store.read(idOf(40), 0, 3, () => {});
+  fixture.add(80);
+  fixture.tidy(2 * GRACE_MS);
+  expect(fixture.disk.list(LOG_DIRECTORY)).toContain(snapshotPath(idOf(40)).slice(LOG_DIRECTORY.length + 1));
+  fixture.disk.pump();
+  fixture.tidy(3 * GRACE_MS - 1);
+  expect(fixture.snapshots).toEqual([40, 80]);
+  fixture.tidy(fixture.store.nextDeadlineMs);
+  expect(fixture.snapshots).toEqual([80]);
 });
 
 test('returns no bytes at the end of a snapshot, and an error beyond it or for an unknown one', () => {
-  const bench = new Bench();
-  bench.add(40);
-  expect(bench.read(40, 3)).toEqual({ sizeBytes: 4, bytes: Uint8Array.of(4) });
-  expect(bench.read(40, 4)).toEqual({ sizeBytes: 4, bytes: new Uint8Array(0) });
-  expect(bench.read(40, 5)).toMatchObject({ code: 'POSITION_OUT_OF_RANGE' });
-  expect(bench.read(41, 0)).toMatchObject({ code: 'SNAPSHOT_NOT_FOUND' });
+  const fixture = new Fixture();
+  fixture.add(40);
+  expect(fixture.read(40, 3)).toEqual({ sizeBytes: 4, bytes: Uint8Array.of(4) });
+  expect(fixture.read(40, 4)).toEqual({ sizeBytes: 4, bytes: new Uint8Array(0) });
+  expect(fixture.read(40, 5)).toMatchObject({ code: 'POSITION_OUT_OF_RANGE' });
+  expect(fixture.read(41, 0)).toMatchObject({ code: 'SNAPSHOT_NOT_FOUND' });
 });
 
 test('returns an error if the snapshot file has disappeared', () => {
-  const bench = new Bench();
-  bench.add(40);
-  bench.disk.runSync([{ kind: 'remove', path: snapshotPath(idOf(40)) }]);
-  expect(bench.store.latestIsBad).toBe(false);
-  expect(bench.read(40, 0)).toMatchObject({ code: 'SNAPSHOT_NOT_FOUND', message: expect.stringContaining('40-1') });
-  expect(bench.store.latestIsBad).toBe(true);
-  bench.add(80);
-  expect(bench.store.latestIsBad).toBe(false);
+  const fixture = new Fixture();
+  fixture.add(40);
+  fixture.disk.runSync([{ kind: 'remove', path: snapshotPath(idOf(40)) }]);
+  expect(fixture.store.latestIsBad).toBe(false);
+  expect(fixture.read(40, 0)).toMatchObject({ code: 'SNAPSHOT_NOT_FOUND', message: expect.stringContaining('40-1') });
+  expect(fixture.store.latestIsBad).toBe(true);
+  fixture.add(80);
+  expect(fixture.store.latestIsBad).toBe(false);
 });
 
 test('keeps the newest of the snapshots found at startup', () => {
-  const { disk, log } = new Bench();
+  const { disk, log } = new Fixture();
   for (const end of [40, 80])
     disk.runSync([{ kind: 'write', path: snapshotPath(idOf(end)), position: 0, chunks: [Uint8Array.of(1)] }]);
   const clock = { monotonicMs: () => 0, wallMs: () => 0 };

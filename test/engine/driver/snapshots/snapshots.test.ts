@@ -24,7 +24,7 @@ function bytesOf(id: OffsetAndEpoch): Uint8Array {
   return disk.raw(snapshotPath(id));
 }
 
-class Bench {
+class Fixture {
   readonly disk = newDisk();
   /** Many small segments. */
   readonly log = new LogHarness(this.disk);
@@ -95,40 +95,40 @@ class Bench {
 }
 
 test('keeps the unapplied log if the log passes a snapshot while it is being flushed', () => {
-  const bench = new Bench();
-  bench.state.advanceTo(40);
-  bench.receive(idOf(90));
-  bench.disk.pump();
-  bench.turn();
-  const { log } = bench.log;
+  const fixture = new Fixture();
+  fixture.state.advanceTo(40);
+  fixture.receive(idOf(90));
+  fixture.disk.pump();
+  fixture.turn();
+  const { log } = fixture.log;
   expect(log.startOffset).toBeLessThanOrEqual(40);
-  bench.state.advanceTo(100);
-  expect(bench.snapshots.nextDeadlineMs).toBeLessThan(Number.POSITIVE_INFINITY);
-  bench.turn();
+  fixture.state.advanceTo(100);
+  expect(fixture.snapshots.nextDeadlineMs).toBeLessThan(Number.POSITIVE_INFINITY);
+  fixture.turn();
   expect(log.startOffset).toBeGreaterThan(70);
   expect(log.startOffset).toBeLessThanOrEqual(90);
 });
 
 test('finishes loading a snapshot even if a newer one arrives that the log has already passed', () => {
-  const bench = new Bench();
-  bench.generation = 1;
-  bench.receive(idOf(1000));
-  bench.until(() => bench.log.log.startOffset === 1000);
-  bench.generation = null;
-  bench.receive(idOf(1090));
-  for (let i = 0; i < 100; i++) bench.log.append();
-  bench.log.log.flush();
-  const { disk, snapshots } = bench;
+  const fixture = new Fixture();
+  fixture.generation = 1;
+  fixture.receive(idOf(1000));
+  fixture.until(() => fixture.log.log.startOffset === 1000);
+  fixture.generation = null;
+  fixture.receive(idOf(1090));
+  for (let i = 0; i < 100; i++) fixture.log.append();
+  fixture.log.log.flush();
+  const { disk, snapshots } = fixture;
   // The disk writes, and has not come to read the first one.
-  bench.until(() => snapshots.store.latest?.id.offset === 1090);
-  bench.turn();
+  fixture.until(() => snapshots.store.latest?.id.offset === 1090);
+  fixture.turn();
   disk.pump();
-  expect(bench.state.appliedEndOffset).toBe(1000);
-  expect(bench.log.log.startOffset).toBe(1000);
-  bench.state.advanceTo(1100);
-  bench.turn();
+  expect(fixture.state.appliedEndOffset).toBe(1000);
+  expect(fixture.log.log.startOffset).toBe(1000);
+  fixture.state.advanceTo(1100);
+  fixture.turn();
   disk.pump();
-  expect(bench.files).toEqual([1090]);
-  expect(bench.log.log.startOffset).toBeGreaterThan(1000);
+  expect(fixture.files).toEqual([1090]);
+  expect(fixture.log.log.startOffset).toBeGreaterThan(1000);
   expect(snapshots.store.latest?.id).toEqual(idOf(1090));
 });

@@ -20,7 +20,7 @@ const MEMBER = { id: 'm', clientId: 'c', host: '10.0.0.1', assigned: [] };
 const orders = (...partitions: object[]): object[] => [{ name: 'orders', partitions }];
 
 /** Broker 1 coordinates the group `old`, broker 2 the group `new`. Broker n leads partition n − 1, and partition 2 has no leader. */
-function answerOf(id: number, api: unknown, asked: readonly unknown[]): unknown {
+function resultOf(id: number, api: unknown, asked: readonly unknown[]): unknown {
   const groupId = id === 1 ? 'old' : 'new';
   switch (api) {
     case listGroupsV5:
@@ -56,7 +56,7 @@ function answerOf(id: number, api: unknown, asked: readonly unknown[]): unknown 
 
 class MockBrokers extends BrokerConnections {
   override async ask<R>({ id }: BrokerAddress, api: unknown, ...asked: unknown[]): Promise<R> {
-    return answerOf(id, api, asked) as R;
+    return resultOf(id, api, asked) as R;
   }
 }
 

@@ -1,0 +1,83 @@
+import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { during, type PartitionContents } from './contents.ts';
+import { type CompletedCommand, type PlacedRecord, RecordOracle } from './oracle.ts';
+
+/** Checks that reassignments were requested, and when they end. Invariants of the state ensure that added and removed brokers are replicas. */
+export class Reassignments extends RecordOracle<PartitionContents> {
+  readonly id = 'M13';
+  readonly invariant =
+    'a reassignment is over when, and only when, all that are to remain are in sync; success means that it began';
+  /** Names of topics by id, including deleted ones. */
+  readonly #ids = new Map<string, string[]>();
+
+  override before({ record }: PlacedRecord, state: MetadataState): void {
+    if (record.kind !== 'PartitionChange') return;
+    const topic = state.topics.byId(record.topicId);
+    if (topic === undefined) return;
+    const row = topic.rowOf(record.partition);
+    const { partitions } = state;
+    const name = `${topic.name}-${record.partition}`;
+    const [replicas, adding] = [partitions.replicasOf(row), partitions.addingOf(row)];
+    const after = record.replicas ?? replicas;
+    const left = replicas.filter((broker) => !after.includes(broker));
+    if (left.length > 0 && record.leader === null)
+      this.fail(`[${left.join()}] leave ${name}, and its leader epoch stays: they would not notice`);
+    const wasMoving = adding.length + partitions.removingOf(row).length > 0;
+    const moves = [record.addingReplicas ?? adding, record.removingReplicas ?? partitions.removingOf(row)];
+    if (!wasMoving || moves.flat().length > 0) return;
+    this.countCheck('M13: a reassignment ends');
+    const isr = record.isr ?? partitions.isrOf(row);
+    const old = replicas.filter((broker) => !adding.includes(broker));
+    const isTakenBack = old.length === after.length && old.every((broker) => after.includes(broker));
+    if (!isTakenBack && after.some((broker) => !isr.includes(broker)))
+      this.fail(`the reassignment of ${name} to [${after.join()}] is over, with [${isr.join()}] in sync`);
+  }
+
+  override after({ record }: PlacedRecord, state: MetadataState): void {
+    if (record.kind === 'Topic') this.#ids.set(record.name, [...(this.#ids.get(record.name) ?? []), record.topicId]);
+    if (record.kind !== 'PartitionChange') return;
+    const topic = state.topics.byId(record.topicId);
+    if (topic === undefined) return;
+    const row = topic.rowOf(record.partition);
+    // An unclean election brings a replica into the ISR. If that completes a reassignment, it ends with the leader's next change, its
+    // recovery, as in KRaft.
+    if (state.partitions.isRecovering(row)) return;
+    const removing = state.partitions.removingOf(row);
+    if (removing.length + state.partitions.addingOf(row).length === 0) return;
+    this.countCheck('M13: a reassignment is under way');
+    const stays = (broker: number): boolean => !removing.includes(broker);
+    const isr = state.partitions.isrOf(row).filter(stays);
+    const target = state.partitions.replicasOf(row).filter(stays);
+    if (target.every((broker) => isr.includes(broker)))
+      this.fail(`${topic.name}-${record.partition} is still being reassigned, though [${target.join()}] are in sync`);
+  }
+
+  override completed({ command, result, receivedMs, completedMs }: CompletedCommand): void {
+    if (result.kind !== 'reply' || result.reply.kind !== 'AlterPartitionReassignments') return;
+    if (command.kind !== 'AlterPartitionReassignments') return;
+    for (const [index, { name, partitions }] of result.reply.topics.entries()) {
+      for (const [at, { partition, failure }] of partitions.entries()) {
+        const replicas = command.topics[index]?.partitions[at]?.replicas ?? null;
+        if (failure !== null) continue;
+        if (replicas !== null) this.#hasBegun(name, partition, replicas);
+        else this.#isTakenBack(name, partition, receivedMs, completedMs);
+      }
+    }
+  }
+
+  #isTakenBack(name: string, partition: number, fromMs: number, toMs: number): void {
+    this.countCheck('M13: a reassignment is taken back');
+    const held = (this.#ids.get(name) ?? []).flatMap((id) => during(this.given.of(id, partition), fromMs, toMs));
+    if (!held.some(({ addingReplicas, removingReplicas }) => addingReplicas.length + removingReplicas.length === 0))
+      this.fail(`the reassignment of ${name}-${partition} is said to be taken back, and goes on`);
+  }
+
+  #hasBegun(name: string, partition: number, wanted: readonly number[]): void {
+    const contents = (this.#ids.get(name) ?? []).flatMap((id) => this.given.of(id, partition));
+    const isTarget = contents.some(
+      ({ replicas, removingReplicas }) =>
+        replicas.filter((id) => !removingReplicas.includes(id)).join() === wanted.join(),
+    );
+    if (!isTarget) this.fail(`${name}-${partition} is said to go to [${wanted.join()}]; no such record is committed`);
+  }
+}
