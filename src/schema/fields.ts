@@ -21,6 +21,7 @@ import {
   valueCodec,
   type Writer,
 } from './message.ts';
+import { type IntegerType, MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
 
@@ -30,6 +31,7 @@ const SAMPLE_STRINGS = ['', 'a', 'orders', 'Straße', '日本', 'a b', '😀', '
 
 export const string: ValueCodec<string> = valueCodec(
   {
+    proto: { kind: 'string' },
     wireType: LENGTH,
     writeValue: (writer, value) => writer.string(value),
     readValue: (reader) => reader.stringVerify(),
@@ -40,6 +42,7 @@ export const string: ValueCodec<string> = valueCodec(
 
 export const bool: ValueCodec<boolean> = valueCodec(
   {
+    proto: { kind: 'bool' },
     wireType: VARINT,
     writeValue: (writer, value) => writer.bool(value),
     readValue: (reader) => reader.bool(),
@@ -50,6 +53,7 @@ export const bool: ValueCodec<boolean> = valueCodec(
 
 export const double: ValueCodec<number> = valueCodec(
   {
+    proto: { kind: 'double' },
     wireType: 1,
     writeValue: (writer, value) => writer.double(value),
     readValue: (reader) => reader.double(),
@@ -58,55 +62,43 @@ export const double: ValueCodec<number> = valueCodec(
   0,
 );
 
+type IntegerEncoding = readonly [write: (writer: Writer, value: number) => unknown, read: (reader: Reader) => number];
+
+const INTEGER_ENCODINGS: Readonly<Record<IntegerType['encoding'], IntegerEncoding>> = {
+  int32: [(writer, value) => writer.int32(value), (reader) => reader.int32()],
+  uint32: [(writer, value) => writer.uint32(value), (reader) => reader.uint32()],
+  sint32: [(writer, value) => writer.sint32(value), (reader) => reader.sint32()],
+  uint64: [(writer, value) => (value < 2 ** 32 ? writer.uint32(value) : writer.uint64(value)), uint64Of],
+};
+
 /** Integers from `min` to `max`. `must` completes the error message for other numbers. */
-function integer(
-  min: number,
-  max: number,
-  must: string,
-  writeValue: (writer: Writer, value: number) => unknown,
-  readValue: (reader: Reader, label: string) => number,
-): ValueCodec<number> {
+function integer(encoding: IntegerType['encoding'], min: number, max: number, must: string): ValueCodec<number> {
+  const [write, read] = INTEGER_ENCODINGS[encoding];
   const checked = (value: number, label: string): number =>
     Number.isInteger(value) && value >= min && value <= max ? value : refuse(`${label} must ${must}, not ${value}`);
   return valueCodec(
     {
+      proto: { kind: 'integer', encoding, min, max },
       wireType: VARINT,
-      writeValue: (writer, value, label) => writeValue(writer, checked(value, label)),
-      readValue: (reader, label) => checked(readValue(reader, label), label),
+      writeValue: (writer, value, label) => write(writer, checked(value, label)),
+      readValue: (reader, label) => checked(read(reader), label),
       sample: (random) => pick([0, 1, 3, max, Math.max(min, -1), min, random.nextInt(2 ** 15)], random),
     },
     0,
   );
 }
 
-const int32Of = (reader: Reader): number => reader.int32();
-const uint32Of = (reader: Reader): number => reader.uint32();
-
-export const int32 = integer(
-  -(2 ** 31),
-  2 ** 31 - 1,
-  'be a 32-bit integer',
-  (writer, value) => writer.int32(value),
-  int32Of,
-);
-export const uint32 = integer(
-  0,
-  2 ** 32 - 1,
-  'be a whole number of 0 to 2^32 - 1',
-  (writer, value) => writer.uint32(value),
-  uint32Of,
-);
-/** The id of a controller or broker. */
-export const nodeId = integer(0, 2 ** 31 - 1, 'not be negative', (writer, value) => writer.int32(value), int32Of);
-export const port = integer(0, 65_535, 'be at most 65535', (writer, value) => writer.uint32(value), uint32Of);
+export const int32 = integer('int32', -(2 ** 31), 2 ** 31 - 1, 'be a 32-bit integer');
+export const uint32 = integer('uint32', 0, 2 ** 32 - 1, 'be a whole number of 0 to 2^32 - 1');
 /** A uint64 that JavaScript can represent exactly: at most 2^53 − 1. */
-export const uint64 = integer(
-  0,
-  Number.MAX_SAFE_INTEGER,
-  'be a whole number of 0 to 2^53 - 1',
-  (writer, value) => (value < 2 ** 32 ? writer.uint32(value) : writer.uint64(value)),
-  uint64Of,
-);
+export const uint64 = integer('uint64', 0, Number.MAX_SAFE_INTEGER, 'be a whole number of 0 to 2^53 - 1');
+/** 0 to 2^31 − 1. In this range, int32 and uint32 have the same bytes. */
+export const nonNegativeInt32 = integer('int32', 0, 2 ** 31 - 1, 'not be negative');
+/** The id of a controller or broker. */
+export const nodeId = nonNegativeInt32;
+/** The id of a partition's leader, or −1 for none, as a sint32. */
+export const signedLeaderId = integer('sint32', -1, 2 ** 31 - 1, 'be a broker id or -1');
+export const port = integer('uint32', 0, 65_535, 'be at most 65535');
 
 /** Implemented here, because protobufjs would create an object for each number. */
 function uint64Of(reader: Reader): number {
@@ -126,6 +118,7 @@ export const epoch: ValueCodec<Epoch> = mapped(uint64, epochOf, (value) => value
 /** A copy, because the received bytes are part of the whole message. */
 export const bytes: ValueCodec<Uint8Array> = valueCodec(
   {
+    proto: { kind: 'bytes' },
     wireType: LENGTH,
     writeValue: (writer, value) => writer.bytes(value),
     readValue: (reader): Uint8Array => Uint8Array.from(reader.bytes()),
@@ -150,6 +143,7 @@ const UUID_BYTES = new Uint8Array(16);
 
 /** 16 bytes. */
 export const uuid: ValueCodec<Uuid> = valueCodec({
+  proto: { kind: 'uuid' },
   wireType: LENGTH,
   writeValue: (writer, value) => {
     writeUuid(value, UUID_BYTES, 0);
@@ -175,6 +169,7 @@ export function mapped<A, B>(
   const { wireType } = inner;
   const readValue = (reader: Reader, label: string): B => read(inner.readValue(reader, label), label);
   return {
+    proto: { kind: 'mapped', inner: inner.proto, read, write },
     wireType,
     readValue,
     sample,
@@ -200,21 +195,32 @@ export function limitedString(max: number): ValueCodec<string> {
   return mapped<string, string>(string, checked, (value) => value);
 }
 
-/** One of the names, encoded as its number. 0 is read as `unset`, and numbers of a later release as `unknown`. */
+interface EnumOptions<Name> {
+  /** The value for 0, if no name has that number. */
+  readonly unset?: Name;
+  /** The value for numbers of a later release. Without it, they are rejected. */
+  readonly unknown?: Name | null;
+  /** What the enum is called in the error for an unknown number in a record. */
+  readonly noun?: string;
+}
+
+/** One of the names, encoded as its number. */
 export function enumOf<Name extends string>(
   numbers: Readonly<Record<Name, number>>,
-  { unset, unknown = null }: { readonly unset?: NoInfer<Name>; readonly unknown?: NoInfer<Name> | null } = {},
+  { unset, unknown = null, noun = 'enum value' }: EnumOptions<NoInfer<Name>> = {},
 ): ValueCodec<Name> {
   const names = Object.keys(numbers) as Name[];
   const byNumber = new Map(names.map((name) => [numbers[name], name]));
   if (unset !== undefined) byNumber.set(0, unset);
   const known = names.map((name) => `${name} (${numbers[name]})`).join(', ');
-  return mapped<number, Name>(
+  const codec = mapped<number, Name>(
     int32,
     (number, label) => byNumber.get(number) ?? unknown ?? refuse(`${label} must be one of ${known}, not ${number}`),
     (name) => numbers[name],
     (random) => pick(names, random),
   );
+  const proto: ProtoType = unset === undefined && unknown === null ? { kind: 'enum', numbers, noun } : MESSAGE_ONLY;
+  return { ...codec, proto };
 }
 
 /** An enum in a filter: null matches any value, and is encoded as 0. */
@@ -246,6 +252,7 @@ function pick<T>(values: readonly T[], random: Random): T {
 /** A field that may be absent. The value `none` is encoded by omitting the field; all others are written, even 0 or ''. */
 export function absentAs<T, None>(none: None, inner: ValueCodec<T>): FieldType<T | None> {
   return {
+    proto: { kind: 'absentAs', inner: inner.proto, none },
     at: (field) => {
       const { fields, read } = inner.at(field);
       return {
@@ -281,6 +288,7 @@ const EMPTY: readonly never[] = [];
 export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): FieldType<readonly T[]> {
   const isPacked = inner.wireType !== LENGTH;
   return {
+    proto: { kind: 'repeated', inner: inner.proto },
     at: (field) => ({
       fields: [field],
       write: (writer, values, label) => {
@@ -414,6 +422,7 @@ export function oneofProperty<T extends object>(
     ]),
   );
   return valueCodec<T>({
+    proto: MESSAGE_ONLY,
     wireType: LENGTH,
     writeValue: (writer, value, label) => {
       const [name, [field, inner]] = entries.find(([each]) => each in value) ?? refuse(problem);

@@ -19,11 +19,13 @@
  * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a QuorateError with
  * the code INVALID_REQUEST and the name of the property.
  *
- * `fields.ts` has the types of fields.
+ * `fields.ts` has the types of fields. The records of the log are declared in the same way, but have a codec of their own
+ * (`bytes/compile-record.ts`).
  */
 import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
 import { boundedReader } from './bounded-reader.ts';
+import { MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { readBytes, refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
 
@@ -50,6 +52,7 @@ export interface FieldCodec<T> {
 
 /** The type of a field, such as `repeated(string)`. `at` gives it a field number. */
 export interface FieldType<T> {
+  readonly proto: ProtoType;
   readonly at: (field: number) => FieldCodec<T>;
 }
 
@@ -101,7 +104,7 @@ export function skip<T>(reader: Reader, tag: number, found: T): T {
 export function message<F extends AnyFields>(fields: F): Message<Shape<F>>;
 export function message<T extends object>(fields: Fields<T>): Message<T>;
 export function message<T extends object>(fields: Fields<T>): Message<T> {
-  return messageCodec(new Properties<T>(fields));
+  return messageCodec(new Properties<T>(fields), { kind: 'message', declarations: fields });
 }
 
 /** A message with the properties of `fields` and those of the object in `inner`. */
@@ -117,10 +120,10 @@ export function joined<S extends object, R extends object>(
   inner: FieldDeclaration<S>,
   fields: Fields<R>,
 ): Message<S & R> {
-  return messageCodec(new Properties<S & R>(fields, codecOf(inner) as FieldCodec<unknown>));
+  return messageCodec(new Properties<S & R>(fields, codecOf(inner) as FieldCodec<unknown>), MESSAGE_ONLY);
 }
 
-function messageCodec<T extends object>(properties: Properties<T>): Message<T> {
+function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoType): Message<T> {
   const readTo = (reader: Reader, end: number): T => {
     const found = properties.begin();
     while (reader.pos < end) properties.read(reader, reader.tag(), found);
@@ -128,6 +131,7 @@ function messageCodec<T extends object>(properties: Properties<T>): Message<T> {
     return properties.finish(found);
   };
   const nested = valueCodec<T>({
+    proto,
     wireType: LENGTH,
     writeValue: (writer, value) => {
       properties.write(writer.fork(), value);

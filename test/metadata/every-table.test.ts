@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { describeState } from '../../src/metadata/describe-state.ts';
 import { imageHash } from '../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
-import { RECORDS } from '../../src/metadata/records.ts';
 import { snapshotContent } from '../../src/metadata/snapshot-content.ts';
 import type { TableName } from '../../src/metadata/state-parts.ts';
 import type { StateView } from '../../src/metadata/state-view.ts';
+import { RECORDS } from '../../src/schema/bytes/metadata-records.ts';
 import { decodeRecords, encodeRecords } from '../../src/schema/bytes/records.ts';
 import { RecordSource } from './random-records.ts';
 

@@ -2,12 +2,13 @@
  * Encodes and decodes the control records in a control batch: those of consensus in the log, and the first and last
  * record of a snapshot file.
  */
-import { type Uuid, ZERO_UUID } from '../../base/uuid.ts';
+import { ZERO_UUID } from '../../base/uuid.ts';
 import type { Endpoint, ReplicaKey, Voter } from '../../raft/membership/voters.ts';
 import type { ControlRecord } from '../../raft/records.ts';
+import { mapped, nodeId, nonNegativeInt32, optional, port, repeated, string, uint64, uuid } from '../fields.ts';
+import { type Message, message } from '../message.ts';
 import { ByteWriter } from './byte-writer.ts';
-import { int31, many, mapped, nested, optional, port, record, safe, text, uuid } from './record-fields.ts';
-import { RecordsCodec, type RecordTable } from './records-codec.ts';
+import { RecordsCodec } from './records-codec.ts';
 
 /** The first record of a snapshot file. */
 export interface SnapshotHeaderRecord {
@@ -28,44 +29,63 @@ export interface SnapshotFooterRecord {
 /** All records that a control batch can contain. Header and footer occur only in snapshot files, LeaderChange only in the log. */
 export type AnyControlRecord = ControlRecord | SnapshotHeaderRecord | SnapshotFooterRecord;
 
-/** Kafka writes "not known" as all zeros. Encoder and decoder both treat it as null, so that there is only one representation. */
-const directoryId = mapped<Uuid | null, Uuid | null>(optional(uuid), known, known);
-
-function known(id: Uuid | null): Uuid | null {
-  return id === ZERO_UUID ? null : id;
+/** Kafka writes an unknown directory as all zeros. Encoder and decoder both treat that as null, so that there is only one representation. */
+function normalized({ id, directoryId }: ReplicaKey): ReplicaKey {
+  return { id, directoryId: directoryId === ZERO_UUID ? null : directoryId };
 }
 
-const key = nested<ReplicaKey>({ id: [1, int31], directoryId: [2, directoryId] });
+const key = mapped(message<ReplicaKey>({ id: [1, nodeId], directoryId: [2, optional(uuid)] }), normalized, normalized);
 
 interface StoredVoter extends ReplicaKey {
   readonly endpoints: readonly Endpoint[];
-  readonly min: number;
-  readonly max: number;
+  readonly minKraftVersion: number;
+  readonly maxKraftVersion: number;
 }
+
 const voter = mapped<StoredVoter, Voter>(
-  nested<StoredVoter>({
-    id: [1, int31],
-    directoryId: [2, directoryId],
-    endpoints: [3, many(nested<Endpoint>({ name: [1, text], host: [2, text], port: [3, port] }))],
-    min: [4, int31],
-    max: [5, int31],
+  message<StoredVoter>({
+    id: [1, nodeId],
+    directoryId: [2, optional(uuid)],
+    endpoints: [3, repeated(message<Endpoint>({ name: [1, string], host: [2, string], port: [3, port] }))],
+    minKraftVersion: [4, nonNegativeInt32],
+    maxKraftVersion: [5, nonNegativeInt32],
   }),
-  ({ min, max, ...rest }) => ({ ...rest, kraftVersion: { min, max } }),
-  ({ kraftVersion, ...rest }) => ({ ...rest, ...kraftVersion }),
+  ({ endpoints, minKraftVersion: min, maxKraftVersion: max, ...replica }) => {
+    return { ...normalized(replica), endpoints, kraftVersion: { min, max } };
+  },
+  ({ endpoints, kraftVersion: { min, max }, ...replica }) => {
+    return { ...normalized(replica), endpoints, minKraftVersion: min, maxKraftVersion: max };
+  },
 );
 
-/** Each kind of record with its field number in `Record`, which must never change. */
-const RECORDS: RecordTable<AnyControlRecord> = {
-  LeaderChange: [50, record({ leaderId: [1, int31], voters: [2, many(key)], grantingVoters: [3, many(key)] })],
+type ControlKind = AnyControlRecord['kind'];
+type Content<Kind extends ControlKind> = Omit<Extract<AnyControlRecord, { readonly kind: Kind }>, 'kind'>;
+
+/** Each kind of record with its field number in the message `Record`, which must never change. */
+export const CONTROL_RECORDS: {
+  readonly [Kind in ControlKind]: readonly [field: number, content: Message<Content<Kind>>];
+} = {
+  LeaderChange: [
+    50,
+    message<Content<'LeaderChange'>>({
+      leaderId: [1, nodeId],
+      voters: [2, repeated(key)],
+      grantingVoters: [3, repeated(key)],
+    }),
+  ],
   SnapshotHeader: [
     51,
-    record({ lastContainedLogTimestampMs: [1, safe], endOffset: [2, safe], clusterId: [3, optional(text)] }),
+    message<Content<'SnapshotHeader'>>({
+      lastContainedLogTimestampMs: [1, uint64],
+      endOffset: [2, uint64],
+      clusterId: [3, optional(string)],
+    }),
   ],
-  SnapshotFooter: [52, record({})],
-  KRaftVersion: [53, record({ kraftVersion: [1, int31] })],
-  Voters: [54, record({ voters: [1, many(voter)], removed: [2, many(key)] })],
+  SnapshotFooter: [52, message<Content<'SnapshotFooter'>>({})],
+  KRaftVersion: [53, message<Content<'KRaftVersion'>>({ kraftVersion: [1, nonNegativeInt32] })],
+  Voters: [54, message<Content<'Voters'>>({ voters: [1, repeated(voter)], removed: [2, repeated(key)] })],
 };
-const CODEC = new RecordsCodec<AnyControlRecord>(RECORDS, 'control');
+const CODEC = new RecordsCodec<AnyControlRecord>(CONTROL_RECORDS, 'control');
 
 /** The payload of a control batch. */
 export function encodeControlRecords(records: readonly AnyControlRecord[]): Uint8Array {

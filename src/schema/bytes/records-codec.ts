@@ -1,20 +1,21 @@
 /** Encodes and decodes the payload of a batch (message `Records` of records.proto), for one set of record kinds. */
 import { SHORT_LIVED } from '../../base/bytes.ts';
+import type { Message } from '../message.ts';
+import type { ProtoType } from '../proto-type.ts';
 import { ByteReader } from './byte-reader.ts';
 import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
-import type { RecordCodec } from './record-fields.ts';
+import { compileRecord, type RecordCodec } from './compile-record.ts';
 
 interface Named {
   readonly kind: string;
 }
 
-/** Each kind with its field number in the `Record` message and the codec of its content. */
+/** Each kind with its field number in the message `Record`, and either its declaration or a codec that is written by hand. */
 export type RecordTable<T extends Named> = {
-  readonly [Kind in T['kind']]: readonly [
-    field: number,
-    codec: RecordCodec<Omit<Extract<T, { readonly kind: Kind }>, 'kind'>>,
-  ];
+  readonly [R in T as R['kind']]: readonly [field: number, content: Message<Omit<R, 'kind'>> | RecordCodec<R>];
 };
+
+type AnyEntry = readonly [field: number, content: { readonly proto: ProtoType } | RecordCodec<object>];
 
 export class RecordsCodec<T extends Named> {
   readonly #entries = new Map<string, readonly [number, RecordCodec<object>]>();
@@ -23,11 +24,10 @@ export class RecordsCodec<T extends Named> {
 
   /** `what` describes the records in error messages. */
   constructor(table: RecordTable<T>, what: string) {
-    for (const [kind, entry] of Object.entries(table)) {
-      const [field, codec] = entry as unknown as readonly [number, RecordCodec<object>];
-      const whole = codec.ofKind?.(kind) ?? codec;
-      this.#entries.set(kind, [field, whole]);
-      this.#codecs[field] = whole;
+    for (const [kind, [field, content]] of Object.entries<AnyEntry>(table)) {
+      const codec = 'proto' in content ? compileRecord(content.proto, kind) : content;
+      this.#entries.set(kind, [field, codec]);
+      this.#codecs[field] = codec;
     }
     this.#what = what;
   }
@@ -46,13 +46,13 @@ export class RecordsCodec<T extends Named> {
 
   /**
    * The result does not refer to `payload`. Throws MALFORMED_MESSAGE, also for unknown kinds: if they were skipped,
-   * this node would have another state than the others.
+   * this node's state would differ from that of the others.
    */
   decode(payload: Uint8Array): T[] {
     const reader = new ByteReader(payload);
     const records: T[] = [];
     for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
-      if (field === 1) records.push(reader.nested((own) => this.read(own)));
+      if (field === 1) records.push(reader.nested((nested) => this.read(nested)));
       else reader.skip();
     }
     return records;

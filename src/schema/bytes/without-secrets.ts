@@ -8,10 +8,10 @@
  * 2. Batches with wrong checksums are refused, and never get a new checksum.
  */
 import { concatenated } from '../../base/bytes.ts';
-import { RECORDS } from '../../metadata/records.ts';
 import { KINDS_WITH_SECRETS, mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { BATCH_HEADER_BYTES, checkBatch, decodeBatch, readBatchHeader, sealBatch } from './batch.ts';
 import { ByteReader } from './byte-reader.ts';
+import { RECORDS } from './metadata-records.ts';
 import { encodeRecords } from './records.ts';
 
 const FIELDS: ReadonlySet<number> = new Set(KINDS_WITH_SECRETS.map((kind) => RECORDS[kind][0]));

@@ -3,8 +3,8 @@
  * far it got.
  */
 
-import { RECORDS } from '../../metadata/records.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
+import { RECORDS } from '../../schema/bytes/metadata-records.ts';
 import type { LogPage } from './api.ts';
 import { BackwardReader } from './backward-reader.ts';
 import { offlineCommandLine } from './command-line.ts';

@@ -1,28 +1,13 @@
 /** Arbitrary records of every kind, made from what is declared of them. */
 import fc from 'fast-check';
 import { type Uuid, uuidFromBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { Fields, FieldType, Values } from '../../../src/metadata/record-notation.ts';
-import {
-  CONFIG_RESOURCE_TYPES,
-  type MetadataRecord,
-  type PartitionChangesRecord,
-  type PartitionsRecord,
-  RECORDS,
-  SECURITY_PROTOCOLS,
-} from '../../../src/metadata/records.ts';
-import {
-  ACL_OPERATIONS,
-  ACL_PATTERN_TYPES,
-  ACL_PERMISSION_TYPES,
-  ACL_RESOURCE_TYPES,
-  SCRAM_MECHANISMS,
-} from '../../../src/metadata/security/security-records.ts';
+import type { MetadataRecord, PartitionChangesRecord, PartitionsRecord } from '../../../src/metadata/records.ts';
 import type { ReplicaKey, Voter } from '../../../src/raft/membership/voters.ts';
 import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
+import { RECORDS } from '../../../src/schema/bytes/metadata-records.ts';
+import { type ProtoType, protoFields } from '../../../src/schema/proto-type.ts';
 
 const kind = <K extends string>(name: K): fc.Arbitrary<K> => fc.constant(name);
-const keyOf = <K extends string>(numbers: Readonly<Record<K, number>>): fc.Arbitrary<K> =>
-  fc.constantFrom(...(Object.keys(numbers) as K[]));
 const maybe = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(arbitrary, { nil: null });
 
 const anyUuid: fc.Arbitrary<Uuid> = fc
@@ -34,40 +19,44 @@ const anyId = fc.oneof(smallId, fc.integer({ min: 0, max: 0x7fff_ffff }));
 const anySafe = fc.maxSafeNat();
 const anyPort = fc.integer({ min: 0, max: 65535 });
 
-const VALUES: { readonly [Type in keyof Values]: fc.Arbitrary<Values[Type]> } = {
-  text: anyText,
-  flag: fc.boolean(),
-  int31: anyId,
-  featureLevel: fc.integer({ min: 0, max: 0x7fff }),
-  signed: fc.integer({ min: -1, max: 0x7fff_ffff }),
-  safe: anySafe,
-  port: anyPort,
-  double: fc.double({ noNaN: true }),
-  uuid: anyUuid,
-  data: fc.uint8Array({ maxLength: 64 }),
-  'int31 or -1': fc.integer({ min: -1, max: 0x7fff_ffff }),
-  'safe or -1': fc.oneof(fc.constant(-1), anySafe),
-  'true or null': maybe(fc.constant(true as const)),
-  securityProtocol: keyOf(SECURITY_PROTOCOLS),
-  recoveryState: fc.constantFrom('RECOVERED', 'RECOVERING'),
-  configResourceType: keyOf(CONFIG_RESOURCE_TYPES),
-  aclResourceType: keyOf(ACL_RESOURCE_TYPES),
-  aclPatternType: keyOf(ACL_PATTERN_TYPES),
-  aclOperation: keyOf(ACL_OPERATIONS),
-  aclPermissionType: keyOf(ACL_PERMISSION_TYPES),
-  quotaEntityType: fc.constantFrom('user', 'client-id', 'ip'),
-  scramMechanism: keyOf(SCRAM_MECHANISMS),
-};
+/** Kafka's records have only 16 bits for the levels of features. */
+const FEATURE_LEVELS: readonly string[] = ['level', 'minVersion', 'maxVersion'];
+const anyFeatureLevel = fc.integer({ min: 0, max: 0x7fff });
 
-function anyValue(type: FieldType): fc.Arbitrary<unknown> {
-  if (typeof type !== 'string') return fc.array(anyContent(type[0]), { maxLength: 3 });
-  if (type.endsWith('?')) return maybe(anyValue(type.slice(0, -1) as FieldType));
-  if (type.startsWith('[]')) return fc.array(anyValue(type.slice(2) as FieldType), { maxLength: 5 });
-  return VALUES[type as keyof Values];
+function anyValue(type: ProtoType): fc.Arbitrary<unknown> {
+  switch (type.kind) {
+    case 'string':
+      return anyText;
+    case 'bool':
+      return fc.boolean();
+    case 'double':
+      return fc.double({ noNaN: true });
+    case 'bytes':
+      return fc.uint8Array({ maxLength: 64 });
+    case 'uuid':
+      return anyUuid;
+    case 'integer':
+      return fc.oneof(smallId, fc.integer({ min: type.min, max: type.max }));
+    case 'enum':
+      return fc.constantFrom(...Object.keys(type.numbers));
+    case 'message':
+      return anyMessage(type);
+    case 'repeated':
+      return fc.array(anyValue(type.inner), { maxLength: 5 });
+    case 'absentAs':
+      return fc.option(anyValue(type.inner), { nil: type.none });
+    case 'mapped':
+      return anyValue(type.inner).map((value) => type.read(value, 'a field'));
+    case 'messageOnly':
+      throw new Error('a record cannot have this type');
+  }
 }
 
-function anyContent(fields: Fields): fc.Arbitrary<object> {
-  return fc.record(Object.fromEntries(Object.entries(fields).map(([name, [, type]]) => [name, anyValue(type)])));
+function anyMessage(message: ProtoType): fc.Arbitrary<object> {
+  const fields = protoFields(message).map(({ name, type }) => {
+    return [name, FEATURE_LEVELS.includes(name) ? anyFeatureLevel : anyValue(type)];
+  });
+  return fc.record(Object.fromEntries(fields));
 }
 
 function int32s(length: number, min = 0): fc.Arbitrary<Int32Array> {
@@ -135,7 +124,7 @@ export const partitionChanges: fc.Arbitrary<PartitionChangesRecord> = fc
 
 export const singleRecord: fc.Arbitrary<MetadataRecord> = fc
   .constantFrom(...Object.entries(RECORDS))
-  .chain(([name, [, fields]]) => anyContent(fields).map((content) => ({ kind: name, ...content }) as MetadataRecord));
+  .chain(([name, [, { proto }]]) => anyMessage(proto).map((content) => ({ kind: name, ...content }) as MetadataRecord));
 
 export const anyRecord: fc.Arbitrary<MetadataRecord> = fc.oneof(
   { weight: 4, arbitrary: singleRecord },

@@ -2,15 +2,11 @@ import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
 import { uuidFromBytes, uuidToBytes } from '../../../src/base/uuid.ts';
-import type { Fields } from '../../../src/metadata/record-notation.ts';
-import {
-  type MetadataRecord,
-  type PartitionChangesRecord,
-  type PartitionsRecord,
-  RECORDS,
-} from '../../../src/metadata/records.ts';
-import { encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
+import type { MetadataRecord, PartitionChangesRecord, PartitionsRecord } from '../../../src/metadata/records.ts';
+import { CONTROL_RECORDS, encodeControlRecords } from '../../../src/schema/bytes/control-records.ts';
+import { RECORDS } from '../../../src/schema/bytes/metadata-records.ts';
 import { decodeRecords, encodeRecord, encodeRecords } from '../../../src/schema/bytes/records.ts';
+import { type ProtoType, protoFields } from '../../../src/schema/proto-type.ts';
 import { anyRecord, controlRecord, partitionChanges, partitions } from './arbitraries.ts';
 
 const root = protobuf.loadSync('proto/quorate/v1/records.proto');
@@ -48,14 +44,23 @@ function fieldsOf(type: protobuf.Type): Numbers {
   return Object.fromEntries(numbers);
 }
 
-/** The same for a declared message. Only the recovery state has another name there. */
-function numbersOf(fields: Fields): Numbers {
-  const numbers = Object.entries(fields).map(([name, [number, type]]) => {
-    const isWholeList = /^\[\].*\?$/.test(String(type));
-    const nested = typeof type !== 'string' ? numbersOf(type[0]) : isWholeList ? { ids: 1 } : null;
-    return [name === 'leaderRecoveryState' ? 'recovering' : name, nested === null ? number : [number, nested]];
+/** The declared properties whose fields have another name in the .proto file. `value` in a message of its own is a wrapped list. */
+function protoName(name: string, isOnlyField: boolean): string {
+  if (name === 'leaderRecoveryState') return 'recovering';
+  return name === 'value' && isOnlyField ? 'ids' : name;
+}
+
+/** The same as {@link fieldsOf}, for a declared message. */
+function numbersOf(message: ProtoType): Numbers {
+  const numbers = protoFields(message).map(({ name, number, type }, _, all) => {
+    const inner = innermost(type);
+    return [protoName(name, all.length === 1), inner.kind === 'message' ? [number, numbersOf(inner)] : number];
   });
   return Object.fromEntries(numbers);
+}
+
+function innermost(type: ProtoType): ProtoType {
+  return 'inner' in type ? innermost(type.inner) : type;
 }
 
 describe('compatibility of records.proto with protobufjs', () => {
@@ -80,9 +85,9 @@ describe('compatibility of records.proto with protobufjs', () => {
 
   it('the declared records have all fields of the .proto file, by name and number', () => {
     const kinds = root.lookupType('quorate.v1.Record').fieldsById;
-    for (const [kind, [number, fields]] of Object.entries(RECORDS)) {
+    for (const [kind, [number, { proto }]] of Object.entries({ ...RECORDS, ...CONTROL_RECORDS })) {
       const type = kinds[number]?.resolve().resolvedType as protobuf.Type;
-      expect([type.name, fieldsOf(type)]).toEqual([`${kind}Record`, numbersOf(fields)]);
+      expect([type.name, fieldsOf(type)]).toEqual([`${kind}Record`, numbersOf(proto)]);
     }
   });
 

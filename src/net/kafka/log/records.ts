@@ -7,12 +7,8 @@
 import { must } from '../../../base/assert.ts';
 import { QUORATE_VERSION } from '../../../metadata/features.ts';
 import { isKafkaKind } from '../../../metadata/record-levels.ts';
-import {
-  type BrokerRegistrationChangeRecord,
-  RECORDS,
-  type SingleKind,
-  type SingleRecord,
-} from '../../../metadata/records.ts';
+import type { BrokerRegistrationChangeRecord, SingleKind, SingleRecord } from '../../../metadata/records.ts';
+import { RECORDS } from '../../../schema/bytes/metadata-records.ts';
 import { METADATA_RECORDS, recordWriter } from '../wire/records.ts';
 import { FieldError } from '../wire/wire-error.ts';
 import type { WireWriter } from '../wire/writer.ts';
