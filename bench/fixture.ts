@@ -1,5 +1,6 @@
 /** Shared by all benchmarks: a cluster, brokers without processes, and figures of the controllers. */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { QuorateError } from '../src/base/error.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { randomUuid, type Uuid } from '../src/base/uuid.ts';
@@ -19,6 +20,11 @@ export interface PaperBroker {
 /** Sessions are long, because paper brokers send no heartbeats. */
 export const BENCH_YAML = 'timers:\n  brokerSessionTimeoutMs: 3600000\n  commandTimeoutMs: 120000\n';
 
+/** This checkout, and the built clones of other releases that `QUORATE_BENCH_CLONES` lists, separated by commas. */
+export function comparedClones(): readonly string[] {
+  return ['.', ...(process.env.QUORATE_BENCH_CLONES?.split(',') ?? [])].map((clone) => resolve(clone));
+}
+
 export async function startCluster(yaml: string = BENCH_YAML, nodeFlags: readonly string[] = []): Promise<Cluster> {
   const cluster = await Cluster.create({ controllers: 3, http: true, yaml, nodeFlags });
   cluster.startAll();
@@ -32,27 +38,36 @@ export async function registerPaperBrokers(
   count: number,
 ): Promise<PaperBroker[]> {
   const brokers: PaperBroker[] = [];
-  for (let id = 1001; id <= 1000 + count; id++) {
-    const { brokerEpoch } = await admin.execute({
-      kind: 'RegisterBroker',
-      brokerKind: 'native',
-      clusterId: cluster.clusterId,
-      brokerId: id,
-      incarnationId: uuid(),
-      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
-      features: [
-        { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
-        { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
-        { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
-      ],
-      rack: null,
-      logDirs: [uuid()],
-      previousBrokerEpoch: null,
-    });
-    await heartbeat(admin, { id, epoch: brokerEpoch }, false);
-    brokers.push({ id, epoch: brokerEpoch });
-  }
+  for (let id = 1001; id <= 1000 + count; id++) brokers.push(await registerPaperBroker(cluster, admin, id, 0));
   return brokers;
+}
+
+/** Registers and unfences one broker that advertises this port. */
+export async function registerPaperBroker(
+  cluster: Cluster,
+  admin: AdminClient,
+  id: number,
+  port: number,
+): Promise<PaperBroker> {
+  const { brokerEpoch } = await admin.execute({
+    kind: 'RegisterBroker',
+    brokerKind: 'native',
+    clusterId: cluster.clusterId,
+    brokerId: id,
+    incarnationId: uuid(),
+    listeners: [{ name: 'PLAINTEXT', host: '127.0.0.1', port, securityProtocol: 'PLAINTEXT' }],
+    features: [
+      { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
+      { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
+      { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+    ],
+    rack: null,
+    logDirs: [uuid()],
+    previousBrokerEpoch: null,
+  });
+  const broker = { id, epoch: brokerEpoch };
+  await heartbeat(admin, broker, false);
+  return broker;
 }
 
 export async function heartbeat(admin: AdminClient, broker: PaperBroker, wantFence: boolean): Promise<void> {

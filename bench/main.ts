@@ -19,6 +19,7 @@ import {
   residentBytes,
   startCluster,
 } from './fixture.ts';
+import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
@@ -39,6 +40,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   startup,
   commands,
   failover,
+  idle: () => idle(note),
   million,
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
