@@ -1,7 +1,8 @@
 /** The context of decisions. */
+
 import type { Random } from '../base/random.ts';
 import type { Uuid } from '../base/uuid.ts';
-import type { MetadataState } from '../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
@@ -13,8 +14,8 @@ import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
 /** The parts of a controller that outlive a command. */
 export interface ControllerContext {
-  /** The newest state, including uncommitted records. Read only. */
-  readonly state: MetadataState;
+  /** The newest state, including uncommitted records. */
+  readonly state: ReadonlyState;
   readonly options: ControllerOptions;
   readonly random: Random;
   readonly sessions: BrokerSessions;

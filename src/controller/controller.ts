@@ -6,11 +6,12 @@
  * and calls give the same records. (2) A failed or validate-only command has no records. (3) The records of a decision are
  * valid, in their order, for the state that it was based on.
  */
+
 import { assertNever, must } from '../base/assert.ts';
 import type { Failure } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
-import type { MetadataState } from '../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import { type Command, isRead, type ReadCommand, type WriteCommand } from '../schema/commands/commands.ts';
@@ -93,7 +94,7 @@ export class ControllerCore {
   #logEndElections: LogEndElections | null = null;
 
   constructor(
-    state: MetadataState,
+    state: ReadonlyState,
     options: ControllerOptions,
     random: Random,
     otherControllers: ControllerContext['otherControllers'] = () => [],

@@ -1,7 +1,8 @@
 /** Finds the brokers, topics and partitions that requests name, or says why there are none. */
+
 import { type Failure, failure } from '../base/error.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
-import type { MetadataState } from '../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import { partitionOf, rowOf, type Topic } from '../metadata/topics.ts';
@@ -31,14 +32,14 @@ export function findTopic({ topics }: StateView, selector: TopicSelector): Topic
   );
 }
 
-export function findPartition(state: MetadataState, topic: Topic, partition: number): PartitionRecord | Failure {
+export function findPartition(state: ReadonlyState, topic: Topic, partition: number): PartitionRecord | Failure {
   const row = rowOf(topic, partition);
   if (row < 0) return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${partition}`);
   return partitionAt(state, topic, row);
 }
 
 /** A live row of `topic`, as the record that would create it. */
-export function partitionAt(state: MetadataState, topic: Topic, row: number): PartitionRecord {
+export function partitionAt(state: ReadonlyState, topic: Topic, row: number): PartitionRecord {
   const { partitions } = state;
   return {
     kind: 'Partition',

@@ -7,7 +7,7 @@
  */
 
 import type { BrokerRegistration } from './brokers.ts';
-import type { DirectoryTable } from './partitions/directory-table.ts';
+import type { ReadonlyDirectories } from './partitions/directory-table.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import { CONFIG_RESOURCE_TYPES } from './records.ts';
 import {
@@ -314,15 +314,15 @@ function* addTokens(sum: HashSum, { delegationTokens }: StateView): Steps {
 
 /** Hashes of directory ids, by their number in the table. A number always stands for the same id. */
 class DirectoryHashes {
-  static readonly #ofTables = new WeakMap<DirectoryTable, DirectoryHashes>();
-  readonly #table: DirectoryTable;
+  static readonly #ofTables = new WeakMap<ReadonlyDirectories, DirectoryHashes>();
+  readonly #table: ReadonlyDirectories;
   readonly #known: ImageHash[] = [];
 
-  private constructor(table: DirectoryTable) {
+  private constructor(table: ReadonlyDirectories) {
     this.#table = table;
   }
 
-  static of(table: DirectoryTable): DirectoryHashes {
+  static of(table: ReadonlyDirectories): DirectoryHashes {
     let hashes = DirectoryHashes.#ofTables.get(table);
     if (hashes === undefined) {
       hashes = new DirectoryHashes(table);

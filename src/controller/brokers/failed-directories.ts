@@ -4,13 +4,13 @@
  * with a new disk assigns its replicas anew.
  */
 
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 
-type State = Pick<MetadataState, 'partitions' | 'brokers'>;
+type State = Pick<ReadonlyState, 'partitions' | 'brokers'>;
 
 export class FailedDirectories {
   readonly #replicas = new Map<number, number>();

@@ -2,9 +2,10 @@
  * Checks whether Kafka's brokers can apply their settings together while they run. If a broker cannot, it applies none of the
  * settings for all brokers. The brokers' own files are not known here, so only stored settings are compared.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import { THREADS } from './broker-config-definitions.ts';
 import { BROKER_CONFIGS } from './broker-configs.ts';
@@ -17,7 +18,7 @@ const BUFFER_PER_THREAD = 1_048_576n;
 
 /** Returns why brokers cannot take these changes to the settings of `resourceName`, or null. */
 export function brokerConfigConflict(
-  { brokers, configs }: MetadataState,
+  { brokers, configs }: ReadonlyState,
   resourceName: string,
   changes: readonly ConfigRecord[],
 ): Failure | null {

@@ -1,9 +1,10 @@
 /** Checks whether a broker supports the finalised features. */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { isFeatureLevel, MAX_FEATURE_LEVEL } from '../../base/feature-level.ts';
 import { type BrokerRegistration, NATIVE_BROKER_FEATURE } from '../../metadata/brokers.ts';
 import { KRAFT_VERSION, METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { FeatureRange } from '../../metadata/records.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 
@@ -53,7 +54,7 @@ function asItReads(features: readonly FeatureRange[], range: FeatureRange): Feat
  * it does not send. A native broker reads our own record encoding, so only quorate.version and the features that it names are checked.
  */
 export function featureProblem(
-  state: MetadataState,
+  state: ReadonlyState,
   kraftVersion: number,
   kind: BrokerKind,
   sent: readonly FeatureRange[],

@@ -2,10 +2,11 @@
  * Decides which replicas could lead: those on active brokers with an online directory. If a unit makes a broker leave or
  * arrive, this uses the broker's future state, because the records of the unit are not applied yet.
  */
+
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
 /** A broker after this unit; null: it can no longer lead. */
 export interface ChangedBroker {
@@ -15,12 +16,12 @@ export interface ChangedBroker {
 
 /** Valid for one unit. Caches its results. */
 export class AcceptableReplicas {
-  readonly #state: MetadataState;
+  readonly #state: ReadonlyState;
   readonly #changed: ChangedBroker | null;
   /** By broker: whether replicas are acceptable, by the number of their directory. null: none is. */
   readonly #known = new Map<number, Map<number, boolean> | null>();
 
-  constructor(state: MetadataState, changed: ChangedBroker | null) {
+  constructor(state: ReadonlyState, changed: ChangedBroker | null) {
     this.#state = state;
     this.#changed = changed;
   }

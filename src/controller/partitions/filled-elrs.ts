@@ -2,10 +2,11 @@
  * Updates eligible leader replicas after changes of settings. If an ISR is large enough for a new min.insync.replicas, its
  * partition has no ELR. While the feature is off, no partition has one.
  */
+
 import type { ConfigsView } from '../../metadata/configs.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { PartitionRows, ScanStep } from '../../metadata/partitions/partition-rows.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
@@ -78,7 +79,7 @@ function changeElrs(
 }
 
 /** A partition without any replica that is known to have every committed record, which an ISR alone cannot express. null: none. */
-export function partitionWithoutEligibleLeader({ partitions, topics }: MetadataState): string | null {
+export function partitionWithoutEligibleLeader({ partitions, topics }: ReadonlyState): string | null {
   if (partitions.leaderless === 0) return null;
   for (let row = 0; row < partitions.rowEnd; row++) {
     if (!partitions.isLive(row) || partitions.isrMaskOf(row) !== 0 || partitions.elrMaskOf(row) !== 0) continue;

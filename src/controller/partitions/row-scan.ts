@@ -1,7 +1,8 @@
 /** Visits rows of the partition table in steps, so that batches and steps stay within their limits (decision D8). */
+
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { ScanStep } from '../../metadata/partitions/partition-rows.ts';
-import type { PartitionTable } from '../../metadata/partitions/partition-table.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
 import type { ControllerContext } from '../context.ts';
 import { leaderAndIsrBytes } from '../kafka-size.ts';
@@ -22,7 +23,7 @@ export interface RowSearch {
 }
 
 /** The partitions without a leader. */
-export function leaderless(partitions: PartitionTable, visitCost: number): RowSearch {
+export function leaderless(partitions: ReadonlyState['partitions'], visitCost: number): RowSearch {
   const scan: Scan = (from, max, out) => partitions.scanLeaderless(from, max, out);
   return { scan, rowCost: 1, visitCost, expected: partitions.leaderless };
 }
@@ -31,7 +32,7 @@ export function leaderless(partitions: PartitionTable, visitCost: number): RowSe
 export const LED_BY_OTHERS_COST = 4;
 
 /** The partitions whose leader is not their first replica, or that have no leader. */
-export function ledByOthers(partitions: PartitionTable, visitCost: number): RowSearch {
+export function ledByOthers(partitions: ReadonlyState['partitions'], visitCost: number): RowSearch {
   const scan: Scan = (fromRow, maxRows, out) => {
     const end = Math.min(partitions.rowEnd, fromRow + maxRows);
     let found = 0;

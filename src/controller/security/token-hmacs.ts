@@ -3,7 +3,7 @@
  *
  * Invariant: the number of tokens signed between two pauses is limited.
  */
-import type { DelegationTokenTable } from '../../metadata/entity-tables.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
 /** Computes the secret of the token with this id. The result is always the same for an id. */
 export type SignToken = (tokenId: string) => Uint8Array;
@@ -20,7 +20,11 @@ export class TokenHmacs {
   readonly #signed = new Set<string>();
 
   /** The id of the token with this secret, or null. Yields at pauses. */
-  *idOf(hmac: Uint8Array, tokens: DelegationTokenTable, sign: SignToken): Generator<readonly [], string | null, void> {
+  *idOf(
+    hmac: Uint8Array,
+    tokens: ReadonlyState['delegationTokens'],
+    sign: SignToken,
+  ): Generator<readonly [], string | null, void> {
     if (hmac.length === 0 || hmac.length > MAX_HMAC_BYTES) return null;
     const key = textOf(hmac);
     const known = this.#ids.get(key);

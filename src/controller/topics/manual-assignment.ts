@@ -1,7 +1,8 @@
 /** Checks replica lists that a user gave instead of letting the controller place replicas. */
+
 import { type Failure, failure } from '../../base/error.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
 /** Partition ids with their replica lists, as in a request. */
 export type Assignments = readonly { readonly partition: number; readonly replicas: readonly number[] }[];
@@ -28,7 +29,7 @@ export function orderAssignments(assignments: Assignments): readonly (readonly n
  * registered brokers (null: as many as the first list), and one of them must be active.
  */
 export function assignmentProblem(
-  state: MetadataState,
+  state: ReadonlyState,
   lists: readonly (readonly number[])[],
   first: number,
   replicationFactor: number | null,
@@ -41,7 +42,7 @@ export function assignmentProblem(
   return null;
 }
 
-function listProblem(state: MetadataState, replicas: readonly number[], wanted: number): string | null {
+function listProblem(state: ReadonlyState, replicas: readonly number[], wanted: number): string | null {
   if (replicas.length > 0 && replicas.length !== wanted)
     return `${replicas.length} replica(s) where the others have ${wanted}`;
   const problem = replicaListProblem(state.brokers, replicas);

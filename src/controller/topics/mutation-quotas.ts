@@ -7,8 +7,9 @@
  * 2. A strict request then takes nothing. One of an older version takes its tokens anyway, and its client is asked to wait.
  * 3. A full bucket has no information, and may be forgotten.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
-import type { ClientQuotaTable } from '../../metadata/entity-tables.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { QuotaEntity } from '../../metadata/security/security-records.ts';
 import type { MutationClient } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
@@ -56,7 +57,7 @@ export class MutationQuotas {
   }
 
   /** The allowance for one command of a client. Without a client (`undefined`), it is unlimited. */
-  allowanceOf(quotas: ClientQuotaTable, client: MutationClient | undefined, nowMs: number): Allowance {
+  allowanceOf(quotas: ReadonlyState['clientQuotas'], client: MutationClient | undefined, nowMs: number): Allowance {
     const quota = client === undefined || quotas.size === 0 ? null : quotaOf(quotas, client);
     if (client === undefined || quota === null) return UNLIMITED;
     const { rate, whose } = quota;
@@ -136,7 +137,7 @@ function refill(bucket: Bucket, burstSeconds: number, nowMs: number): void {
 }
 
 /** The most specific quota for the client, or null. */
-function quotaOf(quotas: ClientQuotaTable, { user, clientId }: MutationClient): Quota | null {
+function quotaOf(quotas: ReadonlyState['clientQuotas'], { user, clientId }: MutationClient): Quota | null {
   const ofUser = (name: string | null): QuotaEntity[number] => ({ type: 'user', name });
   const ofClient = (name: string | null): QuotaEntity[number] => ({ type: 'client-id', name });
   const both = JSON.stringify([user, clientId]);

@@ -1,8 +1,9 @@
 /** The records of new partitions. Replicas are placed or assigned. Those on active brokers are in the ISR, and all epochs are 0. */
+
 import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../metadata/partitions/directory-table.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { MAX_BULK_REPLICAS, type PartitionsRecord } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
 import { partitionBytes } from '../kafka-size.ts';
@@ -41,10 +42,10 @@ interface NewReplica {
 
 /** The initial state of new replicas on each broker. Looked up once per unit. */
 export class NewReplicas {
-  readonly #state: MetadataState;
+  readonly #state: ReadonlyState;
   readonly #byBroker = new Map<number, NewReplica>();
 
-  constructor(state: MetadataState) {
+  constructor(state: ReadonlyState) {
     this.#state = state;
   }
 

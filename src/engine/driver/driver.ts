@@ -256,7 +256,7 @@ export class Driver implements ControllerService {
     this.#post({ kind: 'shutdown' });
   }
 
-  /** For the simulator's checks and tests: read only. */
+  /** A read-only view of this node, for the server and the simulator's checks. */
   inspect(): DriverInspection {
     return {
       raft: this.#raft.status(),

@@ -1,11 +1,11 @@
 /** What a driver shows to operators, the simulator's checks, tests and metrics. */
 
 import { type Offset, offset } from '../../base/ids.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Raft } from '../../raft/raft.ts';
 import type { RaftLoad, RaftStatus } from '../../raft/status.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
-import type { MetadataLog } from '../storage/log/log.ts';
+import type { ReadonlyLog } from '../storage/log/log.ts';
 import type { SnapshotFile } from '../storage/snapshot-files.ts';
 import type { DriverContext } from './context.ts';
 import type { Machine } from './machine.ts';
@@ -16,11 +16,11 @@ interface Dependencies
   readonly machine: () => Pick<Machine, 'active' | 'state'>;
 }
 
-/** For the simulator's checks and tests. */
+/** A read-only view of a node. `state` and `log` are the live ones, so they change between turns. */
 export interface DriverInspection {
   readonly raft: RaftStatus;
-  readonly state: MetadataState;
-  readonly log: MetadataLog;
+  readonly state: ReadonlyState;
+  readonly log: ReadonlyLog;
   readonly stableOffset: Offset;
   readonly active: boolean;
   /** 0: this node leads; null: it has not heard of a leader since it started. */

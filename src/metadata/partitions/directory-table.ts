@@ -17,6 +17,8 @@ export function isDirectoryOnline(logDirs: readonly Uuid[], directory: Uuid): bo
   return logDirs.length === 0 || logDirs.includes(directory);
 }
 
+export type ReadonlyDirectories = Pick<DirectoryTable, 'idOf' | 'indexOf' | 'size'>;
+
 export class DirectoryTable {
   readonly #ids: Uuid[] = [];
   readonly #indexes = new Map<Uuid, number>();

@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { NO_LEADER } from '../records.ts';
 import { type ChunkScan, scanIsr, scanLeaders, scanLive, scanMembers } from './chunk-scans.ts';
-import type { DirectoryTable } from './directory-table.ts';
+import type { ReadonlyDirectories } from './directory-table.ts';
 import { bitOf, membersOf } from './isr-mask.ts';
 import {
   INLINE_REPLICAS,
@@ -27,13 +27,13 @@ export interface ScanStep {
 const NO_EXTRAS: PartitionExtras = { adding: [], removing: [], lastKnownElr: [] };
 
 export class PartitionRows {
-  readonly directories: DirectoryTable;
+  readonly directories: ReadonlyDirectories;
   protected readonly chunks: PartitionChunk[];
   /** A row is chunk number × 2^chunkBits + index in the chunk. */
   protected readonly chunkBits: number;
   protected end: number;
 
-  constructor(directories: DirectoryTable, chunks: PartitionChunk[], chunkBits: number, end: number) {
+  constructor(directories: ReadonlyDirectories, chunks: PartitionChunk[], chunkBits: number, end: number) {
     this.directories = directories;
     this.chunks = chunks;
     this.chunkBits = chunkBits;

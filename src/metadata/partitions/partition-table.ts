@@ -62,6 +62,7 @@ export interface FrozenRows {
 }
 
 export class PartitionTable extends PartitionRows {
+  declare readonly directories: DirectoryTable;
   readonly #allocator = new RowAllocator();
   readonly #counts = new PartitionCounts();
 

@@ -11,10 +11,12 @@
  *
  * The state uses only the fields of Kafka's records, so Kafka's brokers and earlier releases read it.
  */
+
 import { offset } from '../../base/ids.ts';
 import { allSingles } from '../expand-record.ts';
 import { partitionView } from '../image-readers.ts';
 import { MetadataState } from '../metadata-state.ts';
+import type { ReadonlyState } from '../readonly-state.ts';
 import { NO_LEADER, type PartitionRecord } from '../records.ts';
 import { snapshotContent } from '../snapshot-content.ts';
 import { partitionOf } from '../topics.ts';
@@ -58,7 +60,7 @@ export function firstRestoredPartition({ partitions, topics }: MetadataState): s
 }
 
 /** Whether restored partitions list every broker (invariant 3). Native brokers cannot report their logs. */
-export function listsAllBrokers({ brokers, partitions }: Pick<MetadataState, 'brokers' | 'partitions'>): boolean {
+export function listsAllBrokers({ brokers, partitions }: Pick<ReadonlyState, 'brokers' | 'partitions'>): boolean {
   return (
     brokers.clusterKind() === 'kafka' &&
     brokers.size <= MAX_REPLICAS &&

@@ -13,6 +13,8 @@ class OwnAcls {
   readonly prefixLengths: Map<number, number> = new Map();
 }
 
+export type ReadonlyAclIndex = Pick<AclIndex, 'about' | 'find' | 'hasAny' | 'of' | 'size'>;
+
 export class AclIndex {
   readonly #byPrincipal = new Map<string, OwnAcls>();
   /** The number of ACLs of all principals, by resource and by prefix length. */

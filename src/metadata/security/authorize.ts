@@ -6,7 +6,7 @@
  *    includes reading them. Denying one does not deny the other.
  * 3. What no ACL allows is denied.
  */
-import type { AclIndex } from './acl-index.ts';
+import type { ReadonlyAclIndex } from './acl-index.ts';
 import { hostFits } from './host-pattern.ts';
 import {
   type Acl,
@@ -29,12 +29,12 @@ export interface Attempt {
 
 const IMPLY_DESCRIBE: readonly AclOperation[] = ['READ', 'WRITE', 'DELETE', 'ALTER'];
 
-export function isAllowed(acls: AclIndex, attempt: Attempt): boolean {
+export function isAllowed(acls: ReadonlyAclIndex, attempt: Attempt): boolean {
   return verdictOn(acls, attempt) === 'ALLOW';
 }
 
 /** The decision of the ACLs, or null if none applies. */
-export function verdictOn(acls: AclIndex, attempt: Attempt): AclPermissionType | null {
+export function verdictOn(acls: ReadonlyAclIndex, attempt: Attempt): AclPermissionType | null {
   const { resourceType, resourceName, principal } = attempt;
   let verdict: AclPermissionType | null = null;
   for (const who of namesOf(principal)) {
@@ -51,7 +51,7 @@ export function verdictOn(acls: AclIndex, attempt: Attempt): AclPermissionType |
 
 /** Whether an ACL allows, or denies, the operation on any resource of the type. Another ACL may decide otherwise there. */
 export function hasAclForAnyResource(
-  acls: AclIndex,
+  acls: ReadonlyAclIndex,
   attempt: Omit<Attempt, 'resourceName'>,
   permissionType: AclPermissionType,
 ): boolean {

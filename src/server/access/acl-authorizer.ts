@@ -3,7 +3,7 @@
  * members of the cluster: they may do what brokers do, and see everything.
  */
 import type { Role } from '../../base/roles.ts';
-import type { AclIndex } from '../../metadata/security/acl-index.ts';
+import type { ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import { hasAclForAnyResource, verdictOn } from '../../metadata/security/authorize.ts';
 import { COMMANDS, type Command, declarationOf } from '../../schema/commands/commands.ts';
 import { type KnownTopics, type Need, onCluster } from '../../schema/commands/needs.ts';
@@ -11,7 +11,7 @@ import type { Principal } from './principals.ts';
 
 /** The present ACLs in this controller's metadata. */
 export interface AclSource {
-  readonly acls: { readonly index: AclIndex };
+  readonly acls: { readonly index: ReadonlyAclIndex };
   readonly topics: KnownTopics;
 }
 
@@ -77,7 +77,7 @@ export class AclAuthorizer {
     return refusalOf(principal, host, need);
   }
 
-  #mayDo(acls: AclIndex, principal: Principal, host: string, need: Need): boolean {
+  #mayDo(acls: ReadonlyAclIndex, principal: Principal, host: string, need: Need): boolean {
     const { name, roles, isSuper } = principal;
     const { operation, resourceType, resourceName, orOnCluster = false } = need;
     if (isSuper) return true;

@@ -1,10 +1,11 @@
 /** Everything for which a controller asks Kafka's brokers on its own: log ends, and their replicas after a restore. */
+
 import type { Log } from '../../base/log.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { BrokerThread } from './broker-thread.ts';
 import { controllerLogin } from './choose-login.ts';
 import { requestLogEnds } from './request-log-ends.ts';
@@ -14,7 +15,7 @@ export interface BrokerAccessOptions {
   readonly config: NodeConfig;
   /** null: this directory was never restored. */
   readonly restorePoint: RestorePoint | null;
-  readonly state: () => MetadataState;
+  readonly state: () => ReadonlyState;
   readonly log: Log;
   /** Settles when the controller stops. */
   readonly stopped: Promise<unknown>;

@@ -12,7 +12,7 @@ import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { rowOf } from '../../metadata/topics.ts';
 import type { FetchAdmission } from '../kafka/serving.ts';
 import type { HostedReplica } from './replica-reader.ts';
@@ -26,7 +26,7 @@ const HOLD: FetchAdmission = { kind: 'hold' };
 
 export interface RestoreGuardOptions {
   readonly point: RestorePoint;
-  readonly state: () => MetadataState;
+  readonly state: () => ReadonlyState;
   readonly hostedReplicas: (broker: BrokerRegistration) => Promise<readonly HostedReplica[]>;
   readonly nowMs: () => number;
   readonly log: Log;

@@ -13,7 +13,6 @@ import { quorateAddresses } from '../../config/listeners.ts';
 import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/replication-rules.ts';
 import { partitionAt } from '../../controller/lookups.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import {
   belowMinIsrText,
   CANCEL_LOSES_RECORDS,
@@ -21,6 +20,7 @@ import {
   cancelProblem,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Acl, AclResourceType } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
@@ -252,7 +252,7 @@ async function movePartition(
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-function partitionNamed(state: MetadataState, name: string, partition: number): PartitionRecord {
+function partitionNamed(state: ReadonlyState, name: string, partition: number): PartitionRecord {
   const topic = state.topics.byName(name);
   if (topic === undefined || partition >= topic.partitionCount)
     throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no partition ${name}-${partition}`);

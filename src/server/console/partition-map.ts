@@ -2,7 +2,7 @@
  * GET /api/partitions/map: all partitions in the order of topic names, divided into cells of equal size. The cells follow from the topics
  * alone. Problems are counted in the order of the partition table, which is several times as fast.
  */
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { countRows, noCounts, PROBLEMS, type TopicDefaults } from '../metrics/row-counts.ts';
 import type { PartitionMap } from './api.ts';
@@ -39,7 +39,7 @@ export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrde
   });
 }
 
-function* layOut(state: MetadataState, topics: readonly Topic[]): Generator<void, Layout> {
+function* layOut(state: ReadonlyState, topics: readonly Topic[]): Generator<void, Layout> {
   const cellSize = Math.max(1, Math.ceil(state.partitions.liveRows / MAX_CELLS));
   const cells: Cell[] = [];
   const places = new Int32Array(topics.reduce((max, { number }) => Math.max(max, number + 1), 0)).fill(-1);
@@ -66,7 +66,7 @@ function* layOut(state: MetadataState, topics: readonly Topic[]): Generator<void
   return { cells, cellSize, total, places };
 }
 
-function* countProblems(state: MetadataState, defaults: TopicDefaults, layout: Layout): Generator<void, void> {
+function* countProblems(state: ReadonlyState, defaults: TopicDefaults, layout: Layout): Generator<void, void> {
   const { cells, cellSize, places } = layout;
   const counts = noCounts();
   const note = (topicNumber: number, problems: number, row: number): void => {

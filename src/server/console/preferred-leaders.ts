@@ -1,6 +1,7 @@
 /** Finds partitions that the preferred replica does not lead, and those of them for which an election would change that. */
+
 import { AcceptableReplicas } from '../../controller/partitions/acceptable-replicas.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type RowExtent } from '../../metadata/topics.ts';
 
 export interface LedByOthers {
@@ -18,7 +19,7 @@ const ROWS_AT_ONCE = 4_096;
 
 /** Searches only these rows. */
 export function* ledByOthers(
-  state: MetadataState,
+  state: ReadonlyState,
   extents: readonly Omit<RowExtent, 'firstPartition'>[],
 ): Generator<void, LedByOthers> {
   const { partitions, topics } = state;

@@ -3,8 +3,9 @@
  * and again after topics were created or deleted. Sorting may take only a small part of the time. So among very many topics, a new one may
  * appear late.
  */
+
 import { naturalOrder } from '../../base/natural-order.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic, TopicsView } from '../../metadata/topics.ts';
 import type { ConsoleNode } from './console-node.ts';
 import type { Slices } from './slices.ts';
@@ -19,7 +20,7 @@ const KEPT_MS = 60_000;
 interface Ordered {
   /** The topics at the time of sorting. Use {@link currentTopic} to get their present state. */
   readonly topics: readonly Topic[];
-  readonly state: MetadataState;
+  readonly state: ReadonlyState;
   readonly comings: number;
   readonly restsUntilMs: number;
 }
@@ -51,7 +52,7 @@ export class TopicOrder {
     return (await this.#next).topics;
   }
 
-  async #order(state: MetadataState): Promise<Ordered> {
+  async #order(state: ReadonlyState): Promise<Ordered> {
     const { comings } = state.topics;
     const startMs = performance.now();
     const topics = await this.#slices.run(inOrder(state.topics.freeze()));
@@ -62,7 +63,7 @@ export class TopicOrder {
 }
 
 /** The present state of the topic; null: it was deleted. */
-export function currentTopic({ topics }: MetadataState, { id, number }: Topic): Topic | null {
+export function currentTopic({ topics }: ReadonlyState, { id, number }: Topic): Topic | null {
   const topic = topics.byNumber(number);
   return topic?.id === id ? topic : null;
 }

@@ -1,6 +1,7 @@
 /** Builds the rows of the console's tables of topics and partitions. */
+
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import { countRows, noCounts, type PartitionProblem, type TopicDefaults } from '../metrics/row-counts.ts';
 import type { PartitionRow, TopicRow } from './api.ts';
@@ -11,7 +12,7 @@ export const BY_WEIGHT: readonly PartitionProblem[] = ['offline', 'underMinIsr',
 /** Number of rows between two checks of the clock. */
 const ROWS_AT_ONCE = 4_096;
 
-export function* topicRow(state: MetadataState, defaults: TopicDefaults, topic: Topic): Generator<void, TopicRow> {
+export function* topicRow(state: ReadonlyState, defaults: TopicDefaults, topic: Topic): Generator<void, TopicRow> {
   const { name, id, partitionCount } = topic;
   const counts = noCounts();
   const first = topic.rowOf(0);
@@ -31,7 +32,7 @@ export function* topicRow(state: MetadataState, defaults: TopicDefaults, topic: 
 
 /** The partitions of a topic that have any of the problems in the bit mask `problems`. */
 export function* partitionsWith(
-  state: MetadataState,
+  state: ReadonlyState,
   defaults: TopicDefaults,
   topic: Topic,
   problems: number,
@@ -49,7 +50,7 @@ export function* partitionsWith(
 }
 
 export function partitionRow(
-  state: MetadataState,
+  state: ReadonlyState,
   defaults: TopicDefaults,
   topic: Topic,
   partition: number,

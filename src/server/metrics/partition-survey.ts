@@ -6,9 +6,10 @@
  *   1  a slice works for at most about SLICE_MS, and walks take at most one part in REST of the time
  *   2  a walk begins only if the metadata has changed since the last one began, and there was a request within the last minute
  */
+
 import type { Clock } from '../../base/clock.ts';
 import { FailedDirectories } from '../../controller/brokers/failed-directories.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { PartitionCounts } from '../console/api.ts';
@@ -29,7 +30,7 @@ const INTEREST_MS = 60_000;
 
 export interface PartitionSurveyParts {
   /** The state of this node; a new object when a snapshot has replaced it. */
-  readonly state: () => MetadataState;
+  readonly state: () => ReadonlyState;
   readonly defaults: TopicDefaults;
   readonly clock: Clock;
   /** Calls back soon, after the events that are already queued. */
@@ -37,7 +38,7 @@ export interface PartitionSurveyParts {
 }
 
 interface Walk {
-  readonly state: MetadataState;
+  readonly state: ReadonlyState;
   /** The state's change counter when the walk began. */
   readonly changes: number;
   readonly counts: RowCounts;

@@ -1,4 +1,5 @@
 /** Classifies brokers and partitions for the metrics and the console, and counts the partitions with problems. */
+
 import {
   MIN_INSYNC_REPLICAS,
   minInsyncReplicas,
@@ -6,8 +7,8 @@ import {
   type ReplicationContext,
 } from '../../controller/configs/replication-rules.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { BrokerRow } from '../console/api.ts';
 
@@ -32,7 +33,7 @@ export function brokerStateOf({ fenced, inControlledShutdown }: BrokerRegistrati
 
 /** Adds the rows [from, to) to `counts`. `note` is called for each row with a problem: the number of its topic, a mask, and the row. */
 export function countRows(
-  state: MetadataState,
+  state: ReadonlyState,
   defaults: TopicDefaults,
   from: number,
   to: number,

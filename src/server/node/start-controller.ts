@@ -23,7 +23,7 @@ import { type DirectoryLock, lockDirectory } from '../../engine/storage/director
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { readRestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { GrpcTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
@@ -147,7 +147,7 @@ async function start(
   const scheduler = new NodeScheduler();
   const random = new SeededRandom(randomBytes(6).readUIntBE(0, 6), config.nodeId);
   const disk = new NodeDisk(config.dir, (ms) => measures.flush.observe(ms));
-  const state = (): MetadataState => driver.inspect().state;
+  const state = (): ReadonlyState => driver.inspect().state;
   const { stopped } = ending;
   const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
   const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers };

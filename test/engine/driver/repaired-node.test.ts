@@ -1,4 +1,5 @@
 /** A node whose log is damaged in the middle, repaired: it comes back as another replica, and is made a voter again. */
+
 import { expect, test } from 'vitest';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
@@ -8,6 +9,7 @@ import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts'
 import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { endpointsOf, SmallCluster } from './small-cluster.ts';
+import { writableState } from './writable-state.ts';
 
 const INTERVAL = 64;
 
@@ -61,7 +63,7 @@ test('the state alarm clears once the repaired node agrees with the others', () 
   const small = new SmallCluster([1, 2, 3], [], { stateHashIntervalRecords: INTERVAL });
   small.until('a leader', () => small.leader !== null);
   const id = [1, 2, 3].find((each) => each !== small.leader) ?? 0;
-  small.driver(id).inspect().state.features.set('bent', 1);
+  writableState(small.driver(id).inspect()).features.set('bent', 1);
   small.grow(INTERVAL);
   small.settled();
   expect(small.describe().stateAlarm).toMatchObject({ suspects: [id] });

@@ -2,6 +2,7 @@
  * Quorate's controllers on the nodes' files, with simulated disks and network. Brokers fetch the metadata with Kafka's
  * protocol, and act on each response.
  */
+
 import { must } from '../../../src/base/assert.ts';
 import type { Random } from '../../../src/base/random.ts';
 import type { Driver } from '../../../src/engine/driver/driver.ts';
@@ -10,6 +11,7 @@ import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { CLUSTER_ID } from '../../controller/world.ts';
+import { writableState } from '../../engine/driver/writable-state.ts';
 import { FormationWorld } from '../formation/formation-world.ts';
 import { drawPlan } from '../formation/plan.ts';
 import { LogClient } from '../kafka/log-client.ts';
@@ -40,7 +42,7 @@ export class QuorateControllers implements Controllers {
   }
 
   get state(): MetadataState {
-    return this.#active().inspect().state;
+    return writableState(this.#active().inspect());
   }
 
   get endOffset(): number {

@@ -12,6 +12,7 @@ import type { Transport } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, snapshotIdOf } from '../../../src/engine/storage/layout.ts';
 import { readBatchHeader } from '../../../src/schema/bytes/batch.ts';
+import { writableState } from '../../engine/driver/writable-state.ts';
 import type { Counters } from '../counters.ts';
 import type { LogMirror } from '../oracles/log-mirror.ts';
 import type { NodeView } from '../oracles/oracle.ts';
@@ -286,7 +287,7 @@ export function driverView(process: SimProcess, driver: Driver, mirror: LogMirro
     incarnation: process.incarnation,
     pausedUntilMs: process.pausedUntilMs,
     raft,
-    state,
+    state: writableState({ state }),
     stableOffset,
     active,
     isDue: raft.nextDeadlineMs <= nowMs,

@@ -36,6 +36,12 @@ export type { ReadResult } from './log-reader.ts';
 /** What consensus needs to know about the log to start. All of it is durable. */
 type LogState = Omit<RestoredLog, 'quorumState' | 'committedOffset'>;
 
+/** The members of the log that do not change it. */
+export type ReadonlyLog = Pick<
+  MetadataLog,
+  'bytesFrom' | 'durableEndOffset' | 'endOffset' | 'hasSpace' | 'read' | 'readCached' | 'startOffset'
+>;
+
 /** The log of one node. */
 export class MetadataLog {
   /** The result of recovery, for the start of consensus. It is not updated afterwards. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { NodeId } from '../../../../src/base/ids.ts';
 import { SmallCluster } from '../small-cluster.ts';
+import { writableState } from '../writable-state.ts';
 
 const INTERVAL = 64;
 
@@ -12,11 +13,11 @@ function cluster(observers: readonly NodeId[] = []): SmallCluster {
 
 /** One node's state goes wrong in memory, as a bug or a flipped bit would have it. */
 function bend(small: SmallCluster, id: NodeId): void {
-  small.driver(id).inspect().state.features.set('bent', 1);
+  writableState(small.driver(id).inspect()).features.set('bent', 1);
 }
 
 function repair(small: SmallCluster, id: NodeId): void {
-  small.driver(id).inspect().state.features.set('bent', 0);
+  writableState(small.driver(id).inspect()).features.set('bent', 0);
 }
 
 function leaderOf(small: SmallCluster): NodeId {

@@ -1,0 +1,29 @@
+/**
+ * The live state as the handlers of commands and the server see it. Only the driver may change the state, by applying
+ * records. These types list the members that read, so a new method of a table is hidden until it is added here.
+ */
+import type { BrokersView, BrokerTable } from './brokers.ts';
+import type { MapView } from './cow-map.ts';
+import type { ClientQuotaTable, ScramCredentialTable } from './entity-tables.ts';
+import type { FeaturesView, FeatureTable } from './features.ts';
+import type { PartitionRows } from './partitions/partition-rows.ts';
+import type { PartitionTable } from './partitions/partition-table.ts';
+import type { ReadonlyAclIndex } from './security/acl-index.ts';
+import type { StoredAcl } from './security/acls.ts';
+import type { StateView } from './state-view.ts';
+import type { TopicsView, TopicTable } from './topics.ts';
+
+/** Adds to a {@link StateView} the indexes and counts that a frozen state does not have. */
+export interface ReadonlyState extends StateView {
+  /** Changes whenever the state may have changed. */
+  readonly changes: number;
+  /** The offset of the begin marker of the open transaction, or null. */
+  readonly openTransactionOffset: number | null;
+  readonly features: FeaturesView & Pick<FeatureTable, 'metadataVersion'>;
+  readonly brokers: BrokersView & Pick<BrokerTable, 'active' | 'isActive' | 'ownerOf' | 'usable'>;
+  readonly topics: TopicsView & Pick<TopicTable, 'collidingName' | 'comings' | 'comparedNames' | 'freeze'>;
+  readonly partitions: PartitionRows & Pick<PartitionTable, 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
+  readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex };
+  readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'valuesOf'>;
+  readonly scramCredentials: StateView['scramCredentials'] & Pick<ScramCredentialTable, 'of'>;
+}
