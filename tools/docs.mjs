@@ -68,8 +68,7 @@ const TABLES = {
   'BrokerClient options': () =>
     membersTable(
       'option',
-      ['client/core/broker-options.d.ts', 'BrokerCoreOptions'],
-      ['client/core/broker-options.d.ts', 'BrokerIdentity'],
+      ['client/core/broker-options.d.ts', 'BrokerOptions'],
       ['client/broker-client.d.ts', 'BrokerClientOptions'],
       ['client/client-tls.d.ts', 'SecurityOptions'],
     ),
@@ -149,9 +148,6 @@ function errorsTable() {
   return table(['code', 'number', 'exit code', 'meaning', 'what to do'], rows);
 }
 
-/** Users do not give this option: the class creates the value. */
-const NOT_GIVEN = 'incarnationId';
-
 /** The members of several types. For the same member, the last comment counts. @param {string} kind @param {readonly [string, string][]} types */
 function membersTable(kind, ...types) {
   /** @type {Map<string, string>} */
@@ -159,7 +155,7 @@ function membersTable(kind, ...types) {
   for (const [file, type] of types) {
     for (const { name, parameters, comment } of membersOf(join('dist', file), type)) {
       const shown = parameters === null ? name : `${name}(${parameters.join(', ')})`;
-      if (name !== NOT_GIVEN && (comment !== '' || !rows.has(shown))) rows.set(shown, comment);
+      if (comment !== '' || !rows.has(shown)) rows.set(shown, comment);
     }
   }
   const silent = [...rows].filter(([, comment]) => comment === '').map(([name]) => name);

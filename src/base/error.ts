@@ -226,6 +226,7 @@ export const ERROR_NUMBERS = {
   DUPLICATE_INCARNATION: 1014,
 } as const;
 
+/** The name of an error. {@link ERROR_NUMBERS} lists and explains them. */
 export type ErrorCode = keyof typeof ERROR_NUMBERS;
 
 /** The reply of a failed command: a value, not an exception. */

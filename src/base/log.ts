@@ -1,8 +1,9 @@
 /** The function through which all code writes log lines. `src/server/node/logger.ts` formats them. */
 import type { LogEventName } from './log-events.ts';
 
-export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
-export type LogLevel = (typeof LOG_LEVELS)[number];
+/** The severity of a log line. */
+export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
+export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const satisfies readonly LogLevel[];
 
 /** The fields of a log line, as plain data. */
 export type LogDetail = Readonly<Record<string, unknown>>;

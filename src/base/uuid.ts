@@ -6,6 +6,7 @@
 import { assert } from './assert.ts';
 import type { Random } from './random.ts';
 
+/** 16 bytes as 22 characters of URL-safe base64, as Kafka writes its ids. */
 export type Uuid = string & { readonly __brand: 'Uuid' };
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';

@@ -3,7 +3,7 @@ import type { LogLevel } from '../base/log.ts';
 import type { Random } from '../base/random.ts';
 import type { ServingProbe } from '../client/is-serving.ts';
 import type { BrokerThread } from '../server/brokers/broker-thread.ts';
-import type { Logger } from '../server/node/logger.ts';
+import type { NodeLogger } from '../server/node/logger.ts';
 import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';
 import type { Admin, OpenAdminOptions } from './connection/admin.ts';
 import type { LineOptions } from './typed-lines.ts';
@@ -38,7 +38,7 @@ export interface CliIo {
   /** Whether one controller serves. Throws UNREACHABLE when it does not answer. */
   isServing(prompt: ServingProbe): Promise<boolean>;
   /** A logger for a node that runs in this process. */
-  openLogger(node: { readonly nodeId: number; readonly log: { readonly level: LogLevel } }): Promise<Logger>;
+  openLogger(node: { readonly nodeId: number; readonly log: { readonly level: LogLevel } }): Promise<NodeLogger>;
   /** Reads messages of the parent process from standard input: `onLine` gets each line, `gone` is called once when the parent has ended. */
   onParent(parent: { gone(): void; onLine(line: string): void }): void;
   startController(options: StartOptions): Promise<RunningController>;

@@ -45,7 +45,6 @@ import {
   type ElectedPartition,
   type ElectionType,
   type ElectLeadersReply,
-  type ExplainCommand,
   type ExplainReply,
   type FeatureUpdate,
   type IncrementalAlterConfigsCommand,
@@ -120,6 +119,7 @@ interface Waiting {
   readonly reject: (error: QuorateError) => void;
 }
 
+/** Reads and changes the metadata of a cluster. It finds the active controller by itself. Create one with `connect`. */
 export class AdminClient {
   readonly #core: AdminCore;
   readonly #security: ClientSecurity;
@@ -234,7 +234,10 @@ export class AdminClient {
 
   /** Explains the state of brokers and partitions, what to do, and what elections would do. */
   explain(
-    what: Partial<Pick<ExplainCommand, 'brokerIds' | 'partitions'>>,
+    what: {
+      readonly brokerIds?: readonly number[];
+      readonly partitions?: readonly { readonly topic: string; readonly partition: number }[];
+    },
     options: ReadOptions = {},
   ): Promise<ExplainReply> {
     return this.execute(

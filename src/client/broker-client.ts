@@ -12,13 +12,14 @@
  * await broker.start();
  * await broker.ready();
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import { assertNever } from '../base/assert.ts';
 import { errorOf, type Failure, failure, QuorateError } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
 import { randomUuid, type Uuid } from '../base/uuid.ts';
-import type { BrokerListener, LeaderRecoveryState } from '../metadata/records.ts';
+import type { LeaderRecoveryState } from '../metadata/records.ts';
 import { callFailureOf } from '../net/channel/status.ts';
 import type { AlteredPartition } from '../schema/commands/commands.ts';
 import { AdminClient } from './admin-client.ts';
@@ -27,7 +28,7 @@ import { type ClusterMetadata, clusterMetadata } from './cluster-metadata.ts';
 import { ControllerConnection } from './controller-connection.ts';
 import { BrokerCore } from './core/broker-core.ts';
 import type { BrokerEffect, BrokerEvent, IsrMember, LocalPartition, StreamNumber } from './core/broker-events.ts';
-import { type BrokerCoreOptions, resolveBrokerCoreOptions } from './core/broker-options.ts';
+import { type BrokerCoreOptions, type BrokerOptions, resolveBrokerCoreOptions } from './core/broker-options.ts';
 import { type LinkNumber, lostLink } from './core/controller-link.ts';
 import { CoreLoop } from './core-loop.ts';
 import { orFailure } from './encoded.ts';
@@ -75,11 +76,8 @@ export interface BrokerHandlers {
   readonly onTrouble?: (failure: Failure) => void;
 }
 
-type Defaulted = 'clusterId' | 'incarnationId' | 'logDirs' | 'rack';
-
-/** See {@link BrokerCoreOptions} for times and limits. */
-export interface BrokerClientOptions extends Omit<BrokerCoreOptions, Defaulted>, BrokerHandlers, SecurityOptions {
-  readonly listeners: readonly BrokerListener[];
+/** See {@link BrokerOptions} for times and limits. */
+export interface BrokerClientOptions extends BrokerOptions, BrokerHandlers, SecurityOptions {
   /** The cluster to join. Default: the cluster of the bootstrap addresses. */
   readonly clusterId?: string;
   /** The broker's rack: replicas are spread over racks. Default null: none. */
@@ -97,6 +95,7 @@ interface Pending<T> {
   readonly reject: (error: QuorateError) => void;
 }
 
+/** Attaches a broker of your own to a cluster: it registers, sends heartbeats, and reports changes of its partitions. */
 export class BrokerClient {
   readonly #options: BrokerClientOptions;
   readonly #security: ClientSecurity;

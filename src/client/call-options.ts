@@ -1,6 +1,7 @@
 /** Options of single calls. */
 import type { Consistency, Query } from '../schema/commands/commands.ts';
 
+/** The options that all requests have. */
 export interface ExecuteOptions {
   /** How long this command may take. Milliseconds. Default: the client's `timeoutMs`. */
   readonly timeoutMs?: number;

@@ -5,6 +5,7 @@ import { effectiveTopicConfig } from '../metadata/image-readers.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import { type PartitionState, partitionStateOf } from './core/partition-state.ts';
 
+/** A topic without its partitions and configs. */
 export interface TopicSummary {
   readonly name: string;
   readonly topicId: Uuid;

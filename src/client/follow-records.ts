@@ -10,6 +10,7 @@ import type { ControllerDescription } from '../schema/descriptions.ts';
 import { ControllerConnection } from './controller-connection.ts';
 import { type FollowMessage, FollowReader } from './follow-reader.ts';
 
+/** Where `AdminClient.follow` begins, and when it ends. */
 export interface FollowOptions {
   /** True: begins with the records of the present state. Default false: only new ones. */
   readonly fromBeginning?: boolean;

@@ -11,6 +11,7 @@ import { StateReplayer } from '../metadata/state-replayer.ts';
 import { encodeSnapshot } from '../schema/bytes/snapshot.ts';
 import type { FollowedMessage } from './follow-records.ts';
 
+/** All metadata at one offset, for a backup. */
 export interface MetadataSnapshot {
   readonly clusterId: string;
   /** Every record below this offset is included. */

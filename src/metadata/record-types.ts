@@ -130,10 +130,8 @@ export interface RemoveTopicRecord {
 /** RECOVERING: the leader was elected uncleanly, and has not reported its recovery yet. */
 export type LeaderRecoveryState = 'RECOVERED' | 'RECOVERING';
 
-/** The leader and the replicas of a partition. Replicas are named by the ids of their brokers. */
-export interface PartitionState {
-  /** −1: the partition has no leader. */
-  readonly leader: number;
+/** The replicas of a partition, and its epochs. Replicas are named by the ids of their brokers. */
+export interface PartitionReplicas {
   /** Increases with every election of a leader. */
   readonly leaderEpoch: number;
   /** Increases with every change of the partition. */
@@ -143,6 +141,12 @@ export interface PartitionState {
   readonly isr: readonly number[];
   /** In order of preference: the first is the preferred leader. */
   readonly replicas: readonly number[];
+}
+
+/** The leader and the replicas of a partition. */
+export interface PartitionState extends PartitionReplicas {
+  /** The broker id of the leader; −1: the partition has no leader. */
+  readonly leader: number;
 }
 
 /** Everything that the cluster stores about a partition. */

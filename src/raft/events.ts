@@ -138,4 +138,5 @@ export type RaftEffect =
   | { readonly kind: 'anotherProcess'; readonly leaderId: NodeId; readonly refusedForMs: number }
   | { readonly kind: 'shutdownComplete' };
 
+/** A node's role in the quorum, as in KRaft. `prospective`: it asks for pre-votes. `resigned`: it has stopped leading. */
 export type RoleName = 'unattached' | 'prospective' | 'candidate' | 'follower' | 'leader' | 'resigned';

@@ -4,11 +4,11 @@ import { type ESTree, parseSync, Visitor } from 'vite';
 import { expect, expectTypeOf, test } from 'vitest';
 import type { Log } from '../../src/base/log.ts';
 import { LOG_EVENTS } from '../../src/base/log-events.ts';
-import type { Logger } from '../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../src/server/node/logger.ts';
 
 test('the compiler accepts only documented events in log calls', () => {
   expectTypeOf<Parameters<Log>[1]>().toEqualTypeOf<keyof typeof LOG_EVENTS>();
-  expectTypeOf<Parameters<Logger['log']>[1]>().toEqualTypeOf<keyof typeof LOG_EVENTS>();
+  expectTypeOf<Parameters<NodeLogger['log']>[1]>().toEqualTypeOf<keyof typeof LOG_EVENTS>();
 });
 
 test('every documented event is logged somewhere', () => {

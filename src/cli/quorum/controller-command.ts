@@ -6,7 +6,7 @@ import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/addres
 import type { NodeConfig } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import type { Logger } from '../../server/node/logger.ts';
+import type { NodeLogger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -36,7 +36,7 @@ export interface RunOptions {
   readonly exitWithParent?: boolean;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
   startBroker?(node: {
-    readonly logger: Logger;
+    readonly logger: NodeLogger;
     readonly controller: RunningController;
     /** Must be called when the broker's problem changes. */
     readonly onChange: (problem: string | null) => void;

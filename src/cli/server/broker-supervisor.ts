@@ -6,7 +6,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import type { Logger } from '../../server/node/logger.ts';
+import type { NodeLogger } from '../../server/node/logger.ts';
 import { SupervisedProcess } from '../child-process.ts';
 import { FOLLOWING_PARENT } from '../dev/dev-kafka.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
@@ -24,7 +24,7 @@ const STOP_TIMEOUT_MS = 60_000;
 export interface SupervisorOptions {
   readonly broker: KafkaBroker;
   readonly command: BrokerCommand;
-  readonly logger: Logger;
+  readonly logger: NodeLogger;
   /** How long the broker waits for the controllers before it ends. */
   readonly registrationTimeoutMs: number;
   /** What the controllers say about the broker now. */

@@ -1,6 +1,6 @@
 /** Asks the controllers again and again about a broker that has no controller on its node. */
 import { messageOf } from '../../base/error.ts';
-import type { Logger } from '../../server/node/logger.ts';
+import type { NodeLogger } from '../../server/node/logger.ts';
 import type { Admin } from '../connection/admin.ts';
 import type { Registration } from './broker-process-state.ts';
 
@@ -9,14 +9,14 @@ const INTERVAL_MS = 1_000;
 export class RegistrationWatch {
   readonly #brokerId: number;
   readonly #open: () => Promise<Admin>;
-  readonly #logger: Logger;
+  readonly #logger: NodeLogger;
   #admin: Admin | null = null;
   #registration: Registration = { kind: 'unknown' };
   #hasWarned = false;
   #timer: NodeJS.Timeout | null = null;
   #isClosed = false;
 
-  constructor(brokerId: number, open: () => Promise<Admin>, logger: Logger) {
+  constructor(brokerId: number, open: () => Promise<Admin>, logger: NodeLogger) {
     this.#brokerId = brokerId;
     this.#open = open;
     this.#logger = logger;

@@ -2,6 +2,7 @@
 import { QuorateError } from '../../base/error.ts';
 import { parseBootstrap } from './address.ts';
 
+/** The addresses, timeouts and limits of an admin client. */
 export interface AdminCoreOptions {
   /** Addresses of some controllers, `host:port`. The client finds the others. */
   readonly bootstrap: readonly string[];

@@ -1,8 +1,9 @@
 /** The events and effects of {@link BrokerCore}. The shell carries effects out in their order. */
+
 import type { Failure } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { LeaderRecoveryState, MetadataRecord, RecordBatch } from '../../metadata/records.ts';
+import type { LeaderRecoveryState, MetadataRecord, PartitionReplicas, RecordBatch } from '../../metadata/records.ts';
 import type {
   AlteredPartition,
   AlterPartitionCommand,
@@ -11,7 +12,6 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { CommandResult } from '../../schema/descriptions.ts';
 import type { LinkEffect, LinkNumber, LostLink } from './controller-link.ts';
-import type { PartitionState } from './partition-state.ts';
 
 /** The commands a broker sends on its session. */
 export type BrokerCommand = RegisterBrokerCommand | BrokerHeartbeatCommand | AlterPartitionCommand;
@@ -68,7 +68,7 @@ export type BrokerEvent =
   | { readonly kind: 'followFailed'; readonly stream: StreamNumber; readonly failure: Failure };
 
 /** The present state of a partition with a replica on this broker. */
-export interface LocalPartition extends Omit<PartitionState, 'leader'> {
+export interface LocalPartition extends PartitionReplicas {
   readonly topic: string;
   readonly topicId: Uuid;
   readonly partition: number;

@@ -12,26 +12,27 @@ import {
 import type { BrokerListener, FeatureRange } from '../../metadata/records.ts';
 import { parseBootstrap } from './address.ts';
 
-/** The identity of a broker, which is fixed for the life of the process. */
-export interface BrokerIdentity {
-  /** 0 … 2^31 − 1, unique among brokers. */
-  readonly brokerId: number;
+/** The options of the core. `BrokerClient` has defaults for the fields that are declared here. */
+export interface BrokerCoreOptions extends BrokerOptions {
   readonly clusterId: string;
   /** New with every start of the process. */
   readonly incarnationId: Uuid;
-  /** The addresses for clients and other brokers. */
-  readonly listeners: readonly BrokerListener[];
   /** null: none. Replicas are spread over racks. */
   readonly rack: string | null;
-  /** The ids of its online log directories, the same after each start. If there are none, its replicas count as online anywhere. */
+  /** The ids of its online log directories, the same after each start. Without any, all its replicas count as online. */
   readonly logDirs: readonly Uuid[];
+}
+
+/** The identity, addresses, timeouts and limits of a broker. */
+export interface BrokerOptions {
+  /** 0 … 2^31 − 1, unique among brokers. */
+  readonly brokerId: number;
+  /** The addresses for clients and other brokers. */
+  readonly listeners: readonly BrokerListener[];
   /** Features and levels that it supports. `quorate.native`, metadata.version and kraft.version are added unless given. */
   readonly features?: readonly FeatureRange[];
   /** The broker epoch of the last incarnation, if that shut down cleanly. Default null: unknown or unclean. */
   readonly previousBrokerEpoch?: number | null;
-}
-
-export interface BrokerCoreOptions extends BrokerIdentity {
   /** Addresses of some controllers, `host:port`. The client finds the others. */
   readonly bootstrap: readonly string[];
   /**

@@ -31,6 +31,7 @@ import {
   voterWithId,
 } from './voters.ts';
 
+/** Adds one voter to the quorum, or removes one. */
 export type VoterChange =
   | { readonly kind: 'add'; readonly voter: Voter & { readonly directoryId: Uuid } }
   | { readonly kind: 'remove'; readonly id: NodeId; readonly directoryId: Uuid };

@@ -34,6 +34,7 @@ export interface VersionRange {
 /** The levels that this release supports. */
 export const SUPPORTED_KRAFT_VERSIONS: VersionRange = { min: 0, max: 1 };
 
+/** A controller that takes part in elections and commits. */
 export interface Voter extends ReplicaKey {
   readonly endpoints: readonly Endpoint[];
   readonly kraftVersion: VersionRange;

@@ -5,7 +5,7 @@ import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { Port } from '../../net/port/port.ts';
 import { HttpListener } from '../http/http-listener.ts';
 import { probeRoutes, type Ready } from '../http/probe-routes.ts';
-import type { Logger } from './logger.ts';
+import type { NodeLogger } from './logger.ts';
 
 /** Probes have no body. */
 const MAX_REQUEST_BYTES = 64 * 1024;
@@ -30,7 +30,7 @@ export function withBroker(controller: Ready, brokerProblem: BrokerProblem): Rea
 export async function serveBrokerProbes(
   address: Address,
   brokerProblem: BrokerProblem,
-  log: Logger['log'],
+  log: NodeLogger['log'],
 ): Promise<() => void> {
   const http = new HttpListener({
     routes: probeRoutes(withBroker(NO_CONTROLLER, brokerProblem)),

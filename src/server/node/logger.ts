@@ -22,19 +22,26 @@ export interface LoggerOptions {
   readonly pretty: boolean;
 }
 
+/** Receives the log lines of a controller. */
 export interface Logger {
-  log(level: LogLevel, event: LogEventName, detail?: LogDetail): void;
+  /** `event` is a stable name, such as `topics-created`. Later releases may add names. */
+  log(level: LogLevel, event: string, detail?: LogDetail): void;
   /** Lines below this level are dropped. Optional: without it, the level can neither be read nor changed at run time. */
   level?: LogLevel;
   /** Adds the epoch that `epoch` returns to all further lines; null: not known yet. */
   setEpochSource(epoch: () => number | null): void;
 }
 
+/** A logger as Quorate's own code uses it: it accepts only the events that are listed in `log-events.ts`. */
+export interface NodeLogger extends Logger {
+  log(level: LogLevel, event: LogEventName, detail?: LogDetail): void;
+}
+
 /**
  * Creates a logger that writes each line before it returns, so that a crash loses none. It never waits for a slow or missing reader of
  * standard output: lines are buffered up to a limit, then dropped and counted.
  */
-export function createLogger(options: LoggerOptions): Logger {
+export function createLogger(options: LoggerOptions): NodeLogger {
   let epochNow: () => number | null = () => null;
   const target = options.destination ?? standardStream(1);
   const lines: PinoLogger = pino(
@@ -47,7 +54,7 @@ export function createLogger(options: LoggerOptions): Logger {
     },
     options.pretty ? { write: (line) => target.write(prettyLine(line)) } : target,
   );
-  const logger: Logger = {
+  const logger: NodeLogger = {
     get level() {
       return lines.level as LogLevel;
     },

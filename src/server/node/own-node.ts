@@ -3,9 +3,9 @@ import { LOG_LEVELS } from '../../base/log.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { KAFKA_SYNONYMS } from '../../config/settings.ts';
 import type { OwnConfig, OwnNode } from '../kafka/own-node.ts';
-import type { Logger } from './logger.ts';
+import type { NodeLogger } from './logger.ts';
 
-export function ownNode(config: NodeConfig, logger: Logger): OwnNode {
+export function ownNode(config: NodeConfig, logger: NodeLogger): OwnNode {
   const given = (name: string, value: string): OwnConfig => ({ name, value, isDefault: false });
   return {
     configs: [

@@ -3,17 +3,17 @@
  * `WatchdogSec=`). Node does not support datagram Unix sockets, so `systemd-notify` sends the messages.
  */
 import { execFile } from 'node:child_process';
-import type { Logger } from './logger.ts';
+import type { NodeLogger } from './logger.ts';
 
 export class ServiceManager {
-  readonly #log: Logger['log'];
+  readonly #log: NodeLogger['log'];
   readonly #env: NodeJS.ProcessEnv;
   #timer: NodeJS.Timeout | null = null;
   #hasBeenReady = false;
   /** Messages are sent one after the other, so that an old status cannot replace a newer one. */
   #sent: Promise<void> = Promise.resolve();
 
-  constructor(log: Logger['log'], env: NodeJS.ProcessEnv = process.env) {
+  constructor(log: NodeLogger['log'], env: NodeJS.ProcessEnv = process.env) {
     this.#log = log;
     this.#env = env;
   }

@@ -41,7 +41,7 @@ import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
 import { limitWatch } from './limit-watch.ts';
 import { ListenerWatch } from './listener-watch.ts';
-import type { Logger } from './logger.ts';
+import type { NodeLogger } from './logger.ts';
 import { LoopMonitor } from './loop-monitor.ts';
 import { NodeMetrics } from './node-metrics.ts';
 import { NodeScheduler } from './node-scheduler.ts';
@@ -92,7 +92,7 @@ export interface Stopped {
 
 export interface StartOptions {
   readonly config: NodeConfig;
-  readonly logger: Logger;
+  readonly logger: NodeLogger;
   /** If the start is waiting for space, this ends it: the start rejects with SHUTTING_DOWN. */
   readonly interrupted?: AbortSignal;
   /** If the node has a broker, the probes report it too. */

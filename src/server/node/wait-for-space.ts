@@ -1,7 +1,7 @@
 /** Starts on a full disk: waits for space, as a running node does. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
-import type { Logger } from './logger.ts';
+import type { NodeLogger } from './logger.ts';
 
 /** Not shorter, because each attempt may read the whole log. */
 const RETRY_MS = 2_000;
@@ -9,7 +9,7 @@ const RETRY_MS = 2_000;
 /** Repeats `attempt` as long as it fails with NO_SPACE, and returns its result. Rejects with SHUTTING_DOWN when interrupted. */
 export async function onceThereIsSpace<T>(
   attempt: () => T,
-  logger: Logger,
+  logger: NodeLogger,
   interrupted: AbortSignal = new AbortController().signal,
 ): Promise<T> {
   for (let isFirst = true; ; isFirst = false) {

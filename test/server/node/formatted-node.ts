@@ -7,10 +7,10 @@ import type { NodeConfig } from '../../../src/config/config.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
-import type { Logger } from '../../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../../src/server/node/logger.ts';
 import { format } from '../../fixtures/stored.ts';
 
-export const SILENT: Logger = { log: () => {}, setEpochSource: () => {} };
+export const SILENT: NodeLogger = { log: () => {}, setEpochSource: () => {} };
 
 export interface FormattedNode {
   /** To be removed after the test. */

@@ -6,7 +6,7 @@ import type { SaslUser } from '../../../src/base/sasl.ts';
 import { AdminClient, type AdminClientOptions } from '../../../src/client/admin-client.ts';
 import { BrokerClient } from '../../../src/client/broker-client.ts';
 import { isServing } from '../../../src/client/is-serving.ts';
-import type { Logger } from '../../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../../src/server/node/logger.ts';
 import { type RunningController, startController } from '../../../src/server/node/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -39,7 +39,7 @@ async function start(protocol: 'plaintext' | 'tls' | 'mtls'): Promise<number> {
   const security = { listeners: { QUORATE: { protocol, ...files, sasl } }, roles };
   const node = formattedNode([port], { yaml: `security: ${JSON.stringify(security)}\n` });
   dir = node.dir;
-  const logger: Logger = { log: (_level, event) => void events.push(event), setEpochSource: () => {} };
+  const logger: NodeLogger = { log: (_level, event) => void events.push(event), setEpochSource: () => {} };
   running = await startController({ config: node.config, logger });
   const tls = protocol === 'plaintext' ? null : { caFile: certificates.path('ca.crt') };
   // Probes have neither certificate nor password.

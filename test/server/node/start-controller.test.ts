@@ -13,7 +13,7 @@ import { nodeConfig } from '../../../src/config/node-config.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { LIMIT_DESCRIPTIONS } from '../../../src/server/node/limit-descriptions.ts';
-import type { Logger } from '../../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../../src/server/node/logger.ts';
 import { startController } from '../../../src/server/node/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -118,7 +118,7 @@ test("a new controller finds the leader if its configuration lists only other no
     return config;
   });
   const leaders: unknown[] = [];
-  const log: Logger['log'] = (_level, event, fields) => {
+  const log: NodeLogger['log'] = (_level, event, fields) => {
     if (event === 'role-changed') leaders.push(fields?.leaderId);
   };
   const running = await Promise.all(

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
-import type { Logger } from '../../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../../src/server/node/logger.ts';
 import { onceThereIsSpace } from '../../../src/server/node/wait-for-space.ts';
 
 const FULL = new QuorateError('NO_SPACE', 'write node/log: ENOSPC');
 
-function logger(): { readonly events: string[] } & Logger {
+function logger(): { readonly events: string[] } & NodeLogger {
   const events: string[] = [];
   return { events, log: (_level, event) => events.push(event), setEpochSource: () => {} };
 }
