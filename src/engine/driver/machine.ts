@@ -5,12 +5,10 @@
 
 import { ControllerCore } from '../../controller/controller.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { ActiveControllerDependencies } from './active-controller.ts';
-import { ActiveController } from './active-controller.ts';
+import { ActiveController, type ActiveControllerDependencies } from './active-controller.ts';
 import type { DriverContext } from './context.ts';
 import type { StateWatch } from './hashes/state-watch.ts';
-import type { StandbyDependencies } from './standby.ts';
-import { Standby } from './standby.ts';
+import { Standby, type StandbyDependencies } from './standby.ts';
 
 type Dependencies = ActiveControllerDependencies &
   StandbyDependencies &

@@ -19,8 +19,7 @@ import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
 import type { StateWatch } from './hashes/state-watch.ts';
 import type { DescribeQuorumDone, LeadershipTransferDone, QuorumChangeDone } from './ports.ts';
-import type { ConfirmedReadsDependencies } from './reads/confirmed-reads.ts';
-import { ConfirmedReads } from './reads/confirmed-reads.ts';
+import { ConfirmedReads, type ConfirmedReadsDependencies } from './reads/confirmed-reads.ts';
 
 type Dependencies = ConfirmedReadsDependencies &
   Pick<DriverContext, 'clock' | 'clusterId' | 'leader' | 'options' | 'runEffects' | 'wake' | 'withinTurn'> & {

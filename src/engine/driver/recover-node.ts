@@ -19,8 +19,7 @@ import {
   QuorumStateFile,
   quorumStateProblem,
 } from '../storage/quorum-state-file.ts';
-import type { SnapshotFile } from '../storage/snapshot-files.ts';
-import { listSnapshots } from '../storage/snapshot-files.ts';
+import { listSnapshots, type SnapshotFile } from '../storage/snapshot-files.ts';
 import { type DriverOptions, type DriverPorts, MIN_DISCONNECT_TIMEOUT_MS } from './options.ts';
 import { loadState } from './snapshots/state-loading.ts';
 

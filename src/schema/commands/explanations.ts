@@ -14,8 +14,7 @@ import {
   stringEnum,
   uint64,
 } from '../fields.ts';
-import type { Fields } from '../message.ts';
-import { joined, message } from '../message.ts';
+import { type Fields, joined, message } from '../message.ts';
 import { query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';

@@ -16,8 +16,7 @@ import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
 import { clientOf } from '../../net/port/port.ts';
 import type { Caller } from '../access/caller.ts';
-import type { HttpEvents, HttpRequest, HttpResponse, Route } from './http-route.ts';
-import { parametersOf, REST } from './http-route.ts';
+import { type HttpEvents, type HttpRequest, type HttpResponse, parametersOf, REST, type Route } from './http-route.ts';
 import { failureResponse, logFault, nothingAt, refusal } from './json-response.ts';
 import { foreignChange } from './same-site.ts';
 

@@ -2,8 +2,7 @@
  * Converts stored batches to Kafka's format, once for all brokers and in small steps, and caches them. Brokers at the
  * end of the log all need the same one.
  */
-import type { KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
-import { convertBatch } from '../../net/kafka/log/stored-batch.ts';
+import { convertBatch, type KafkaBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { ReleasedBatch } from '../../net/kafka/log/transactions.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { Turns } from './turns.ts';

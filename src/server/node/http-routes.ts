@@ -1,7 +1,6 @@
 /** The routes of a controller's HTTP listener. */
 import { hostname } from 'node:os';
-import type { NodeConfig } from '../../config/config.ts';
-import { METRICS_COMPAT } from '../../config/config.ts';
+import { METRICS_COMPAT, type NodeConfig } from '../../config/config.ts';
 import type { ConsoleNode } from '../console/console-node.ts';
 import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';

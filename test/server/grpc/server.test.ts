@@ -25,8 +25,7 @@ import {
 import { callFailureOf } from '../../../src/net/channel/status.ts';
 import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
 import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
-import type { CommandResult } from '../../../src/schema/descriptions.ts';
-import { controllerDescription } from '../../../src/schema/descriptions.ts';
+import { type CommandResult, controllerDescription } from '../../../src/schema/descriptions.ts';
 import { decodeFollowFrame, followRequest } from '../../../src/schema/follow-messages.ts';
 import { QUORUM } from '../../cli/fake-admin.ts';
 import { freePorts } from '../../e2e/cluster.ts';

@@ -20,14 +20,13 @@ import type { FrozenState } from '../../../metadata/state-view.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import { readBatchHeader } from '../../../schema/bytes/batch.ts';
 import type { DiskError } from '../../storage/disk.ts';
-import type { SnapshotFile } from '../../storage/snapshot-files.ts';
-import { DISK_PAUSE_MS, MAX_WAITING_BYTES, SnapshotWriter } from '../../storage/snapshot-files.ts';
+import { DISK_PAUSE_MS, MAX_WAITING_BYTES, type SnapshotFile, SnapshotWriter } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
 import type { Machine } from '../machine.ts';
 import { SNAPSHOT_LOG_OFFSETS } from '../options.ts';
 import type { SnapshotStore } from './snapshot-store.ts';
 
-export interface SnapshotTakerDependencies
+export interface SnapshotGeneratorDependencies
   extends Pick<DriverContext, 'adoptedEpoch' | 'clock' | 'disk' | 'log' | 'options' | 'report' | 'wake'> {
   readonly raft: Pick<Raft, 'status'>;
   readonly machine: () => Pick<Machine, 'state'>;
@@ -48,7 +47,7 @@ interface Taking {
 type Done = (snapshot: SnapshotFile | null) => void;
 
 export class SnapshotGenerator {
-  readonly #context: SnapshotTakerDependencies;
+  readonly #context: SnapshotGeneratorDependencies;
   readonly #store: SnapshotStore;
   #taking: Taking | null = null;
   #waiting: Done[] = [];
@@ -59,7 +58,7 @@ export class SnapshotGenerator {
   #isOld = false;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: SnapshotTakerDependencies, store: SnapshotStore) {
+  constructor(context: SnapshotGeneratorDependencies, store: SnapshotStore) {
     this.#context = context;
     this.#store = store;
     this.#oldMs = context.clock.monotonicMs() + context.options.log.snapshotIntervalMs;

@@ -16,8 +16,7 @@ import { type Failure, failure } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import { snapshotPath } from '../../storage/layout.ts';
-import type { SnapshotFile } from '../../storage/snapshot-files.ts';
-import { removeSnapshots } from '../../storage/snapshot-files.ts';
+import { removeSnapshots, type SnapshotFile } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
 
 export interface SnapshotStoreDependencies

@@ -10,24 +10,21 @@ import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
 import { controlRecordsOf } from '../../storage/snapshot-files.ts';
 import type { DriverContext } from '../context.ts';
 import type { Standby } from '../standby.ts';
-import type { SnapshotTakerDependencies } from './snapshot-generator.ts';
-import { SnapshotGenerator } from './snapshot-generator.ts';
-import type { SnapshotReceivingDependencies } from './snapshot-receiving.ts';
-import { SnapshotReceiving } from './snapshot-receiving.ts';
-import type { SnapshotStoreDependencies } from './snapshot-store.ts';
-import { SnapshotStore } from './snapshot-store.ts';
+import { SnapshotGenerator, type SnapshotGeneratorDependencies } from './snapshot-generator.ts';
+import { SnapshotReceiving, type SnapshotReceivingDependencies } from './snapshot-receiving.ts';
+import { SnapshotStore, type SnapshotStoreDependencies } from './snapshot-store.ts';
 import { loadStateInSteps } from './state-loading.ts';
 
-type Dependencies = Omit<SnapshotTakerDependencies, 'machine'> &
-  SnapshotStoreDependencies &
+/** What this class needs beyond the dependencies of its three parts. */
+interface OwnDependencies extends Pick<DriverContext, 'guard' | 'replaceState' | 'runEffects' | 'snapshots'> {
+  readonly raft: Pick<Raft, 'snapshotReceived'>;
+  readonly machine: () => { readonly state: MetadataState; readonly standby: Pick<Standby, 'stop'> };
+}
+
+type Dependencies = OwnDependencies &
+  SnapshotGeneratorDependencies &
   SnapshotReceivingDependencies &
-  Pick<
-    DriverContext,
-    'clock' | 'disk' | 'guard' | 'log' | 'replaceState' | 'report' | 'runEffects' | 'snapshots' | 'wake'
-  > & {
-    readonly raft: Pick<Raft, 'snapshotReceived'>;
-    readonly machine: () => { readonly state: MetadataState; readonly standby: Pick<Standby, 'stop'> };
-  };
+  SnapshotStoreDependencies;
 
 export class Snapshots {
   readonly store: SnapshotStore;

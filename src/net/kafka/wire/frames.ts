@@ -3,8 +3,17 @@
  * Decoded `bytes` are views of the frame: keep the frame unchanged, or copy them.
  */
 
-import type { RequestBody, RequestFields, ResponseBody, ResponseFields } from './apis.ts';
-import { API_NAMES, APIS, type ApiName, isFlexible, NOT_SERVED } from './apis.ts';
+import {
+  API_NAMES,
+  APIS,
+  type ApiName,
+  isFlexible,
+  NOT_SERVED,
+  type RequestBody,
+  type RequestFields,
+  type ResponseBody,
+  type ResponseFields,
+} from './apis.ts';
 import { type Coder, EncodedList } from './coder.ts';
 import { WireReader } from './reader.ts';
 import type { RequestHeader } from './request-header.ts';

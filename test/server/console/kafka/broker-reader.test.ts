@@ -11,8 +11,7 @@ import {
   offsetFetchV9,
 } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
-import type { BrokerAddress } from '../../../../src/server/brokers/broker-connections.ts';
-import { BrokerConnections } from '../../../../src/server/brokers/broker-connections.ts';
+import { type BrokerAddress, BrokerConnections } from '../../../../src/server/brokers/broker-connections.ts';
 import { BrokerReader } from '../../../../src/server/console/kafka/broker-reader.ts';
 import { consumerGroupDescribe } from '../../../../src/server/console/kafka/group-members.ts';
 
