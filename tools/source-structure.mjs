@@ -11,7 +11,8 @@ const MAX_FOLDER_FILES = 30;
 
 /**
  * Finds import circles: groups of files that all import each other, directly or not. A circle that exists at run time
- * is always a finding. One that needs a type import to close is a finding if it is in src and has more than three files.
+ * is always a finding. One that needs a type import to close is a finding if it has more than three files. Tests
+ * are exempt from that limit, because the simulator's world and its actors all refer to each other.
  *
  * @param {ReadonlyMap<string, string>} sources The text of each file, by its path.
  * @returns {string[]} One line for each circle.
@@ -23,7 +24,7 @@ export function importCircles(sources) {
     circlesIn(new Map(imports.map(({ file, list }) => [file, list.filter(counts).map(({ target }) => target)])));
   const atRunTime = circlesOf(({ isTypeOnly }) => !isTypeOnly);
   const tooLarge = circlesOf(() => true).filter(
-    (files) => files.length > MAX_CIRCLE_FILES && files.some((file) => file.startsWith(`src${sep}`)),
+    (files) => files.length > MAX_CIRCLE_FILES && !files.every((file) => file.startsWith(`test${sep}`)),
   );
   return [
     ...atRunTime.map((files) => `${files[0]}:1: import circle at run time: ${files.join(', ')}`),

@@ -36,6 +36,13 @@ test.each([
   ]);
 });
 
+test('limits circles of type imports in the console too, but not in tests', () => {
+  const inFolder = (folder: string): Map<string, string> =>
+    new Map([...ring(4, typeImport)].map(([file, text]) => [file.replace('src', folder), text]));
+  expect(importCircles(inFolder('console'))).toHaveLength(1);
+  expect(importCircles(inFolder('test'))).toEqual([]);
+});
+
 test('ignores imports in comments and strings', () => {
   expect(importCircles(ring(2, (path) => `// import '${path}';\nconst text = "import '${path}'";`))).toEqual([]);
 });
