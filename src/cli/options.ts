@@ -107,7 +107,7 @@ export function gather(text: string, before: readonly string[] | undefined): rea
 }
 
 /** The first item that is there twice, to reject it; undefined: all differ. */
-export function repeated<T>(items: readonly T[]): T | undefined {
+export function firstDuplicate<T>(items: readonly T[]): T | undefined {
   const seen = new Set<T>();
   for (const item of items) {
     if (seen.has(item)) return item;

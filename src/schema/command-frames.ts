@@ -1,7 +1,7 @@
 /**
- * Encodes and decodes commands and their answers in the frames of the two pipelined streams: `BrokerService.Session`
+ * Encodes and decodes commands and their results in the frames of the two pipelined streams: `BrokerService.Session`
  * (commands of brokers) and `AdminService.Commands` (all others). A frame has several numbered items. Frames of one
- * direction can be concatenated, which is how answers are collected.
+ * direction can be concatenated, which is how responses are collected.
  */
 import protobuf from 'protobufjs/minimal.js';
 import { type Failure, failure } from '../base/error.ts';
@@ -9,10 +9,11 @@ import { boundedReader, MAX_ITEMS } from './bounded-reader.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from './commands/commands.ts';
 import type { Declaration } from './commands/declared.ts';
 import type { CommandResult } from './descriptions.ts';
-import { toFailure, toWireError } from './fields.ts';
-import { LENGTH, type Reader, skip, VARINT, type ValueCodec } from './message.ts';
+import { toFailure, toWireError } from './failures.ts';
+import { type Reader, skip, type ValueCodec } from './message.ts';
 import { failureOf, readBytes, readResponse, refuse } from './refuse.ts';
 import { errorWithLeader } from './shared.ts';
+import { LENGTH_DELIMITED, VARINT } from './wire-types.ts';
 
 /** The stream for a command. */
 export type CommandStreamName = Declaration<Command, Reply>['stream'];
@@ -23,13 +24,13 @@ export interface NumberedCommand {
   readonly command: Command | Failure;
 }
 
-/** One item of an answer frame. */
+/** One item of a response frame. */
 export interface NumberedResult {
   readonly number: number;
   readonly result: CommandResult;
 }
 
-/** The field for errors in every answer; requests have their declared fields. */
+/** The field for errors in every response; requests have their declared fields. */
 const ERROR = 15;
 /** The field number of the items in a frame, and of the number in an item. */
 const FIRST = 1;
@@ -63,7 +64,7 @@ export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): () 
   const next = (): NumberedCommand | null => {
     while (reader.pos < reader.len) {
       const tag = reader.tag();
-      if (tag === ((FIRST << 3) | LENGTH)) return readWhole(reader, readItem);
+      if (tag === ((FIRST << 3) | LENGTH_DELIMITED)) return readWhole(reader, readItem);
       skip(reader, tag, null);
     }
     return null;
@@ -83,7 +84,7 @@ function commandReader(stream: CommandStreamName): ReadItem<NumberedCommand> {
   };
 }
 
-/** A frame with one answer. Concatenated frames are one valid frame. */
+/** A frame with one result. Concatenated frames are one valid frame. */
 export function encodeResultFrame(number: number, result: CommandResult): Uint8Array {
   if (result.kind === 'failed')
     return frameOf(number, ERROR, errorWithLeader, { ...toWireError(result.failure), leader: result.leader });
@@ -91,15 +92,15 @@ export function encodeResultFrame(number: number, result: CommandResult): Uint8A
   return frameOf(number, field, reply, result.reply);
 }
 
-/** Reads an answer frame. */
+/** Reads a response frame. */
 export function decodeResultFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedResult[] {
-  return readResponse('answer frame', () =>
+  return readResponse('response frame', () =>
     itemsOf(protobuf.Reader.create(bytes), (number, field, read) => {
       if (field === ERROR) {
         const error = read(errorWithLeader);
         return { number, result: { kind: 'failed', failure: toFailure(error), leader: error.leader } };
       }
-      const declaration = BY_FIELD[stream][field] ?? refuse('the answer has no outcome that this release knows');
+      const declaration = BY_FIELD[stream][field] ?? refuse('the response has a type that this release does not know');
       return { number, result: { kind: 'reply', reply: read(declaration.reply) } };
     }),
   );
@@ -107,9 +108,9 @@ export function decodeResultFrame(stream: CommandStreamName, bytes: Uint8Array):
 
 function frameOf<T>(number: number, field: number, codec: ValueCodec<T>, value: T): Uint8Array {
   const writer = protobuf.Writer.create();
-  writer.uint32((FIRST << 3) | LENGTH).fork();
+  writer.uint32((FIRST << 3) | LENGTH_DELIMITED).fork();
   if (number !== 0) writer.uint32((FIRST << 3) | VARINT).uint32(number);
-  codec.writeValue(writer.uint32((field << 3) | LENGTH), value, 'command');
+  codec.writeValue(writer.uint32((field << 3) | LENGTH_DELIMITED), value, 'command');
   return writer.ldelim().finish();
 }
 
@@ -122,7 +123,7 @@ function itemsOf<T>(reader: Reader, readItem: ReadItem<T>): T[] {
     let count = 0;
     while (reader.pos < reader.len) {
       const tag = reader.tag();
-      const isItem = tag === ((FIRST << 3) | LENGTH);
+      const isItem = tag === ((FIRST << 3) | LENGTH_DELIMITED);
       if (isItem && ++count <= MAX_ITEMS) items.push(readWhole(reader, readItem));
       else skip(reader, tag, null);
     }
@@ -140,7 +141,7 @@ function readWhole<T>(reader: Reader, readItem: ReadItem<T>): T {
     const tag = reader.tag();
     if (tag === ((FIRST << 3) | VARINT)) number = reader.uint32();
     else {
-      if ((tag & 7) === LENGTH) [field, at] = [tag >>> 3, reader.pos];
+      if ((tag & 7) === LENGTH_DELIMITED) [field, at] = [tag >>> 3, reader.pos];
       skip(reader, tag, null);
     }
   }

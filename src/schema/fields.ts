@@ -1,22 +1,16 @@
-/** The types of fields in messages (`message.ts` explains the notation). */
-import { ERROR_NUMBERS, type ErrorCode, errorCodeOf, type Failure, failure as failureOf } from '../base/error.ts';
+/** The types of fields in messages (`message.ts` explains the notation). See also `oneof.ts` and `failures.ts`. */
 import { type Epoch, epoch as epochOf, type Offset, offset as offsetOf } from '../base/ids.ts';
 import type { Random } from '../base/random.ts';
 import { type Uuid, uuidFromBytes, writeUuid } from '../base/uuid.ts';
 import { MAX_ITEMS } from './bounded-reader.ts';
 import {
-  creatorOf,
   type FieldCodec,
   type Fields,
   type FieldType,
-  inWords,
-  joined,
-  LENGTH,
   message,
   Properties,
   type Reader,
   skip,
-  VARINT,
   type ValueCodec,
   valueCodec,
   type Writer,
@@ -24,6 +18,7 @@ import {
 import { type IntegerType, MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
+import { FIXED64, LENGTH_DELIMITED, VARINT } from './wire-types.ts';
 
 // --- values --------------------------------------------------------------------------------------------------------
 
@@ -32,7 +27,7 @@ const SAMPLE_STRINGS = ['', 'a', 'orders', 'Straße', '日本', 'a b', '😀', '
 export const string: ValueCodec<string> = valueCodec(
   {
     proto: { kind: 'string' },
-    wireType: LENGTH,
+    wireType: LENGTH_DELIMITED,
     writeValue: (writer, value) => writer.string(value),
     readValue: (reader) => reader.stringVerify(),
     sample: (random) => pick(SAMPLE_STRINGS, random),
@@ -54,7 +49,7 @@ export const bool: ValueCodec<boolean> = valueCodec(
 export const double: ValueCodec<number> = valueCodec(
   {
     proto: { kind: 'double' },
-    wireType: 1,
+    wireType: FIXED64,
     writeValue: (writer, value) => writer.double(value),
     readValue: (reader) => reader.double(),
     sample: (random) => random.nextUint32() / 8,
@@ -119,7 +114,7 @@ export const epoch: ValueCodec<Epoch> = mapped(uint64, epochOf, (value) => value
 export const bytes: ValueCodec<Uint8Array> = valueCodec(
   {
     proto: { kind: 'bytes' },
-    wireType: LENGTH,
+    wireType: LENGTH_DELIMITED,
     writeValue: (writer, value) => writer.bytes(value),
     readValue: (reader): Uint8Array => Uint8Array.from(reader.bytes()),
     sample: (random) => random.bytes(random.nextInt(20)),
@@ -144,7 +139,7 @@ const UUID_BYTES = new Uint8Array(16);
 /** 16 bytes. */
 export const uuid: ValueCodec<Uuid> = valueCodec({
   proto: { kind: 'uuid' },
-  wireType: LENGTH,
+  wireType: LENGTH_DELIMITED,
   writeValue: (writer, value) => {
     writeUuid(value, UUID_BYTES, 0);
     writer.bytes(UUID_BYTES);
@@ -243,7 +238,8 @@ export function stringEnum<Name extends string>(names: readonly Name[]): ValueCo
   );
 }
 
-function pick<T>(values: readonly T[], random: Random): T {
+/** A random one of the values, for `sample`. */
+export function pick<T>(values: readonly T[], random: Random): T {
   return values[random.nextInt(values.length)] as T;
 }
 
@@ -286,7 +282,7 @@ export const localOnly = null;
 const EMPTY: readonly never[] = [];
 
 export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): FieldType<readonly T[]> {
-  const isPacked = inner.wireType !== LENGTH;
+  const isPacked = inner.wireType !== LENGTH_DELIMITED;
   return {
     proto: { kind: 'repeated', inner: inner.proto },
     at: (field) => ({
@@ -294,11 +290,11 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
       write: (writer, values, label) => {
         if (values.length === 0) return;
         if (isPacked) {
-          writer.uint32((field << 3) | LENGTH).fork();
+          writer.uint32((field << 3) | LENGTH_DELIMITED).fork();
           for (const value of values) inner.writeValue(writer, value, label);
           writer.ldelim();
         } else {
-          for (const value of values) inner.writeValue(writer.uint32((field << 3) | LENGTH), value, label);
+          for (const value of values) inner.writeValue(writer.uint32((field << 3) | LENGTH_DELIMITED), value, label);
         }
       },
       read: (reader, tag, found, label) => {
@@ -311,7 +307,7 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
           return values;
         }
         if (wireType === inner.wireType) values.push(inner.readValue(reader, label));
-        else if (isPacked && wireType === LENGTH) {
+        else if (isPacked && wireType === LENGTH_DELIMITED) {
           const size = reader.size();
           const end = reader.pos + size;
           while (reader.pos < end) values.push(inner.readValue(reader, label));
@@ -347,153 +343,7 @@ export function wrappedList<T>(inner: ValueCodec<T>): ValueCodec<readonly T[]> {
   return wrapped(repeated(inner));
 }
 
-// --- oneof -----------------------------------------------------------------------------------------------------------
-
-/** The value is in one of two fields: in the second one if `isSecond` returns true. */
-export function either<A, B>(
-  [firstField, first]: readonly [number, ValueCodec<A>],
-  [secondField, second]: readonly [number, ValueCodec<B>],
-  isSecond: (value: A | B) => boolean,
-): FieldCodec<A | B> {
-  const a = first.at(firstField);
-  const b = second.at(secondField);
-  return {
-    fields: [firstField, secondField],
-    write: (writer, value, label) =>
-      isSecond(value) ? b.write(writer, value as B, label) : a.write(writer, value as A, label),
-    read: (reader, tag, found, label) => (tag >>> 3 === firstField ? a : b).read(reader, tag, found, label),
-    finish: (found, label) => (found as A | B | undefined) ?? refuse(`${label} is missing, or unknown to this release`),
-    sample: (random) => (random.nextInt(2) === 0 ? first : second).sample(random),
-  };
-}
-
-type Cases<T extends { readonly kind: string }> = {
-  readonly [K in T['kind']]: readonly [field: number, type: ValueCodec<Omit<Extract<T, { readonly kind: K }>, 'kind'>>];
-};
-
-/** A case of a oneof, after the compiler has checked it against its declared type. */
-type AnyCase<T> = readonly [field: number, type: ValueCodec<T>];
-
-/**
- * A oneof for a union whose members differ in `kind`. A kind with the field number 0 is not encoded. `none` is the value if
- * the field is absent, or belongs to a later release.
- */
-export function oneofKind<T extends { readonly kind: string }>(
-  choices: Cases<T>,
-  none: T | null = null,
-): FieldCodec<T> {
-  const byKind = choices as Readonly<Record<string, AnyCase<object>>>;
-  const encoded = Object.entries(byKind).filter(([, [field]]) => field > 0);
-  const byField = new Map(encoded.map(([kind, [field, inner]]) => [field, { kind, codec: inner.at(field) }]));
-  return {
-    fields: [...byField.keys()],
-    write: (writer, value, label) => {
-      const choice = byKind[value.kind];
-      if (choice !== undefined && choice[0] > 0)
-        choice[1].writeValue(writer.uint32((choice[0] << 3) | LENGTH), value, label);
-    },
-    read: (reader, tag, found, label) => {
-      const choice = byField.get(tag >>> 3);
-      const value = choice?.codec.read(reader, tag, undefined, label);
-      return value === undefined ? found : { kind: choice?.kind, ...(value as object) };
-    },
-    finish: (found, label) =>
-      (found as T | undefined) ?? none ?? refuse(`${label} is missing, or unknown to this release`),
-    sample: (random) => {
-      const [kind, [, inner]] = pick(encoded, random);
-      return { kind, ...inner.sample(random) } as T;
-    },
-  };
-}
-
-type KeyOf<T> = T extends unknown ? keyof T & string : never;
-type ValueAt<T, K extends string> = T extends Readonly<Record<K, infer V>> ? V : never;
-
-/** A message with one oneof, for an object that has exactly one of these properties. `problem` is the error for none. */
-export function oneofProperty<T extends object>(
-  choices: { readonly [K in KeyOf<T>]: readonly [field: number, type: ValueCodec<ValueAt<T, K>>] },
-  problem: string,
-): ValueCodec<T> {
-  const entries = Object.entries(choices as Readonly<Record<string, AnyCase<unknown>>>);
-  const byTag = new Map(
-    entries.map(([name, [field, inner]]) => [
-      (field << 3) | inner.wireType,
-      { inner, label: inWords(name), create: creatorOf([name]) },
-    ]),
-  );
-  return valueCodec<T>({
-    proto: MESSAGE_ONLY,
-    wireType: LENGTH,
-    writeValue: (writer, value, label) => {
-      const [name, [field, inner]] = entries.find(([each]) => each in value) ?? refuse(problem);
-      writer.fork().uint32((field << 3) | inner.wireType);
-      inner.writeValue(writer, (value as Readonly<Record<string, unknown>>)[name], label);
-      writer.ldelim();
-    },
-    readValue: (reader) => {
-      const size = reader.size();
-      const end = reader.pos + size;
-      let found: object | null = null;
-      while (reader.pos < end) {
-        const tag = reader.tag();
-        const choice = byTag.get(tag);
-        if (choice === undefined) skip(reader, tag, null);
-        else found = choice.create([choice.inner.readValue(reader, choice.label)]);
-      }
-      return (found ?? refuse(problem)) as T;
-    },
-    sample: (random) => {
-      const [name, [, inner]] = pick(entries, random);
-      return { [name]: inner.sample(random) } as T;
-    },
-  });
-}
-
-// --- failures --------------------------------------------------------------------------------------------------------
-
-/** A failure as encoded in messages. */
-export const WIRE_ERROR = { code: [1, int32], name: [2, string], message: [3, string] } as const;
-type WireError = Shape<typeof WIRE_ERROR>;
-
-export function toFailure({ code: number, name, message: text }: WireError): Failure {
-  const code = errorCodeOf(number);
-  // The name of an unknown code from a later release is kept in the text.
-  const isUnknown = code === 'UNKNOWN_SERVER_ERROR' && name !== 'UNKNOWN_SERVER_ERROR';
-  return failureOf(code, isUnknown ? `${name} (${number}): ${text}` : text);
-}
-
-export function toWireError({ code, message: text }: Failure): WireError {
-  return { code: ERROR_NUMBERS[code], name: code, message: text };
-}
-
-const CODES = Object.keys(ERROR_NUMBERS) as ErrorCode[];
-
-export const failed: ValueCodec<Failure> = mapped<WireError, Failure>(
-  message(WIRE_ERROR),
-  toFailure,
-  toWireError,
-  (random) => failureOf(pick(CODES, random), string.sample(random)),
-);
-
-export function isFailure(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && 'code' in value;
-}
-
-/** The result in one field, or the failure in another. */
-export function outcome<T>(done: readonly [number, ValueCodec<T>], failureField: number): FieldCodec<T | Failure> {
-  return either<T, Failure>(done, [failureField, failed], isFailure);
-}
-
-/** A message with a description in field 1, or else in field 2 a failure and the `subject` that it concerns. */
-export function describedOrFailed<T extends object, F extends AnyFields>(
-  description: ValueCodec<T>,
-  subject: F,
-): ValueCodec<T | (Failure & Shape<F>)> {
-  return joined<T | (Failure & Shape<F>), object>(
-    either([1, description], [2, joined([2, failed], subject)], isFailure),
-    {},
-  );
-}
+// --- inline objects --------------------------------------------------------------------------------------------------
 
 /** An object whose properties are fields of the surrounding message. */
 export function inline<F extends AnyFields>(fields: F): FieldCodec<Shape<F>>;
@@ -510,27 +360,5 @@ export function inline<T extends object>(fields: Fields<T>): FieldCodec<T> {
     },
     finish: (found) => properties.finish((found as unknown[] | undefined) ?? properties.begin()),
     sample: (random) => properties.sample(random),
-  };
-}
-
-/** A result whose properties are fields of the message itself, or the failure in a field of its own. */
-export function inlineOutcome<F extends AnyFields>(fields: F, failureField: number): FieldCodec<Shape<F> | Failure> {
-  const done = inline(fields);
-  const failure = failed.at(failureField);
-  return {
-    fields: [...done.fields, failureField],
-    write: (writer, value, label) =>
-      isFailure(value) ? failure.write(writer, value as Failure, label) : done.write(writer, value as Shape<F>, label),
-    read: (reader, tag, before, label) => {
-      const [result, error] = (before as [unknown, unknown] | undefined) ?? [undefined, undefined];
-      return tag >>> 3 === failureField
-        ? [result, failure.read(reader, tag, error, label)]
-        : [done.read(reader, tag, result, label), error];
-    },
-    finish: (before, label) => {
-      const [result, error] = (before as [unknown, Failure | undefined] | undefined) ?? [undefined, undefined];
-      return error ?? done.finish(result, label);
-    },
-    sample: (random) => (random.nextInt(2) === 0 ? done : failed).sample(random),
   };
 }

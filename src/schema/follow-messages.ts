@@ -5,15 +5,17 @@
 import { type Epoch, type Offset, type OffsetAndEpoch, ZERO_OFFSET } from '../base/ids.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import { decodeBatch, readBatchHeader } from './bytes/batch.ts';
-import { ByteWriter, LENGTH_DELIMITED } from './bytes/byte-writer.ts';
+import { ByteWriter } from './bytes/byte-writer.ts';
 import { expandBatch, expandRecord } from './bytes/expand-batch.ts';
 import { decodeRecord, encodeRecord } from './bytes/records.ts';
 import type { SnapshotPart } from './bytes/snapshot.ts';
 import type { FollowRequest, LeaderAddress } from './descriptions.ts';
-import { bool, bytesView, epoch, mapped, offset, oneofKind, optional, repeated, string, uint64 } from './fields.ts';
+import { bool, bytesView, epoch, mapped, offset, optional, repeated, string, uint64 } from './fields.ts';
 import { type Fields, joined, type Message, message, type ValueCodec } from './message.ts';
+import { oneofKind } from './oneof.ts';
 import { readResponse } from './refuse.ts';
 import { leaderAddress, position } from './shared.ts';
+import { LENGTH_DELIMITED } from './wire-types.ts';
 
 /** The approximate size of frames with single records. */
 const EXPANDED_FRAME_BYTES = 64 * 1024;

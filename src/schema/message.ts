@@ -19,8 +19,8 @@
  * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a QuorateError with
  * the code INVALID_REQUEST and the name of the property.
  *
- * `fields.ts` has the types of fields. The records of the log are declared in the same way, but have a codec of their own
- * (`bytes/compile-record.ts`).
+ * `fields.ts`, `oneof.ts` and `failures.ts` have the types of fields. The records of the log are declared in the same way, but have a
+ * codec of their own (`bytes/compile-record.ts`).
  */
 import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
@@ -28,13 +28,10 @@ import { boundedReader } from './bounded-reader.ts';
 import { MESSAGE_ONLY, type ProtoType } from './proto-type.ts';
 import { readBytes, refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
+import { LENGTH_DELIMITED } from './wire-types.ts';
 
 export type Writer = protobuf.Writer;
 export type Reader = protobuf.Reader;
-
-/** Wire types of protobuf. */
-export const VARINT = 0;
-export const LENGTH = 2;
 
 /** Encodes one property of a message, in fields whose numbers are fixed. `label` names the property in errors. */
 export interface FieldCodec<T> {
@@ -132,7 +129,7 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
   };
   const nested = valueCodec<T>({
     proto,
-    wireType: LENGTH,
+    wireType: LENGTH_DELIMITED,
     writeValue: (writer, value) => {
       properties.write(writer.fork(), value);
       writer.ldelim();

@@ -3,8 +3,9 @@ import type { Uuid } from '../base/uuid.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { Voter } from '../raft/membership/voters.ts';
 import { consistency, type Query } from './commands/query.ts';
-import { bool, inline, int32, nodeId, oneofKind, optional, uuid } from './fields.ts';
+import { bool, inline, int32, nodeId, optional, uuid } from './fields.ts';
 import { message } from './message.ts';
+import { oneofKind } from './oneof.ts';
 import type { ValueOf } from './shape.ts';
 import { endpoints } from './shared.ts';
 

@@ -1,7 +1,7 @@
 /** Errors for messages with invalid content, and for bytes that are not a message. */
 import { type Failure, failure, messageOf, QuorateError } from '../base/error.ts';
 
-/** Refuses a message because of its content. */
+/** Rejects a message because of its content. */
 export function refuse(problem: string): never {
   throw new QuorateError('INVALID_REQUEST', problem);
 }
@@ -18,7 +18,7 @@ export function readBytes<T>(what: string, decode: () => T): T {
   }
 }
 
-/** Reads an answer. Invalid content is the sender's mistake, so INVALID_REQUEST becomes MALFORMED_MESSAGE. */
+/** Reads a response. Invalid content is the sender's mistake, so INVALID_REQUEST becomes MALFORMED_MESSAGE. */
 export function readResponse<T>(what: string, read: () => T): T {
   try {
     return read();

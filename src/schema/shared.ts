@@ -3,18 +3,8 @@
 import type { Failure } from '../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../base/ids.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
-import {
-  epoch,
-  limitedString,
-  nodeId,
-  offset,
-  optional,
-  port,
-  repeated,
-  toFailure,
-  toWireError,
-  WIRE_ERROR,
-} from './fields.ts';
+import { toFailure, toWireError, WIRE_ERROR } from './failures.ts';
+import { epoch, limitedString, nodeId, offset, optional, port, repeated } from './fields.ts';
 import { message } from './message.ts';
 
 /** A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the leader. */

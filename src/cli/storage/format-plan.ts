@@ -15,7 +15,7 @@ import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/vote
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';
-import { gather, MAX_INT32, NODE, option, repeated, storedAs } from '../options.ts';
+import { firstDuplicate, gather, MAX_INT32, NODE, option, storedAs } from '../options.ts';
 import { firstLevels } from '../quorum/feature-levels.ts';
 
 export const FIRST_VOTERS = [
@@ -149,9 +149,9 @@ export function parseInitialControllers(text: string, kafkaListenerName: string)
   const voters = listItems(text).map((item) => parseInitialController(item, kafkaListenerName));
   if (voters.length === 0) throw usageError('No initial controllers specified: write id@host:port:directoryId,…');
   voters.sort((a, b) => a.id - b.id);
-  const id = repeated(voters.map((voter) => voter.id));
+  const id = firstDuplicate(voters.map((voter) => voter.id));
   if (id !== undefined) throw usageError(`Initial controllers name node id ${id} twice`);
-  const directoryId = repeated(voters.map((voter) => voter.directoryId));
+  const directoryId = firstDuplicate(voters.map((voter) => voter.directoryId));
   if (directoryId !== undefined) throw usageError(`Initial controllers name directory id ${directoryId} twice`);
   return voters;
 }

@@ -5,7 +5,7 @@ import type { PartitionReplicas } from '../../client/reassignment/plan-reassignm
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';
-import { MAX_INT32, option, repeated } from '../options.ts';
+import { firstDuplicate, MAX_INT32, option } from '../options.ts';
 import { nameOf, type TopicPartition } from './described-partitions.ts';
 
 export const PLAN_FILE = option(
@@ -33,7 +33,7 @@ const REASSIGNMENT_EXAMPLE = '{"version":1,"partitions":[{"topic":"t","partition
 
 export function readTopicsToMove(file: string): readonly string[] {
   const names = readJsonFile(file, TOPICS, TOPICS_EXAMPLE).topics.map(({ topic }) => topic);
-  const twice = repeated(names);
+  const twice = firstDuplicate(names);
   if (twice !== undefined) throw usageError(`${file} names topic '${twice}' twice`);
   return names;
 }
@@ -43,7 +43,7 @@ export function readReassignment(io: CliIo, file: string): readonly PartitionRep
   const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE);
   checkOnce(file, partitions);
   for (const { replicas, ...partition } of partitions) {
-    const twice = repeated(replicas);
+    const twice = firstDuplicate(replicas);
     if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(partition)} has broker ${twice} twice`);
   }
   if (partitions.some(({ log_dirs }) => log_dirs?.some((dir) => dir !== 'any') === true)) {
@@ -60,7 +60,7 @@ export function readPartitions(file: string): readonly TopicPartition[] {
 }
 
 function checkOnce(file: string, partitions: readonly TopicPartition[]): void {
-  const twice = repeated(partitions.map(nameOf));
+  const twice = firstDuplicate(partitions.map(nameOf));
   if (twice !== undefined) throw usageError(`${file} names partition ${twice} twice`);
 }
 

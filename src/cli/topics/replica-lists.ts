@@ -1,6 +1,6 @@
 /** Reads lists of brokers in the formats of Kafka's tools. */
 import { usageError } from '../errors.ts';
-import { repeated } from '../options.ts';
+import { firstDuplicate } from '../options.ts';
 
 /** Reads `1:2,2:3`: the replicas of each partition. */
 export function parseReplicaLists(text: string): readonly (readonly number[])[] {
@@ -9,7 +9,7 @@ export function parseReplicaLists(text: string): readonly (readonly number[])[] 
   const lists = text.split(',').map((list) => brokerIds(list.split(':'), wrong));
   const count = lists[0]?.length;
   for (const [partition, replicas] of lists.entries()) {
-    const twice = repeated(replicas);
+    const twice = firstDuplicate(replicas);
     if (twice !== undefined) {
       const what = 'Partition replica lists may not contain duplicate entries';
       throw usageError(`${what}: broker ${twice} in partition ${partition}`);
@@ -25,7 +25,7 @@ export function parseReplicaLists(text: string): readonly (readonly number[])[] 
 /** Reads `1,2,3`. */
 export function parseBrokerList(text: string): readonly number[] {
   const ids = brokerIds(text.split(','), (id) => `--broker-list '${text}': '${id}' is not a broker id; write 1,2,…`);
-  const twice = repeated(ids);
+  const twice = firstDuplicate(ids);
   if (twice !== undefined) throw usageError(`--broker-list '${text}' has broker ${twice} twice`);
   return ids;
 }

@@ -37,7 +37,6 @@ import {
   mapped,
   nodeId,
   offset,
-  oneofKind,
   optional,
   repeated,
   uint32,
@@ -46,6 +45,7 @@ import {
   wrapped,
 } from '../../schema/fields.ts';
 import { type FieldCodec, joined, type Message, message, type ValueCodec } from '../../schema/message.ts';
+import { oneofKind } from '../../schema/oneof.ts';
 import { readResponse, refuse } from '../../schema/refuse.ts';
 import { endpoints, position } from '../../schema/shared.ts';
 

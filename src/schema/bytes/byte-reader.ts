@@ -5,7 +5,7 @@
 import { type ErrorCode, QuorateError } from '../../base/error.ts';
 import { readUtf8 } from '../../base/utf8.ts';
 import { type Uuid, uuidFromBytes } from '../../base/uuid.ts';
-import { FIXED64, LENGTH_DELIMITED, VARINT } from './byte-writer.ts';
+import { FIXED32, FIXED64, LENGTH_DELIMITED, VARINT } from '../wire-types.ts';
 import type { KnownUuids } from './known-uuids.ts';
 
 const MAX_INT32 = 0x7fff_ffff;
@@ -59,7 +59,7 @@ export class ByteReader {
       case LENGTH_DELIMITED:
         this.position = this.extent().end;
         return;
-      case 5:
+      case FIXED32:
         this.#advance(4);
         return;
       default:
@@ -99,13 +99,8 @@ export class ByteReader {
     return this.unsigned(MAX_INT32);
   }
 
-  /** The current field as an offset or a broker epoch. */
-  safe(): number {
-    return this.unsigned(Number.MAX_SAFE_INTEGER);
-  }
-
   /** The current field as a sint32 of at least `min`. */
-  signed(min: number): number {
+  sint32(min: number): number {
     this.#expect(VARINT);
     const at = this.position;
     const word = this.varint();
@@ -122,7 +117,7 @@ export class ByteReader {
     return new DataView(this.bytes.buffer, this.bytes.byteOffset).getFloat64(at, true);
   }
 
-  boolean(): boolean {
+  bool(): boolean {
     this.#expect(VARINT);
     return this.varint() !== 0;
   }
@@ -136,7 +131,7 @@ export class ByteReader {
     return { start: this.position, end: this.position + length };
   }
 
-  text(): string {
+  string(): string {
     const { start, end } = this.extent();
     this.position = end;
     return readUtf8(this.bytes, start, end) ?? this.fail('a text is not UTF-8', start);

@@ -8,16 +8,12 @@ import { InvariantError } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { writeUtf8 } from '../../base/utf8.ts';
 import { type Uuid, writeUuid } from '../../base/uuid.ts';
-
-/** The wire types of protobuf that this schema uses. */
-export const VARINT = 0;
-export const FIXED64 = 1;
-export const LENGTH_DELIMITED = 2;
+import { FIXED64, LENGTH_DELIMITED, VARINT } from '../wire-types.ts';
 
 /** The largest buffer that is kept when the writer is used again. */
 const MAX_KEPT_BYTES = 1024 * 1024;
 
-/** A growing protobuf buffer. Methods with a field number omit Proto3 defaults (0, false, ''). */
+/** A growing protobuf buffer. Methods with a field number also write a default value, unless they say otherwise. */
 export class ByteWriter {
   /** Bytes written so far are [0, length). Public for the column writers only. */
   bytes: Uint8Array;
@@ -40,7 +36,7 @@ export class ByteWriter {
     return result;
   }
 
-  /** Makes room for `count` more bytes. */
+  /** Grows the buffer, if needed, to hold `count` more bytes. */
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed <= this.bytes.length) return;
@@ -73,52 +69,36 @@ export class ByteWriter {
     this.varint((field << 3) | wireType);
   }
 
-  /** An unsigned field; 0 is left out. */
+  /** An unsigned field; 0 is omitted. */
   unsigned(field: number, value: number): void {
     if (value !== 0) this.presentUnsigned(field, value);
   }
 
-  /** An unsigned field that is written even when it is 0 (`optional`). */
+  /** An unsigned field that is written even when it is 0. */
   presentUnsigned(field: number, value: number): void {
     this.tag(field, VARINT);
     this.varint(value);
   }
 
-  /** A sint32 field; 0 is left out. */
-  signed(field: number, value: number): void {
-    if (value !== 0) this.presentSigned(field, value);
-  }
-
-  /** A sint32 field that is written even when it is 0 (`optional`). */
-  presentSigned(field: number, value: number): void {
+  sint32(field: number, value: number): void {
     if ((value | 0) !== value) notANumber(value);
     this.tag(field, VARINT);
     this.varint(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
-  boolean(field: number, value: boolean): void {
-    if (value) this.presentUnsigned(field, 1);
-  }
-
-  presentBoolean(field: number, value: boolean): void {
+  bool(field: number, value: boolean): void {
     this.presentUnsigned(field, value ? 1 : 0);
   }
 
-  /** A double field that is written even when it is 0 (`optional`). */
-  presentDouble(field: number, value: number): void {
+  double(field: number, value: number): void {
     this.tag(field, FIXED64);
     this.reserve(8);
     new DataView(this.bytes.buffer, this.bytes.byteOffset).setFloat64(this.length, value, true);
     this.length += 8;
   }
 
-  /** A string field; '' is left out. */
-  text(field: number, value: string): void {
-    if (value !== '') this.presentText(field, value);
-  }
-
-  /** A string field that is written even when it is '' (`optional`). */
-  presentText(field: number, value: string): void {
+  /** Throws INVALID_REQUEST if the string is not valid Unicode. */
+  string(field: number, value: string): void {
     this.tag(field, LENGTH_DELIMITED);
     const start = this.begin();
     this.reserve(value.length * 3);
@@ -130,7 +110,7 @@ export class ByteWriter {
     this.end(start);
   }
 
-  /** A bytes field; empty is left out. */
+  /** A bytes field; empty is omitted. */
   data(field: number, value: Uint8Array): void {
     if (value.length === 0) return;
     this.tag(field, LENGTH_DELIMITED);
@@ -149,7 +129,7 @@ export class ByteWriter {
     this.length += 16;
   }
 
-  /** A packed field of unsigned numbers; an empty list is left out. */
+  /** A packed field of unsigned numbers; an empty list is omitted. */
   packedUnsigned(field: number, values: ArrayLike<number>): void {
     if (values.length === 0) return;
     this.tag(field, LENGTH_DELIMITED);
@@ -181,7 +161,7 @@ export class ByteWriter {
   }
 }
 
-/** A separate function, so that its callers build no text if all is well. */
+/** A separate function, so that its callers build the message only when they fail. */
 function notANumber(value: number): never {
   throw new InvariantError(`not a number the log can hold: ${value}`);
 }

@@ -2,8 +2,10 @@
  * Encodes and decodes columns of bulk records: typed arrays as packed, delta-coded fields. Differences wrap around at
  * 32 bits, so that they exist for any two values.
  */
+
+import { LENGTH_DELIMITED } from '../wire-types.ts';
 import type { ByteReader, Extent } from './byte-reader.ts';
-import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
+import type { ByteWriter } from './byte-writer.ts';
 
 /** Writes `values` as differences to the value `stride` positions before, or to 0 for the first `stride` values. */
 export function writeDeltas(writer: ByteWriter, field: number, values: Int32Array | Uint16Array, stride = 1): void {
@@ -94,7 +96,7 @@ export function readUnsigneds<T extends Int32Array | Uint32Array>(reader: ByteRe
   return out;
 }
 
-/** Refuses a column of `count` values in fewer than `count` bytes, before memory is allocated for it. */
+/** Rejects a column of `count` values in fewer than `count` bytes, before memory is allocated for it. */
 export function checkColumn(reader: ByteReader, extent: Extent, count: number): void {
   if (count > extent.end - extent.start) reader.fail(`a column has fewer than ${count} values`, extent.start);
 }

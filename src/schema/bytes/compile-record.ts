@@ -14,8 +14,9 @@ import { assert, assertNever, broken } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { creatorOf, inWords } from '../message.ts';
 import { type EnumType, type IntegerType, type MappedType, type ProtoType, protoFields } from '../proto-type.ts';
+import { LENGTH_DELIMITED } from '../wire-types.ts';
 import type { ByteReader } from './byte-reader.ts';
-import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
+import type { ByteWriter } from './byte-writer.ts';
 
 /** Writes and reads the fields of one message. */
 export interface RecordCodec<T> {
@@ -97,17 +98,17 @@ function singleField<T>(write: RecordField<T>['write'], read: (reader: ByteReade
 
 const SCALARS = {
   string: singleField<string>(
-    (writer, field, value) => writer.presentText(field, value),
-    (reader) => reader.text(),
+    (writer, field, value) => writer.string(field, value),
+    (reader) => reader.string(),
     '',
   ),
   bool: singleField<boolean>(
-    (writer, field, value) => writer.presentBoolean(field, value),
-    (reader) => reader.boolean(),
+    (writer, field, value) => writer.bool(field, value),
+    (reader) => reader.bool(),
     false,
   ),
   double: singleField<number>(
-    (writer, field, value) => writer.presentDouble(field, value),
+    (writer, field, value) => writer.double(field, value),
     (reader) => reader.double(),
     0,
   ),
@@ -126,8 +127,8 @@ const SCALARS = {
 function integerField({ encoding, min, max }: IntegerType): RecordField<number> {
   if (encoding === 'sint32') {
     return singleField(
-      (writer, field, value) => writer.presentSigned(field, value),
-      (reader) => reader.signed(min),
+      (writer, field, value) => writer.sint32(field, value),
+      (reader) => reader.sint32(min),
       0,
     );
   }

@@ -4,24 +4,24 @@
  */
 import { type Uuid, uuidFromBytes } from '../../base/uuid.ts';
 
-/** A power of two. Each uuid has one place, and a later uuid with the same place replaces it. */
-const PLACES = 1024;
+/** A power of two. Each uuid has one slot, and a later uuid with the same slot replaces it. */
+const SLOTS = 1024;
 const BYTES = 16;
 
 export class KnownUuids {
-  readonly #bytes = new Uint8Array(PLACES * BYTES);
-  readonly #uuids: (Uuid | undefined)[] = new Array(PLACES).fill(undefined);
+  readonly #bytes = new Uint8Array(SLOTS * BYTES);
+  readonly #uuids: (Uuid | undefined)[] = new Array(SLOTS).fill(undefined);
 
   /** The uuid in the 16 bytes at `at`. */
   read(bytes: Uint8Array, at: number): Uuid {
     // These bits are random, except in uuids that Kafka reserves, which differ in the last byte.
-    const place = (((bytes[at + 14] as number) << 8) | (bytes[at + 15] as number)) & (PLACES - 1);
-    const known = this.#uuids[place];
-    const start = place * BYTES;
+    const slot = (((bytes[at + 14] as number) << 8) | (bytes[at + 15] as number)) & (SLOTS - 1);
+    const known = this.#uuids[slot];
+    const start = slot * BYTES;
     if (known !== undefined && this.#isAt(start, bytes, at)) return known;
     const uuid = uuidFromBytes(bytes, at);
     this.#bytes.set(bytes.subarray(at, at + BYTES), start);
-    this.#uuids[place] = uuid;
+    this.#uuids[slot] = uuid;
     return uuid;
   }
 

@@ -2,8 +2,9 @@
 import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Message } from '../message.ts';
 import type { ProtoType } from '../proto-type.ts';
+import { LENGTH_DELIMITED } from '../wire-types.ts';
 import { ByteReader } from './byte-reader.ts';
-import { type ByteWriter, LENGTH_DELIMITED } from './byte-writer.ts';
+import type { ByteWriter } from './byte-writer.ts';
 import { compileRecord, type RecordCodec } from './compile-record.ts';
 
 interface Named {

@@ -1,11 +1,11 @@
 /**
- * Removes secrets from stored batches for clients that may only read: offsets and records are the same, with marks
+ * Removes secrets from stored batches for clients that may only read: offsets and records are the same, with placeholders
  * instead of the secrets. Each stream needs its own instance.
  *
  * Invariants
  * 1. Nothing that is sent depends on a secret. The checksum of the previous batch in each header would reveal something
  *    about what was hidden there, so the batches that are sent have their own chain.
- * 2. Batches with wrong checksums are refused, and never get a new checksum.
+ * 2. Batches with wrong checksums are rejected, and never get a new checksum.
  */
 import { concatenated } from '../../base/bytes.ts';
 import { KINDS_WITH_SECRETS, mayHoldSecrets, withoutSecrets } from '../../metadata/security/record-secrets.ts';

@@ -12,7 +12,8 @@ import {
   type AclPermissionType,
   type AclResourceType,
 } from '../../metadata/security/security-records.ts';
-import { absentAs, bool, enumOf, enumOrAny, failed, optional, repeated, repeatedMessage, string } from '../fields.ts';
+import { failed } from '../failures.ts';
+import { absentAs, bool, enumOf, enumOrAny, optional, repeated, repeatedMessage, string } from '../fields.ts';
 import { message } from '../message.ts';
 import { change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';

@@ -3,9 +3,9 @@
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerListener, FeatureRange, RegisteredBroker } from '../../metadata/records.ts';
+import { describedOrFailed } from '../failures.ts';
 import {
   bool,
-  describedOrFailed,
   enumOf,
   int32,
   localOnly,

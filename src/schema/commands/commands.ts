@@ -270,7 +270,7 @@ export const COMMANDS: Declarations = {
 
 /** The declaration of a command. */
 export function declarationOf(kind: Command['kind']): Declaration<Command, Reply> {
-  return COMMANDS[kind] as unknown as Declaration<Command, Reply>;
+  return COMMANDS[kind] as Declaration<Command, Reply>;
 }
 
 /** Whether the message is a query, or the reply to one. */

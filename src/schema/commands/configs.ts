@@ -4,19 +4,8 @@ import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import type { AclOperation } from '../../metadata/security/security-records.ts';
-import {
-  absentAs,
-  bool,
-  enumOf,
-  failed,
-  inlineOutcome,
-  mapped,
-  onlyTrue,
-  optional,
-  repeated,
-  string,
-  wrappedList,
-} from '../fields.ts';
+import { failed, inlineOutcome } from '../failures.ts';
+import { absentAs, bool, enumOf, mapped, onlyTrue, optional, repeated, string, wrappedList } from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
 import type { AnyFields, Shape } from '../shape.ts';
 import { type Changes, change, query } from './declared.ts';

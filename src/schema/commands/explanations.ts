@@ -2,18 +2,8 @@
 
 import type { Failure } from '../../base/error.ts';
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
-import {
-  absentAs,
-  bool,
-  int32,
-  optional,
-  outcome,
-  repeated,
-  repeatedMessage,
-  string,
-  stringEnum,
-  uint64,
-} from '../fields.ts';
+import { outcome } from '../failures.ts';
+import { absentAs, bool, int32, optional, repeated, repeatedMessage, string, stringEnum, uint64 } from '../fields.ts';
 import { type Fields, joined, message } from '../message.ts';
 import { query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';

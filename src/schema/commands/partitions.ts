@@ -1,15 +1,14 @@
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState } from '../../metadata/records.ts';
+import { failed, outcome } from '../failures.ts';
 import {
   absentAs,
   bool,
   enumOf,
-  failed,
   int32,
   nodeId,
   optional,
-  outcome,
   repeated,
   repeatedMessage,
   string,

@@ -2,11 +2,11 @@
 
 import type { Failure } from '../../base/error.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
+import { failed } from '../failures.ts';
 import {
   bool,
   double,
   enumOf,
-  failed,
   inline,
   localOnly,
   mapped,

@@ -2,19 +2,10 @@
 
 import { type Failure, failure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
-import {
-  bool,
-  bytes,
-  inlineOutcome,
-  localOnly,
-  oneofProperty,
-  optional,
-  repeated,
-  string,
-  uint64,
-  wrappedList,
-} from '../fields.ts';
+import { inlineOutcome } from '../failures.ts';
+import { bool, bytes, localOnly, optional, repeated, string, uint64, wrappedList } from '../fields.ts';
 import { message } from '../message.ts';
+import { oneofProperty } from '../oneof.ts';
 import { type Changes, change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';

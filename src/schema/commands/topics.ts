@@ -3,17 +3,14 @@
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
+import { describedOrFailed, failed, outcome } from '../failures.ts';
 import {
   absentAs,
   bool,
-  describedOrFailed,
-  failed,
   int32,
   localOnly,
   mapped,
-  oneofProperty,
   optional,
-  outcome,
   repeated,
   repeatedMessage,
   string,
@@ -22,6 +19,7 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
+import { oneofProperty } from '../oneof.ts';
 import { type ConfigDescription, type ConfigEntry, sentConfig } from './configs.ts';
 import { change, query } from './declared.ts';
 import { onTopic, onTopics } from './needs.ts';

@@ -6,19 +6,8 @@ import {
   type ScramCredential,
   type ScramMechanism,
 } from '../../metadata/security/security-records.ts';
-import {
-  bytes,
-  enumOf,
-  failed,
-  inlineOutcome,
-  int32,
-  optional,
-  repeated,
-  repeatedMessage,
-  string,
-  uint32,
-  wrappedList,
-} from '../fields.ts';
+import { failed, inlineOutcome } from '../failures.ts';
+import { bytes, enumOf, int32, optional, repeated, repeatedMessage, string, uint32, wrappedList } from '../fields.ts';
 import { message } from '../message.ts';
 import { change, query } from './declared.ts';
 import { onCluster } from './needs.ts';

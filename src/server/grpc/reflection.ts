@@ -3,8 +3,9 @@ import { type ServerDuplexStream, status as Status } from '@grpc/grpc-js';
 import descriptor, { type IFileDescriptorProto } from 'protobufjs/ext/descriptor.js';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { bytesView, int32, oneofKind, optional, repeated, string, wrapped } from '../../schema/fields.ts';
+import { bytesView, int32, optional, repeated, string, wrapped } from '../../schema/fields.ts';
 import { message } from '../../schema/message.ts';
+import { oneofKind } from '../../schema/oneof.ts';
 import { failureOf } from '../../schema/refuse.ts';
 
 /** One of the fields after `host` is set. */
