@@ -1,6 +1,6 @@
 /**
  * The driver's Transport. Requests are sent over one {@link PeerLink} for each other controller. Requests of others
- * arrive through {@link GrpcTransport.incoming}, which the server serves.
+ * arrive through {@link PeerTransport.incoming}, which the server serves.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -16,7 +16,7 @@ import { type PeerOptions, resolvePeerOptions } from '../channel/options.ts';
 import { PeerLink } from './peer-link.ts';
 import { RaftStreams } from './raft-streams.ts';
 
-export interface GrpcTransportOptions extends Partial<PeerOptions> {
+export interface PeerTransportOptions extends Partial<PeerOptions> {
   readonly log: Log;
   /** How to connect to other controllers. Default: in plain text. */
   readonly tls?: ChannelTls;
@@ -32,8 +32,8 @@ export interface PeerTraffic {
   readonly receivedBytes: number;
 }
 
-export class GrpcTransport implements Transport {
-  /** The raft requests of other controllers, for {@link startGrpcServer}. */
+export class PeerTransport implements Transport {
+  /** Receives the raft requests of other controllers. The server passes it their streams. */
   readonly incoming: RaftStreams;
   readonly #options: PeerOptions;
   readonly #log: Log;
@@ -48,7 +48,7 @@ export class GrpcTransport implements Transport {
   #closed = false;
   #isCutOff = false;
 
-  constructor({ log, tls = new ChannelTls(null), fetched = () => {}, ...options }: GrpcTransportOptions) {
+  constructor({ log, tls = new ChannelTls(null), fetched = () => {}, ...options }: PeerTransportOptions) {
     this.#fetched = fetched;
     this.#log = log;
     this.#tls = tls;

@@ -1,7 +1,7 @@
 /** The data from which metrics are read, and the functions that declare a metric. */
 import type { BoundUse } from '../../base/limiter.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
-import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
+import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BrokerRow, PartitionCounts } from '../console/api.ts';
@@ -18,7 +18,7 @@ export interface Scrape extends DriverInspection {
   readonly brokers: Readonly<Record<BrokerRow['state'], number>>;
   readonly measures: Measures;
   readonly recent: RecentAverages;
-  readonly traffic: GrpcTransport['traffic'];
+  readonly traffic: PeerTransport['traffic'];
   readonly bounds: readonly BoundUse[];
   readonly certificates: readonly { readonly listener: string; readonly validTo: string }[];
   /** null: unknown. */

@@ -11,7 +11,7 @@ import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { SnapshotFile } from '../../engine/storage/snapshot-files.ts';
-import type { GrpcTransport } from '../../net/peer/peer-transport.ts';
+import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { Samples } from '../console/api.ts';
 import { CONTROLLER_METRICS } from '../metrics/controller-metrics.ts';
 import { expose } from '../metrics/exposition.ts';
@@ -30,7 +30,7 @@ export interface NodeMetricsParts {
   readonly config: NodeConfig;
   readonly driver: Driver;
   readonly measures: Measures;
-  readonly transport: Pick<GrpcTransport, 'traffic'>;
+  readonly transport: Pick<PeerTransport, 'traffic'>;
   readonly ports: Pick<ControllerPorts, 'certificates'>;
   readonly bounds: () => readonly BoundUse[];
   readonly clock: Clock;

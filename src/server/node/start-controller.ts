@@ -25,7 +25,7 @@ import { readRestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
-import { GrpcTransport } from '../../net/peer/peer-transport.ts';
+import { PeerTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
@@ -126,7 +126,7 @@ async function start(
   ports: ControllerPorts,
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
-  const transport = new GrpcTransport({
+  const transport = new PeerTransport({
     fetched: (ms) => measures.fetch.observe(ms),
     log,
     tls: new ChannelTls(ports.first.tls, ownUser(config.security)),
@@ -218,7 +218,7 @@ async function start(
 interface Started {
   readonly log: Log;
   readonly lock: DirectoryLock;
-  readonly transport: GrpcTransport;
+  readonly transport: PeerTransport;
   readonly ports: ControllerPorts;
   readonly monitor: LoopMonitor;
 }

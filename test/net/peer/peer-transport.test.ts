@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { epoch } from '../../../src/base/ids.ts';
 import type { PeerOptions } from '../../../src/net/channel/options.ts';
 import { RAFT_SERVICE } from '../../../src/net/channel/service-definitions.ts';
-import { GrpcTransport } from '../../../src/net/peer/peer-transport.ts';
+import { PeerTransport } from '../../../src/net/peer/peer-transport.ts';
 import {
   decodeRequestFrame,
   decodeResponseFrame,
@@ -45,12 +45,12 @@ const VOTED: VoteResponse = {
 };
 interface Node {
   readonly inbox: FakeInbox;
-  readonly transport: GrpcTransport;
+  readonly transport: PeerTransport;
 }
 
 function node(options: Partial<PeerOptions> = {}): Node {
   const inbox = new FakeInbox();
-  const transport = new GrpcTransport({
+  const transport = new PeerTransport({
     log: quiet,
     connectTimeoutMs: HOUR_MS,
     keepaliveTimeoutMs: HOUR_MS,

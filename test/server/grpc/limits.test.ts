@@ -12,7 +12,7 @@ import {
 } from '../../../src/net/channel/service-definitions.ts';
 import { callFailureOf } from '../../../src/net/channel/status.ts';
 import { asBuffer } from '../../../src/net/channel/stream-writer.ts';
-import { GrpcTransport } from '../../../src/net/peer/peer-transport.ts';
+import { PeerTransport } from '../../../src/net/peer/peer-transport.ts';
 import { encodeRequestFrame } from '../../../src/net/peer/raft-messages.ts';
 import { decodeResultFrame, encodeCommandFrame } from '../../../src/schema/command-frames.ts';
 import { controllerDescription } from '../../../src/schema/descriptions.ts';
@@ -44,12 +44,12 @@ afterEach(async () => {
 class Listener {
   readonly service = new FakeService();
   readonly inbox = new FakeInbox();
-  readonly transport: GrpcTransport;
+  readonly transport: PeerTransport;
   readonly server: GrpcListener;
   readonly client: Client;
 
   static async start(limits: Partial<GrpcLimits>): Promise<Listener> {
-    const transport = new GrpcTransport({ log: () => {} });
+    const transport = new PeerTransport({ log: () => {} });
     const inbox = new FakeInbox();
     transport.attach(inbox);
     const service = new FakeService();
@@ -60,7 +60,7 @@ class Listener {
     return new Listener(service, inbox, transport, server);
   }
 
-  private constructor(service: FakeService, inbox: FakeInbox, transport: GrpcTransport, server: GrpcListener) {
+  private constructor(service: FakeService, inbox: FakeInbox, transport: PeerTransport, server: GrpcListener) {
     this.service = service;
     this.inbox = inbox;
     this.transport = transport;
@@ -266,7 +266,7 @@ describe('limits of the listener', () => {
   test('fails and counts requests to a peer beyond the limit at once', async () => {
     const listener = await Listener.start({});
     const inbox = new FakeInbox();
-    const transport = new GrpcTransport({ log: () => {}, maxRequestsPerPeer: 2 });
+    const transport = new PeerTransport({ log: () => {}, maxRequestsPerPeer: 2 });
     transport.attach(inbox);
     cleanUps.push(() => transport.close());
     const endpoints = [{ name: 'QUORATE', host: '127.0.0.1', port: listener.server.port }];
