@@ -1,0 +1,52 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Long tests
+            command: npm run test:long
+          - name: Node releases
+            command: npm test -- releases
+          - name: Kafka brokers
+            command: npm test -- kafka
+          - name: Kafka's own tests
+            command: npm test -- kafka-own --short
+          - name: Faults
+            command: npm test -- faults brokers --seed "$GITHUB_RUN_NUMBER"
+          - name: New simulator seeds
+            command: npm run sim:nightly -- --minutes 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/install
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: examples/go-broker/go.mod
+          cache-dependency-path: examples/go-broker/go.sum
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+      - run: ${{ matrix.command }}
+      - name: Keep the scenarios of failed seeds
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: sim-failures-${{ strategy.job-index }}
+          path: sim-failures
+          if-no-files-found: ignore
