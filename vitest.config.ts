@@ -5,7 +5,7 @@ import { defineConfig } from 'vitest/config';
 /** Tests of the examples run against the sources of the library that they import by its name. */
 const resolve = { alias: { quorate: fileURLToPath(new URL('./src/index.ts', import.meta.url)) } };
 
-/** What takes more than half a minute runs with `npm run test:long`: its file is called so. */
+/** Slow files, which `npm run test:long` runs. CONTRIBUTING.md has the rule. */
 const LONG = 'test/**/*.long.test.ts';
 const KAFKA = 'test/kafka/real/**/*.test.ts';
 /** Damages files byte by byte: some bytes with every change, all of them in the long run. */
@@ -19,8 +19,14 @@ const SEED = 'test/seed.ts';
  */
 const shared = { isolate: false, setupFiles: [SEED, 'test/leaves-nothing.ts'] };
 
-/** Tests on real processes mostly wait: two files at once, on ports of their own (test/e2e/cluster.ts). */
-const onProcesses = { ...shared, maxWorkers: 2, testTimeout: 400_000, hookTimeout: 180_000 };
+/**
+ * Unit and end-to-end tests share their workers. Many tests wait, so there is one worker more than there are processors.
+ * test/e2e/cluster.ts has port ranges for nine workers.
+ */
+const quick = { ...shared, maxWorkers: Math.min(availableParallelism() + 1, 9), sequence: { groupOrder: 1 } };
+
+/** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
+const processTimeouts = { testTimeout: 400_000, hookTimeout: 180_000 };
 
 export default defineConfig({
   test: {
@@ -28,36 +34,28 @@ export default defineConfig({
       {
         resolve,
         test: {
-          ...shared,
+          ...quick,
           name: 'unit',
           include: ['test/**/*.test.ts'],
           exclude: ['test/e2e/**', KAFKA, LONG],
-          // Of its own accord vitest leaves one processor idle.
-          maxWorkers: availableParallelism(),
-          // For what hangs. On a busy machine a thousand random histories take minutes, and that is no fault.
           testTimeout: 300_000,
-          sequence: { groupOrder: 1 },
         },
       },
       {
         resolve,
-        test: {
-          ...onProcesses,
-          name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
-          exclude: [LONG],
-          sequence: { groupOrder: 2 },
-        },
+        test: { ...quick, ...processTimeouts, name: 'e2e', include: ['test/e2e/**/*.test.ts'], exclude: [LONG] },
       },
       {
         resolve,
         test: {
-          ...onProcesses,
+          ...shared,
+          ...processTimeouts,
+          maxWorkers: 2,
           name: 'long',
           include: [LONG, CORRUPTION],
           exclude: [KAFKA],
           env: { EVERY_BYTE: '1' },
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 2 },
         },
       },
       {

@@ -7,20 +7,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tryPort } from '../dist/cli/bind-error.js';
-import { AdminClient, BrokerClient } from '../dist/index.js';
+import { AdminClient, BrokerClient, QuorateError } from '../dist/index.js';
 
 const PROGRAM = fileURLToPath(new URL('../dist/program/main.js', import.meta.url));
 const TIMEOUT_MS = 120_000;
 const folder = mkdtempSync(join(tmpdir(), 'quorate-build-'));
 const options = { cwd: folder, env: { ...process.env, CACHE_CODE: 'true' } };
 
+/** @param {readonly string[]} args */
 function run(...args) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...args], { ...options, encoding: 'utf8' });
   if (status !== 0) throw new Error(`quorate ${args.join(' ')} ended with ${status}: ${stderr}`);
   return stdout.trim();
 }
 
-/** Starts a controller, and returns the function that stops it. A controller writes the cache when it ends. */
+/** Starts a controller, and returns the function that stops it. A controller writes the cache when it ends. @param {number} id */
 function start(id) {
   const args = [PROGRAM, 'controller', '--node-id', `${id}`];
   const child = spawn(process.execPath, args, { ...options, stdio: ['ignore', 'ignore', 'inherit'] });
@@ -45,12 +46,15 @@ const stops = new Map(controllers.map(({ id }) => [id, start(id)]));
 
 const admin = AdminClient.connect({ bootstrap, timeoutMs: TIMEOUT_MS, unreachableAfterMs: TIMEOUT_MS });
 const { leaderId } = await admin.describeQuorum();
+/** @type {import('../dist/index.js').BrokerClientOptions['listeners']} */
 const listeners = [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }];
 const broker = new BrokerClient({ brokerId: 101, bootstrap, listeners });
 await broker.start();
 await broker.ready();
 await createTopic('before');
-await stops.get(leaderId)();
+const stopLeader = leaderId === null ? undefined : stops.get(leaderId);
+if (stopLeader === undefined) throw new Error(`the leader ${leaderId} is not one of the controllers`);
+await stopLeader();
 await createTopic('after');
 await broker.shutdown();
 await admin.close();
@@ -58,11 +62,11 @@ run('topics', 'list');
 run('quorum', 'describe');
 for (const stop of stops.values()) await stop();
 
-/** A busy machine may elect another leader at any time. The code has run all the same. */
+/** A busy machine may elect another leader at any time. The code has run all the same. @param {string} name */
 async function createTopic(name) {
   try {
     await admin.createTopic({ name, partitions: 3, replicationFactor: 1 });
   } catch (error) {
-    if (error.code !== 'OUTCOME_UNKNOWN') throw error;
+    if (!(error instanceof QuorateError && error.code === 'OUTCOME_UNKNOWN')) throw error;
   }
 }

@@ -1,6 +1,5 @@
-// Format, lint, types, house rules, unit and property tests, golden scripts.
-
+// `npm run check`: checks the format, lint rules, types, house rules and generated files. It runs no tests.
 import { runSteps } from './run-steps.mjs';
-import { CHECK } from './steps.mjs';
+import { CHECKS, COMPILE } from './steps.mjs';
 
-await runSteps(CHECK);
+await runSteps([COMPILE, ...CHECKS]);

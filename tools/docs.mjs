@@ -1,5 +1,5 @@
-// `npm run docs`: generates tables in docs/ from the compiled code. Each is between two marks in its page:
-// <!-- npm run docs: NAME --> and <!-- end -->. tools/tidy.mjs fails if one is not current.
+// `npm run generate`: generates tables in docs/ from the compiled code. Each is between two marks in its page:
+// <!-- npm run generate: NAME --> and <!-- end -->. tools/tidy.mjs fails if one is not current.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -82,7 +82,7 @@ function pages() {
       const path = join('docs', name);
       const text = readFileSync(path, 'utf8');
       const current = text.replace(
-        /(<!-- npm run docs: (.+?) -->\n)[\s\S]*?(<!-- end -->)/g,
+        /(<!-- npm run generate: (.+?) -->\n)[\s\S]*?(<!-- end -->)/g,
         (_whole, begin, what, end) => {
           const make = TABLES[what];
           if (make === undefined) throw new Error(`${path}: there is no table '${what}'`);
@@ -108,10 +108,12 @@ function meanings(head, texts) {
 function settingsTable(section) {
   return table(
     ['setting', 'default', 'allowed', 'what it does', "Kafka's name"],
-    Object.entries(SETTINGS[section]).map(([name, { default: value, min, max, unit, what, kafka }]) => {
-      const show = unit === 'bytes' ? size : String;
-      const allowed = unit === 'switch' ? 'true, false' : `${show(min)} to ${show(max)}`;
-      return [code(name), show(value), allowed, what, code(kafka?.key)];
+    Object.entries(SETTINGS[section]).map(([name, setting]) => {
+      const { what, kafka } = setting;
+      if (setting.unit === 'switch') return [code(name), `${setting.default}`, 'true, false', what, code(kafka?.key)];
+      const show = setting.unit === 'bytes' ? size : String;
+      const allowed = `${show(setting.min)} to ${show(setting.max)}`;
+      return [code(name), show(setting.default), allowed, what, code(kafka?.key)];
     }),
   );
 }
@@ -184,11 +186,7 @@ function code(text) {
 
 /** @param {number} bytes */
 function size(bytes) {
-  for (const [unit, factor] of [
-    ['GiB', 2 ** 30],
-    ['MiB', 2 ** 20],
-    ['KiB', 2 ** 10],
-  ]) {
+  for (const [unit, factor] of Object.entries({ GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10 })) {
     if (bytes >= factor && bytes % factor === 0) return `${bytes / factor} ${unit}`;
   }
   return `${bytes}`;

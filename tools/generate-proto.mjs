@@ -25,7 +25,9 @@ if (check) {
   );
   rmSync(out, { recursive: true });
   if (stale.length > 0) {
-    console.error(`${stale.join(', ')}: not what log_broker.proto generates; run npm run gen and commit the result`);
+    console.error(
+      `${stale.join(', ')}: not what log_broker.proto generates; run npm run generate and commit the result`,
+    );
     process.exit(1);
   }
 }

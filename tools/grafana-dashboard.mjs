@@ -118,17 +118,25 @@ const ROWS = [
   },
 ];
 
-/** @returns {Panel} */
+/** @typedef {NonNullable<Panel['steps']>} Steps */
+
+/** @param {string} title @param {string} description @param {string} expr @param {Steps} steps @returns {Panel} */
 function stat(title, description, expr, steps) {
   return { title, description, type: 'stat', width: 3, unit: 'short', queries: [[expr, title]], steps };
 }
 
-/** @returns {Panel} */
+/**
+ * @param {string} title @param {string} description @param {string} unit @param {Panel['queries']} queries
+ * @returns {Panel}
+ */
 function lines(title, description, unit, queries) {
   return { title, description, type: 'timeseries', width: 6, unit, queries };
 }
 
-/** The 99th percentile of a histogram, by controller. */
+/**
+ * The 99th percentile of a histogram, by controller.
+ * @param {string} title @param {string} description @param {string} metric
+ */
 function quantiles(title, description, metric) {
   const rate = `rate(${metric}_bucket{${CHOSEN}}[$__rate_interval])`;
   return lines(title, `99th percentile. ${description}`, 's', [
@@ -136,7 +144,7 @@ function quantiles(title, description, metric) {
   ]);
 }
 
-/** Steps for a number that should be 0: only that is green. */
+/** Steps for a number that should be 0: only that is green. @param {string} color @returns {Steps} */
 function bad(color) {
   return [
     [0, 'green'],
@@ -144,6 +152,7 @@ function bad(color) {
   ];
 }
 
+/** @param {Panel} panel @param {number} id @param {{ h: number, w: number, x: number, y: number }} gridPos */
 function panelJson(panel, id, gridPos) {
   const { title, description, type, unit, queries, steps } = panel;
   const thresholds = {
@@ -172,6 +181,7 @@ function panelJson(panel, id, gridPos) {
 }
 
 function panelsJson() {
+  /** @type {object[]} */
   const panels = [];
   let y = 0;
   for (const { title, height, panels: inRow } of ROWS) {
@@ -187,6 +197,7 @@ function panelsJson() {
   return panels;
 }
 
+/** @param {string} name @param {string} label @param {string} query @param {boolean} isMulti */
 function variable(name, label, query, isMulti) {
   return {
     name,

@@ -42,6 +42,7 @@ run('git', ['apply', '--verbose', resolve(patch)], env);
 run('npm', ['run', '--silent', 'build'], process.env);
 console.log(`built ${out} with ${patch}`);
 
+/** @param {string} command @param {readonly string[]} args @param {NodeJS.ProcessEnv} env */
 function run(command, args, env) {
   try {
     execFileSync(command, args, { cwd: out, env, stdio: 'inherit' });

@@ -1,17 +1,25 @@
 // Runs named commands one after the other, and groups of them in parallel. Stops everything after the first failure. At the
 // end, prints how long each took.
 import { spawn } from 'node:child_process';
+import { delimiter, resolve } from 'node:path';
 
 /** @typedef {readonly [name: string, command: string]} Step */
+/** @typedef {readonly (Step | readonly Step[])[]} Steps An inner list is a group, whose steps run in parallel. */
+
+/** Lets commands find the programs of the dependencies, also when npm has not started this process. */
+export const ENVIRONMENT = {
+  ...process.env,
+  PATH: `${resolve('node_modules', '.bin')}${delimiter}${process.env.PATH}`,
+};
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const running = new Set();
 /** @type {string[]} */
 const times = [];
 
-/** @param {readonly (Step | readonly Step[])[]} steps An inner list is a group. The output of its steps is printed when they end. */
+/** @param {Steps} steps The output of a step in a group is printed when that step ends. */
 export async function runSteps(steps) {
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stopAll(signal, 130));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, (name) => stopAll(name, 130));
   const started = performance.now();
   for (const step of steps) {
     if (isGroup(step)) await Promise.all(step.map((each) => run(each, 'pipe')));
@@ -20,7 +28,7 @@ export async function runSteps(steps) {
   console.log(`\n${times.join('\n')}\n== all ok, ${secondsSince(started)} s`);
 }
 
-/** @returns {step is readonly Step[]} */
+/** @param {Step | readonly Step[]} step @returns {step is readonly Step[]} */
 function isGroup(step) {
   return Array.isArray(step[0]);
 }
@@ -30,13 +38,13 @@ function run([name, command], output) {
   const started = performance.now();
   console.log(`\n== ${name}: ${command}`);
   // Its own process group, so that its child processes can be ended with it.
-  const child = spawn(command, { shell: true, detached: true, stdio: ['ignore', output, output] });
+  const child = spawn(command, { shell: true, detached: true, env: ENVIRONMENT, stdio: ['ignore', output, output] });
   running.add(child);
   /** @type {Buffer[]} */
   const printed = [];
   child.stdout?.on('data', (data) => printed.push(data));
   child.stderr?.on('data', (data) => printed.push(data));
-  return new Promise((resolve) => {
+  return new Promise((done) => {
     child.once('close', (code, signal) => {
       running.delete(child);
       if (output === 'pipe') process.stdout.write(`\n== ${name}:\n${Buffer.concat(printed)}`);
@@ -47,7 +55,7 @@ function run([name, command], output) {
       }
       times.push(`== ${name} ok, ${secondsSince(started)} s`);
       console.log(times.at(-1));
-      resolve(undefined);
+      done(undefined);
     });
   });
 }
@@ -58,7 +66,7 @@ function stopAll(signal, code) {
     try {
       if (pid !== undefined) process.kill(-pid, signal);
     } catch (thrown) {
-      if (thrown.code !== 'ESRCH') throw thrown;
+      if (/** @type {NodeJS.ErrnoException} */ (thrown).code !== 'ESRCH') throw thrown;
     }
   }
   process.exit(code);

@@ -1,79 +1,82 @@
-// The steps of `npm run check` and `npm test`.
-
-/** Every commit is tested with the same seeds, so that no run fails by chance. `npm run sim:nightly` tries fresh ones. */
-const FIRST_SEED = 1;
-/** Every change is tested with the first seeds, the long tests use the others. */
-const FIRST_SEEDS = { lite: 300, swarm: 3 };
-const FURTHER_SEEDS = { lite: setting('QUORATE_SIM_SEEDS', 2700), swarm: setting('QUORATE_SIM_SWARM', 27) };
-/** Planted bugs that are found at once, to check that the oracles work. The others take minutes: npm run sim:mutants. */
-const SHORT_LIVED =
-  'majority-of-half,vote-before-durable,write-without-flush,broker-epoch-off-by-one,replies-when-appended';
-
-/** @type {readonly (Step | readonly Step[])[]} */
-export const CHECK = [
-  [
-    ['format and lint', 'npx biome ci --error-on-warnings .'],
-    [
-      'types',
-      'npx tsc -b tsconfig.json examples/log-broker && npx tsc -p tsconfig.test.json --noEmit && npx tsc -p console',
-    ],
-  ],
-  ['tidy', 'node tools/tidy.mjs'],
-  // Fails if the public API differs from api/quorate.api.md. `npm run api` updates that file, so that reviews show the change.
-  ['public API', 'npx api-extractor run'],
-  ['proto', 'npx buf lint proto'],
-  ['unit tests', 'npx vitest run --project unit'],
-];
+// The steps of `npm run check`, `npm test` and `npm run test:long`.
 
 /** @typedef {import('./run-steps.mjs').Step} Step */
+/** @typedef {import('./run-steps.mjs').Steps} Steps */
+/** @typedef {{ readonly lite: number, readonly swarm: number }} SeedCounts */
 
-const BUILD = 'npm run --silent build && npx tsc -p tsconfig.test.json';
-/** The scripts in package.json build first, which must not happen while another program is being started from the same files. */
-const program = (path) => `node --enable-source-maps dist-test/test/${path}/main.js`;
-/** Tests with real processes mostly wait. The simulator uses the rest of the time, with low priority. */
-const IN_THE_GAPS = 'nice -n 19';
-/** With the lowest priority, the first seeds would take hours on a machine that has other work. */
-const NOT_STARVED = 'nice -n 2';
+/** Every commit is tested with the same seeds, so that no run fails by chance. `npm run sim:nightly` tries new ones. */
+const FIRST_SEED = 1;
+/** `npm test` runs the first seeds, and the long tests run the others. */
+const FIRST_SEEDS = { lite: 40, swarm: 0 };
+const FURTHER_SEEDS = { lite: setting('QUORATE_SIM_SEEDS', 2960), swarm: setting('QUORATE_SIM_SWARM', 30) };
+/** Planted bugs that are found at once, to check that the oracles work. `npm test -- mutants` plants all of them. */
+const SHORT_LIVED =
+  'majority-of-half,vote-before-durable,write-without-flush,broker-epoch-off-by-one,replies-when-appended';
+/** Tests with real processes mostly wait. The simulator uses the remaining processor time. */
+const LOW_PRIORITY = 'nice -n 19';
 
-/** @param {{ readonly lite: number, readonly swarm: number }} count */
-const simulator = ({ lite, swarm }, first, priority = IN_THE_GAPS) =>
-  `${priority} ${program('sim')} --seeds ${lite} --swarm ${swarm} --seed ${first}`;
+/** @type {Step} */
+export const COMPILE = ['compile', 'tsc -b tsconfig.json examples/log-broker'];
+/** @type {Step} */
+export const COMPILE_TESTS = ['compile the tests', 'tsc -p tsconfig.test.json'];
+/** @type {Step} */
+export const BUILD = ['build', 'node tools/build.mjs'];
+/** @type {Step} */
+export const BUILD_FOR_TESTS = ['build', `${BUILD[1]} && ${COMPILE_TESTS[1]}`];
 
-/** @type {readonly (Step | readonly Step[])[]} */
-export const SHORT = [
-  ['build', BUILD],
+/** These need the compiled library. @type {Steps} */
+export const CHECKS = [
   [
-    ['end to end', 'npx vitest run --project e2e'],
-    ['simulator', simulator(FIRST_SEEDS, FIRST_SEED, NOT_STARVED)],
+    ['types', `${COMPILE_TESTS[1]} && tsc -p console && tsc -p tools`],
+    ['format and lint', 'biome ci --error-on-warnings . && buf lint proto'],
+    ['house rules', 'node tools/tidy.mjs'],
+    // `npm run generate` updates these files. The API report shows reviewers every change of the public API.
+    ['generated files', 'api-extractor run && node tools/generate-proto.mjs --check'],
   ],
 ];
 
-/** @type {readonly (Step | readonly Step[])[]} */
-export const LONG = [
-  ['build', BUILD],
+/** @type {Steps} */
+export const QUICK = [
+  BUILD,
+  ...CHECKS,
   [
-    // These tests mostly wait.
-    ['real processes: pauses', `${program('faults')} pauses`],
+    // One run of vitest gives each of its processes its own ports.
+    ['unit and end-to-end tests', 'vitest run --project unit --project e2e'],
+    ['simulator', `${simulator(FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
+  ],
+];
+
+const HALF = { lite: Math.ceil(FURTHER_SEEDS.lite / 2), swarm: Math.ceil(FURTHER_SEEDS.swarm / 2) };
+
+/** @type {Steps} */
+export const LONG = [
+  BUILD_FOR_TESTS,
+  [
+    ['real processes: pauses', `${program('faults/main')} pauses`],
     [
       'simulator: further seeds, planted bugs',
-      `${simulator(half(FURTHER_SEEDS), FIRST_SEED + FIRST_SEEDS.lite)} && ${IN_THE_GAPS} ${program('sim/mutants')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
+      `${LOW_PRIORITY} ${simulator(HALF, FIRST_SEED + FIRST_SEEDS.lite)} && ` +
+        `${LOW_PRIORITY} ${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
     ],
   ],
   [
     [
       'real processes: long tests, faults',
-      `npx vitest run --project long && ${program('faults')} brokers --minutes 0.5 && ${program('faults')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`,
+      `vitest run --project long && ${program('faults/main')} brokers --minutes 0.5 && ` +
+        `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`,
     ],
-    [
-      'simulator: the last seeds',
-      simulator(half(FURTHER_SEEDS), FIRST_SEED + FIRST_SEEDS.lite + half(FURTHER_SEEDS).lite),
-    ],
+    ['simulator: the last seeds', `${LOW_PRIORITY} ${simulator(HALF, FIRST_SEED + FIRST_SEEDS.lite + HALF.lite)}`],
   ],
 ];
 
-/** @param {{ readonly lite: number, readonly swarm: number }} count */
-function half({ lite, swarm }) {
-  return { lite: Math.ceil(lite / 2), swarm: Math.ceil(swarm / 2) };
+/** The command that runs a compiled program of the folder test. @param {string} path */
+export function program(path) {
+  return `node --enable-source-maps dist-test/test/${path}.js`;
+}
+
+/** @param {SeedCounts} counts @param {number} first */
+function simulator({ lite, swarm }, first) {
+  return `${program('sim/main')} --seeds ${lite} --swarm ${swarm} --seed ${first}`;
 }
 
 /** @param {string} name @param {number} otherwise */

@@ -17,6 +17,7 @@ const TESTS = [
   'net',
   'engine/storage/node-disk.test.ts',
   'e2e/tour.test.ts',
+  'from-source.test.ts',
 ].map((name) => `test/${name}`);
 /** The folder for releases, outside of the checkout, so that later runs on this machine can use them. */
 const CACHE = join(tmpdir(), 'quorate-node-releases');

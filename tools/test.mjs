@@ -1,6 +1,42 @@
-// Runs the tests for a change, in minutes: the check, end-to-end tests with real processes, the first seeds of the simulator.
-// `--long` runs the slow tests instead. .ci/run runs both.
-import { runSteps } from './run-steps.mjs';
-import { CHECK, LONG, SHORT } from './steps.mjs';
+// `npm test`: runs the tests that every change must pass, or the suite that the first argument names.
+import { BUILD, BUILD_FOR_TESTS, COMPILE_TESTS, LONG, program, QUICK } from './steps.mjs';
+import { runTask } from './tasks.mjs';
 
-await runSteps(process.argv.includes('--long') ? LONG : [...CHECK, ...SHORT]);
+const KAFKA_SMOKE = ['node-files', 'smoke', 'takeover', 'server'].map((name) => `test/kafka/real/${name}.test.ts`);
+
+await runTask('npm test', {
+  '': { help: 'the checks, unit tests, end-to-end tests and the first seeds of the simulator', steps: () => QUICK },
+  unit: {
+    help: 'unit tests; the arguments go to vitest',
+    steps: (args) => [['unit tests', `vitest run --project unit ${args}`]],
+  },
+  e2e: {
+    help: 'end-to-end tests; the arguments go to vitest',
+    steps: (args) => [BUILD, ['end-to-end tests', `vitest run --project e2e ${args}`]],
+  },
+  long: { help: 'the same as npm run test:long', steps: () => LONG },
+  releases: {
+    help: 'the tests that depend on Node, on every supported release or on the given ones',
+    steps: (args) => [BUILD, ['releases of Node', `node tools/test-releases.mjs ${args}`]],
+  },
+  faults: {
+    help: 'faults on real processes; the first argument is brokers, quorum or pauses',
+    steps: (args) => [BUILD_FOR_TESTS, ['faults', `${program('faults/main')} ${args}`]],
+  },
+  mutants: {
+    help: 'checks that the simulator finds every planted bug, or the one in a given patch',
+    steps: (args) => [COMPILE_TESTS, ['planted bugs', `${program('sim/mutants/main')} ${args}`]],
+  },
+  kafka: {
+    help: 'real Kafka brokers on Quorate; the arguments go to vitest (needs Java and Maven)',
+    steps: (args) => [BUILD, ['Kafka brokers', `vitest run --project kafka ${args}`]],
+  },
+  'kafka-smoke': {
+    help: 'the most important of those tests',
+    steps: () => [BUILD, ['Kafka brokers', `vitest run --project kafka ${KAFKA_SMOKE.join(' ')}`]],
+  },
+  'kafka-own': {
+    help: "Kafka's own integration tests: all, --short, or the given classes (needs Java and Maven)",
+    steps: (args) => [BUILD_FOR_TESTS, ["Kafka's own tests", `${program('kafka/own/main')} ${args}`]],
+  },
+});

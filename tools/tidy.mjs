@@ -98,7 +98,7 @@ for (const file of files) {
 findings.push(...importCircles(new Map(files.map((file) => [file, readFileSync(file, 'utf8')]))));
 findings.push(...crowdedFolders(files.filter((file) => inside(file, ['src']))));
 findings.push(...deadLinks(pages, [...files, ...walk('proto')]));
-for (const page of stalePages()) findings.push(`${page}:1: a table is not what the code says: npm run docs`);
+for (const page of stalePages()) findings.push(`${page}:1: a table is not what the code says: npm run generate`);
 checkGoBroker();
 
 for (const finding of findings) console.log(finding);

@@ -15,9 +15,8 @@ WORKDIR /src
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-# What is published is what the image holds.
-RUN npm run prepare \
-  && npm pack --ignore-scripts --pack-destination /tmp \
+# The image contains the same files as the package. Packing builds them.
+RUN npm pack --pack-destination /tmp \
   && mkdir /app \
   && tar -xzf /tmp/quorate-*.tgz -C /app --strip-components=1
 

@@ -2,7 +2,7 @@
  * The errors that users, operators and clients can act on. The list of codes is closed. Codes have Kafka's names and numbers
  * where Kafka has them; Quorate's own begin at 1000. Bugs are not here: they are {@link InvariantError}.
  *
- * The comment above each code becomes its row in docs/errors.md (`npm run docs`): the cause, then what to do.
+ * The comment above each code becomes its row in docs/errors.md (`npm run generate`): the cause, then what to do.
  */
 export const ERROR_NUMBERS = {
   /** A bug in the controller, or an error code of a later release. To do: see the controller's log, and report it. */

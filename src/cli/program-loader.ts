@@ -1,6 +1,6 @@
 /**
  * The entry of the bundled program. It loads the other files together with V8's code cache, so that V8 does not compile the
- * same functions at each start. `tools/cache-code.mjs` writes the cache after a build.
+ * same functions at each start. `tools/cache-code.mjs` writes the cache when the package is packed.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -20,15 +20,15 @@ test("the program starts even if the files of V8's code cache are corrupt", () =
   const folder = join(root, 'dist', 'program');
   cpSync('dist/program', folder, { recursive: true });
   cpSync('package.json', join(root, 'package.json'));
+  const command = [join(folder, 'main.js'), 'topics', '--help'];
+  spawnSync(process.execPath, command, { env: { ...process.env, CACHE_CODE: 'true' } });
   const caches = readdirSync(folder).filter((name) => name.endsWith('.cache'));
-  expect(caches.length).toBeGreaterThan(10);
+  expect(caches.length).toBeGreaterThan(3);
   for (const name of caches) {
     const bytes = readFileSync(join(folder, name));
     writeFileSync(join(folder, name), bytes.fill(0, bytes.length / 2));
   }
-  const { status, stdout } = spawnSync(process.execPath, [join(folder, 'main.js'), 'topics', '--help'], {
-    encoding: 'utf8',
-  });
+  const { status, stdout } = spawnSync(process.execPath, command, { encoding: 'utf8' });
   expect([status, stdout]).toEqual([0, expect.stringContaining('create a topic')]);
   rmSync(root, { recursive: true });
 });

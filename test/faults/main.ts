@@ -11,7 +11,7 @@ import { QUORUM } from './quorum/quorum.ts';
 import { type RunOutcome, type Scenario, seconds } from './scenario.ts';
 
 const SCENARIOS: Readonly<Record<string, Scenario>> = { brokers: BROKERS, quorum: QUORUM, pauses: PAUSES };
-const USAGE = `usage: main.js ${Object.keys(SCENARIOS).join('|')} [options]
+const USAGE = `usage: npm test -- faults ${Object.keys(SCENARIOS).join('|')} [options]
   --runs N         how many runs (default: brokers 1, quorum 6, pauses 5 side by side)
   --minutes M      how long faults go on in each run (default: brokers 5, pauses 2; quorum: always three windows)
   --seed N         the first seed; each run has the next one (default: 1)
@@ -67,7 +67,7 @@ async function main(args: Arguments): Promise<number> {
     const report = (line: string): void => print(`${who}${seconds(nowMs())}  ${line}`);
     const outcome = await scenario.run({ seed, minutes, dir, build, nowMs, report });
     print(`\nrun ${i + 1}, seed ${seed}\n${outcome.summary}\n${formatVerdict(outcome.violations)}`);
-    if (outcome.violations.length > 0) print(`again: npm run faults -- ${name} --runs 1 --seed ${seed}`);
+    if (outcome.violations.length > 0) print(`again: npm test -- faults ${name} --runs 1 --seed ${seed}`);
     else if (!keep) rmSync(dir, { recursive: true, force: true });
     return outcome;
   };

@@ -1,5 +1,5 @@
 /**
- * `npm run golden-data`: uses real processes to make the directory of this release that later releases must open, and
+ * `npm run generate -- golden-data`: uses real processes to make the directory of this release that later releases must open, and
  * records its contents. Run it once for each release. It never overwrites existing data.
  */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -55,4 +55,4 @@ try {
 } finally {
   await cluster.destroy();
 }
-process.stdout.write(`${target} is made: npm run format, look at expected.json, then commit both\n`);
+process.stdout.write(`${target} is created. Read its expected.json, then commit the folder.\n`);

@@ -71,7 +71,7 @@ export class AclAuthorizer {
     host: string,
     what: string,
     role: Role,
-    need: Need | null = what in COMMANDS ? null : needOfRole(what, role),
+    need: Need | null = defaultNeed(what, role),
   ): string | null {
     if (need === null || this.allows(principal, host, need)) return null;
     return refusalOf(principal, host, need);
@@ -111,4 +111,9 @@ function needOfRole(what: string, role: Role): Need | null {
   // Only members of the cluster may read the whole metadata.
   if (role === 'broker' || ['Follow', 'Fetch', 'FetchSnapshot'].includes(what)) return onCluster('CLUSTER_ACTION');
   return onCluster(role === 'admin' ? 'ALTER' : 'DESCRIBE');
+}
+
+/** A command needs nothing here, because it is authorized by its content. */
+function defaultNeed(what: string, role: Role): Need | null {
+  return what in COMMANDS ? null : needOfRole(what, role);
 }

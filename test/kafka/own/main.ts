@@ -1,5 +1,5 @@
 /**
- * `npm run test:kafka:own`: Apache Kafka's own integration tests, with a Quorate process in place of each controller. The exit code is 1 if
+ * `npm test -- kafka-own`: Apache Kafka's own integration tests, with a Quorate process in place of each controller. The exit code is 1 if
  * a test fails on Quorate's controllers but passes on Kafka's, and differences.ts has no reason for it.
  *
  * `-- CLASS` or `-- 'CLASS#METHODS'` (a regular expression) runs these tests only, `-- --short` those that CI runs. Without either it runs

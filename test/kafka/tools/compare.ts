@@ -1,5 +1,5 @@
 /**
- * `npm run kafka:tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes the
+ * `npm run generate -- kafka-tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes the
  * differences to docs/kafka-tools.md. The exit code is 1 if an output differs and differences.ts has no reason for it.
  * `-- --again` only compares the outputs of the last run again. `-- --consoles` compares the calls of consoles and
  * exporters.
@@ -168,8 +168,8 @@ const gone = Object.keys(DIFFERENCES).filter((name) => !differing.some((command)
 for (const name of gone) console.log(`${name}: differs no more, it needs no explanation`);
 if (gone.length > 0) process.exitCode = 1;
 const marked = ofConsoles
-  ? /(<!-- npm run kafka:tools -- --consoles -->\n)[\s\S]*?(<!-- end -->)/
-  : /(<!-- npm run kafka:tools -->\n)[\s\S]*?(<!-- end -->)/;
+  ? /(<!-- npm run generate -- kafka-tools --consoles -->\n)[\s\S]*?(<!-- end -->)/
+  : /(<!-- npm run generate -- kafka-tools -->\n)[\s\S]*?(<!-- end -->)/;
 const page = readFileSync(PAGE, 'utf8');
 writeFileSync(
   PAGE,

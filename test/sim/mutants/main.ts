@@ -1,4 +1,4 @@
-/** `npm run sim:mutants`: plants every bug of this folder in turn, and prints which oracle finds it, and after how many seeds. */
+/** `npm test -- mutants`: plants every bug of this folder in turn, and prints which oracle finds it, and after how many seeds. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,8 +9,8 @@ import { type Mutant, readMutant, readMutants } from './mutant.ts';
 import { formatTables, formatVerdict, isGood, type Row } from './table.ts';
 import { type Kill, type Limits, MutantTester } from './verdict.ts';
 
-const USAGE = `usage: npm run sim:mutants -- [options]
-       npm run sim:challenge -- FILE.patch [options]     a bug of your own: a unified diff against .ts files of src
+const USAGE = `usage: npm test -- mutants [options]
+       npm test -- mutants FILE.patch [options]     a bug of your own: a unified diff against .ts files of src
 
   --only NAMES       only these, in this order, with commas between
   --bases N          how many unrelated places to begin at (default and most: 3)

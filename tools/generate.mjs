@@ -1,0 +1,33 @@
+// `npm run generate`: rewrites the generated files that are committed.
+import { BUILD_FOR_TESTS, program } from './steps.mjs';
+import { runTask } from './tasks.mjs';
+
+await runTask('npm run generate', {
+  '': {
+    help: 'tables in docs/, the API report, the dashboard, image tags, the messages of the log broker',
+    steps: () => [
+      ['log broker', 'node tools/generate-proto.mjs'],
+      ['compile', 'tsc -b tsconfig.json'],
+      ['tables', 'node tools/docs.mjs'],
+      ['API report', 'api-extractor run --local'],
+      ['dashboard', 'node tools/grafana-dashboard.mjs'],
+      ['image tags', 'node tools/image-tags.mjs'],
+    ],
+  },
+  'go-broker': {
+    help: 'the messages of the Go broker (needs Go)',
+    steps: () => [['Go broker', 'node examples/go-broker/generate.mjs']],
+  },
+  'golden-data': {
+    help: 'the data directory of a new release',
+    steps: () => [
+      BUILD_FOR_TESTS,
+      ['golden data', program('golden-data/make')],
+      ['format', 'biome format --write test/golden-data/*/expected.json'],
+    ],
+  },
+  'kafka-tools': {
+    help: 'the tables in docs/kafka-tools.md (needs Java and Maven)',
+    steps: (args) => [BUILD_FOR_TESTS, ["Kafka's tools", `${program('kafka/tools/compare')} ${args}`]],
+  },
+});
