@@ -44,7 +44,7 @@ export const DESCRIBE_QUORUM_LOCALLY: SingleCall<QuorumDescription> = {
   read: quorumDescription.decode,
 };
 
-/** A question to any one controller. Throws QuorateError (INVALID_REQUEST) for a value that cannot be encoded. */
+/** A read that any controller can serve. Throws QuorateError (INVALID_REQUEST) for a value that cannot be encoded. */
 export function localRead(command: ReadCommand): SingleCall<Replies[ReadKind]> {
   const { request, reply } = declarationOf(command.kind);
   return {

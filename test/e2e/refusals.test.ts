@@ -78,7 +78,7 @@ test('rejects a controller of another cluster, logs that once and changes nothin
     await foreign.stop('SIGKILL');
   });
   const refusals = (): number => readFileSync(cluster.logFile(1), 'utf8').split('stranger-refused').length - 1;
-  await until(() => refusals() > 0, 'the stranger to be refused');
+  await until(() => refusals() > 0, 'the foreign controller to be refused');
   // Long enough for many requests of the other process.
   await pause(1500);
   expect(refusals()).toBe(1);

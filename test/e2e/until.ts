@@ -21,7 +21,7 @@ export async function until(
     } catch (thrown) {
       last = `: ${thrown instanceof Error ? thrown.message : String(thrown)}`;
     }
-    if (performance.now() > deadline) throw new Error(`waited ${timeoutMs} ms in vain for ${what}${last}`);
+    if (performance.now() > deadline) throw new Error(`timed out after ${timeoutMs} ms waiting for ${what}${last}`);
     await pause(POLL_MS);
   }
 }

@@ -74,5 +74,5 @@ export function formatVerdict(violations: readonly Violation[]): string {
   const invariants = [...new Set(violations.map(({ invariant }) => invariant))].map(
     (invariant) => `BROKEN ${invariant}: ${INVARIANTS[invariant]}`,
   );
-  return ['verdict: invariants are broken', ...lines, ...invariants].join('\n');
+  return ['verdict: invariants are violated', ...lines, ...invariants].join('\n');
 }

@@ -92,7 +92,7 @@ function columnsOf(sizes: readonly TopicSize[] | null): readonly Column<TopicRow
           numbers<TopicRow>('Messages', (topic) => messagesIn(sizeOf(topic))),
           numbers<TopicRow>('Size', (topic) => bytesIn(sizeOf(topic)), { format: size }),
         ]),
-    { head: 'Trouble', cell: (topic) => <Alerts topic={topic} /> },
+    { head: 'Problems', cell: (topic) => <Alerts topic={topic} /> },
     {
       head: 'Settings of its own',
       look: 'settings',

@@ -48,7 +48,7 @@ export class Script {
   }
 
   get #world(): Cluster {
-    if (this.#cluster === null) throw new Error('a story begins with `cluster`');
+    if (this.#cluster === null) throw new Error('a script must begin with `cluster`');
     return this.#cluster;
   }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes vectors.txt, levels.txt and decisions.txt anew with Kafka's own classes, which Maven fetches. Needs Java 17 and Maven; no test needs either.
+# Regenerates vectors.txt, levels.txt and decisions.txt with Kafka's own classes, which Maven fetches. Needs Java 17 and Maven; no test needs either.
 #
 #   test/kafka/vectors/make.sh [VERSION]
 set -euo pipefail
@@ -31,7 +31,7 @@ java -cp "$jars/3.9/*" "$jars/3.9/MakeVectors.java" > "$jars/3.9/all.txt" 2> /de
 awk 'NR == FNR { if (!(($1, $2) in lowest) || $3 < lowest[$1, $2]) lowest[$1, $2] = $3; next }
   $2 !~ /^(Fetch|AlterPartition)$/ && ($1, $2) in lowest && $3 < lowest[$1, $2]' "$jars/new.txt" "$jars/3.9/all.txt" > "$jars/old.txt"
 [ -s "$jars/old.txt" ]
-# One line for versions in a row whose bytes are the same, but for the version that a request names.
+# One line for versions in a row whose bytes are the same, except for the version that a request names.
 cat "$jars/old.txt" "$jars/new.txt" | awk '
   { bytes = $1 == "request" ? substr($5, 1, 4) substr($5, 9) : $5; key = $1 " " $2 " " $4 }
   bytes == before[key] { last[at[key]] = $3; next }
