@@ -49,7 +49,7 @@ describe('the thresholds of doctor', () => {
       'problem',
       'p99 300',
     ],
-  ] as const)('rates a disk with %s as %s', (_name, took, status, text) => {
+  ] as const)('rates a disk with %s', (_name, took, status, text) => {
     expect(checkLatency(took, 300)).toMatchObject({ status, message: expect.stringContaining(text) });
   });
 
