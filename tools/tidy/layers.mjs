@@ -1,0 +1,33 @@
+// Checks that a folder of src imports only the folders in its row (ARCHITECTURE.md).
+import { dirname, join, relative } from 'node:path';
+import { finding, isInside } from './source.mjs';
+
+/** Each folder of src, and the folders that it may import. @type {Readonly<Record<string, readonly string[]>>} */
+const LAYERS = {
+  base: [],
+  raft: ['base'],
+  metadata: ['base'],
+  schema: ['metadata', 'raft', 'base'],
+  controller: ['schema', 'metadata', 'base'],
+  engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
+  net: ['engine', 'schema', 'metadata', 'raft', 'base'],
+  config: ['raft', 'base'],
+  client: ['net', 'config', 'schema', 'metadata', 'raft', 'base'],
+  server: ['client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],
+  cli: ['server', 'client', 'net', 'config', 'engine', 'schema', 'metadata', 'raft', 'base'],
+  'index.ts': ['server', 'client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],
+};
+
+/** @param {import('./source.mjs').Source} source */
+export function forbiddenImports(source) {
+  if (!isInside(source.file, ['src'])) return [];
+  const [own = ''] = relative('src', source.file).split('/');
+  return source.imports.flatMap(({ text, start }) => {
+    if (!text.startsWith('.')) return [];
+    const target = join(dirname(source.file), text);
+    if (!isInside(target, ['src'])) return [finding(source, start, `src must not import ${target}`)];
+    const path = relative('src', target);
+    if (isInside(path, [own, ...(LAYERS[own] ?? [])])) return [];
+    return [finding(source, start, `${own} must not import ${path}; see the table in tools/tidy/layers.mjs`)];
+  });
+}

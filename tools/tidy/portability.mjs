@@ -1,0 +1,55 @@
+// Keeps the core pure, and keeps Node out of the code that the simulator runs.
+import { findInCode, finding, isInside } from './source.mjs';
+
+/** @typedef {import('./source.mjs').Source} Source */
+
+/** These folders use no clock, randomness, I/O, timers or promises. */
+const PURE = [
+  'src/raft',
+  'src/metadata',
+  'src/controller',
+  'src/client/reassignment',
+  'src/client/core',
+  'src/net/kafka/wire',
+  'src/net/kafka/log',
+];
+/** These folders do not depend on Node. */
+const PORTABLE = [
+  ...PURE,
+  'src/cli/migration',
+  'src/base',
+  'src/schema',
+  'src/engine/storage',
+  'src/engine/driver',
+  'src/server/kafka',
+  'src/server/metrics',
+];
+/** The adapters: the only files in portable folders that may use Node. */
+const ADAPTERS = [
+  'src/engine/storage/node-disk.ts',
+  'src/engine/storage/directory-lock.ts',
+  'src/server/kafka/connection.ts',
+  'src/server/kafka/listener.ts',
+  'src/server/metrics/process-metrics.ts',
+  'src/schema/bounded-reader.ts',
+];
+const IMPURE =
+  /\b(Date|Math\.random|setTimeout|setInterval|setImmediate|queueMicrotask|process|console|Promise|performance|async|await)\b/g;
+
+/** @param {Source} source */
+export function impureCode(source) {
+  if (!isInside(source.file, PURE)) return [];
+  return findInCode(source, IMPURE, (name) => `a pure folder must not use ${name}; take the value as an argument`);
+}
+
+/** @param {Source} source */
+export function nodeDependencies(source) {
+  if (!isInside(source.file, PORTABLE) || isInside(source.file, ADAPTERS)) return [];
+  /** @param {string} name */
+  const message = (name) => `a portable folder must not use ${name}; move this code to an adapter`;
+  const modules = source.imports.filter(({ text }) => text.startsWith('node:'));
+  return [
+    ...modules.map(({ text, start }) => finding(source, start, message(text))),
+    ...findInCode(source, /\bBuffer\b|\brequire(?=\()/g, message),
+  ];
+}

@@ -1,0 +1,76 @@
+// Checks the words of file names, identifiers, messages, comments, test names and pages.
+import { finding, isInside } from './source.mjs';
+import { ALLOWED_NAMES, BANNED_EVERYWHERE, BANNED_IN_NAMES } from './words.mjs';
+
+/** @typedef {import('./source.mjs').Source} Source */
+/** @typedef {import('./source.mjs').Span} Span */
+/** @typedef {ReturnType<typeof compile>} Matcher */
+
+/** These files list the banned words. */
+const EXEMPT = ['tools/tidy/words.mjs', 'test/tools/tidy/wording.test.ts'];
+const IN_PROSE = compile(BANNED_EVERYWHERE);
+const IN_NAMES = compile([...BANNED_EVERYWHERE, ...BANNED_IN_NAMES]);
+
+/** A string without a space is a key or a path, which may be stored somewhere, so it is not checked. @param {Source} source */
+export function bannedWords(source) {
+  const messages = source.strings.filter(({ text }) => text.includes(' '));
+  // One finding for each name is enough.
+  const names = new Map(source.identifiers.toReversed().map((span) => [span.text, span]));
+  return [
+    ...findWords(source, [...names.values()].reverse(), IN_NAMES),
+    ...findWords(source, [...messages, ...source.comments], IN_PROSE),
+  ];
+}
+
+/** @param {string} file */
+export function bannedWordsInFileName(file) {
+  return findWords({ file, text: '' }, [{ text: file.slice(file.lastIndexOf('/') + 1), start: 0 }], IN_NAMES);
+}
+
+/** Code in backticks is not checked. @param {string} file @param {string} text Markdown. */
+export function bannedWordsInPage(file, text) {
+  const prose = text.replace(/`[^`\n]+`/g, (code) => ' '.repeat(code.length));
+  return findWords({ file, text }, [{ text: prose, start: 0 }], IN_PROSE);
+}
+
+/** @param {Source} source */
+export function decisionNumbers(source) {
+  return source.comments.flatMap(({ text, start }) =>
+    [...text.matchAll(/(?<![\w+-])D[1-9]\d?\b/g)].map((match) =>
+      finding(source, start + match.index, `state the fact instead of citing decision ${match[0]}`),
+    ),
+  );
+}
+
+/** Finds names of the pattern "subject: case: result". @param {Source} source */
+export function fragmentedTestNames(source) {
+  return source.testNames
+    .filter(({ text }) => text.replace(/\$\{.*?\}/g, '').split(': ').length > 2)
+    .map(({ text, start }) => finding(source, start, `write the test's name as one sentence: ${text}`));
+}
+
+/** @param {Pick<Source, 'file' | 'text'>} source @param {readonly Span[]} spans @param {Matcher} matcher */
+function findWords(source, spans, { pattern, replacements }) {
+  if (EXEMPT.includes(source.file)) return [];
+  const allowed = ALLOWED_NAMES.filter(({ paths }) => paths === undefined || isInside(source.file, paths));
+  return spans.flatMap(({ text, start }) => {
+    const rest = allowed.reduce((rest, { name }) => rest.replaceAll(name, ' '.repeat(name.length)), text);
+    // Words of camelCase, snake_case and kebab-case count like words of a sentence. Lines stay where they are.
+    const words = rest.replace(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_/g, ' ');
+    return [...words.matchAll(pattern)].map((match) => {
+      const replacement = replacements[match.findLastIndex((group) => group !== undefined) - 1];
+      const line = words.slice(0, match.index).split('\n').length - 1;
+      const offset = text.split('\n', line).reduce((sum, { length }) => sum + length + 1, start);
+      const where = /\s/.test(text) ? '' : ` in ${text}`;
+      return finding(source, offset, `instead of "${match[0].toLowerCase()}"${where}, write: ${replacement}`);
+    });
+  });
+}
+
+/** One pattern, with a group for each entry. @param {import('./words.mjs').WordList} list */
+function compile(list) {
+  return {
+    pattern: new RegExp(`\\b(?:${list.map(([words]) => `(${words})`).join('|')})\\b`, 'gi'),
+    replacements: list.map(([, replacement]) => replacement),
+  };
+}

@@ -1,0 +1,67 @@
+// The words that tidy rejects, each with the terms that an engineer would search for.
+
+/** @typedef {readonly (readonly [pattern: string, replacement: string])[]} WordList Patterns have no capturing groups. */
+
+/** Rejected in names, messages, comments and pages. @type {WordList} */
+export const BANNED_EVERYWHERE = [
+  ['anew', 'again'],
+  ['askers?', 'caller, client'],
+  ['astray', 'misdirected'],
+  ['ballots?', 'vote, quorum state'],
+  ['chores?|errands?', 'task, admin operation'],
+  ['fold(?:s|ed|ing)?', 'replay'],
+  ['heed(?:s|ed)?', 'handle'],
+  ['in vain', 'without success'],
+  ['inquiry|inquiries', 'query'],
+  ['judg(?:e|es|ed|ing)', 'check, evaluate, authorize'],
+  ['laws?', 'invariant'],
+  ['(?:im)?patien(?:ce|t|tly)', 'timeout, backoff, non-blocking'],
+  ['plots?', 'fault sequence'],
+  ['somebody|whoever', 'the client, the user, the node'],
+  ['standstills?', 'stall'],
+  ['strangers?', 'unknown node'],
+  ['surroundings', 'environment'],
+  ['takers?', 'handler'],
+  ['troubl(?:e|es|ed)', 'error, fault, problem'],
+  ['unfold(?:s|ed|ing)?', 'expand'],
+  ['untold', 'dropped, not logged'],
+];
+
+/** Ordinary English in a sentence, but rejected in identifiers and file names. @type {WordList} */
+export const BANNED_IN_NAMES = [
+  ['(?:un)?answer(?:s|ed|ing)?', 'response (on the wire), result (of a command)'],
+  ['gates?', 'authorizer, guard'],
+  ['^most(?! complete| idle)', 'max'],
+  ['questions?', 'query, read, request'],
+  ['rooms?', 'capacity, budget, size limit'],
+  ['stands?(?! by)', 'campaign, election deadline'],
+  ['tells?|told', 'send, log, notify, report'],
+];
+
+/**
+ * Names that must stay because they are released, or belong to a library. `paths` limits where they may occur.
+ *
+ * @type {readonly { name: string, paths?: readonly string[] }[]}
+ */
+export const ALLOWED_NAMES = [
+  // The library's API.
+  { name: 'onTrouble' },
+  // A flag of `log dump`, and a field of the protocol.
+  { name: '--unfold' },
+  { name: 'unfold', paths: ['src/cli/storage/log-commands.ts'] },
+  { name: 'unfolded', paths: ['src/schema/follow-messages.ts', 'src/client', 'src/server/grpc', 'test'] },
+  // The names of limits, in metrics and in the output of commands.
+  { name: 'answer_bytes' },
+  { name: 'read_offset_questions' },
+  // A field of log lines.
+  { name: 'untold', paths: ['src/server/node', 'test/server/node'] },
+  // Fields of the console's HTTP API.
+  { name: 'judgedMs' },
+  { name: 'trouble', paths: ['src/server/console', 'console/src/picture/partition-grid.tsx', 'test/server/console'] },
+  // A key in the simulator's stored scenarios, and the names of random streams, which decide what a seed does.
+  { name: 'errands', paths: ['test/sim'] },
+  { name: 'disk plots', paths: ['test/sim/generate/generate.ts'] },
+  // Names in libraries.
+  { name: 'uPlot' },
+  { name: 'question', paths: ['src/cli/confirm.ts'] },
+];
