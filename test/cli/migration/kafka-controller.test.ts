@@ -21,7 +21,6 @@ describe("metadata for Kafka's controllers", () => {
         if (record.kind === 'Partitions' || record.kind === 'PartitionChanges' || isKafkaKind(record.kind))
           state.apply(record, at);
       }
-      for (const { record, offset: at } of source.take(100)) state.apply(record, at);
       // Lower levels cannot represent all of this state.
       state.apply({ kind: 'FeatureLevel', name: 'metadata.version', level: 33 }, source.nextOffset);
       const disk = formattedOnly();
