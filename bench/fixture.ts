@@ -1,7 +1,7 @@
 /** Shared by all benchmarks: a cluster, brokers without processes, and figures of the controllers. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { QuorateError } from '../src/base/error.ts';
+import { QuorateError, isFailure } from '../src/base/error.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { randomUuid, type Uuid } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
@@ -103,7 +103,7 @@ export async function firstResponse(admin: AdminClient): Promise<void> {
 export async function createTopic(admin: AdminClient, name: string, partitions: number): Promise<void> {
   const reply = await admin.execute({ kind: 'CreateTopics', topics: [topic(name, partitions)], validateOnly: false });
   const result = reply.topics[0]?.result;
-  if (result === undefined || 'code' in result) throw new Error(`${name}: ${result?.message ?? 'no answer'}`);
+  if (result === undefined || isFailure(result)) throw new Error(`${name}: ${result?.message ?? 'no answer'}`);
 }
 
 /** Runs `count` tasks, `width` of them at a time. */

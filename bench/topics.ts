@@ -1,7 +1,7 @@
 /** Measures a very large number of topics: requests about all of them, and the restart after a crash. */
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { QuorateError } from '../src/base/error.ts';
+import { QuorateError, isFailure } from '../src/base/error.ts';
 import { ZERO_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import { encodeRequest } from '../src/net/kafka/wire/frames.ts';
@@ -73,7 +73,7 @@ async function create(admin: AdminClient, names: readonly string[]): Promise<voi
   for (;;) {
     try {
       const { topics: created } = await admin.execute({ kind: 'CreateTopics', topics: wanted, validateOnly: false });
-      const refused = created.find(({ result }) => 'code' in result && result.code !== 'TOPIC_ALREADY_EXISTS');
+      const refused = created.find(({ result }) => isFailure(result) && result.code !== 'TOPIC_ALREADY_EXISTS');
       if (refused !== undefined) throw new Error(`${refused.name} was refused`);
       return;
     } catch (error) {

@@ -285,3 +285,8 @@ export function errorCodeOf(number: number): ErrorCode {
 export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }
+
+/** The code of an error from Node or the system, such as ENOENT; null: it has none. */
+export function systemCodeOf(thrown: unknown): string | null {
+  return thrown instanceof Error && 'code' in thrown ? String(thrown.code) : null;
+}

@@ -1,7 +1,7 @@
 /** Writes new files, and never overwrites existing ones. */
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { messageOf, QuorateError } from '../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
 import { randomUuid } from '../base/uuid.ts';
 import { isNoSpace, NodeDisk } from '../engine/storage/node-disk.ts';
@@ -12,7 +12,7 @@ export function writeNewFile(file: string, text: string): void {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (thrown) {
-    const code = thrown instanceof Error && 'code' in thrown ? thrown.code : null;
+    const code = systemCodeOf(thrown);
     if (code === 'EEXIST') throw usageError(`${file} already exists: choose another name`);
     if (code === 'ENOENT') checkDirectory(dirname(file));
     throw usageError(`cannot write ${file}: ${messageOf(thrown)}`);

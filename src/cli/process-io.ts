@@ -1,4 +1,5 @@
 /** The real environment of the CLI: streams, signals, clock and connections. */
+import { systemCodeOf } from '../base/error.ts';
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -92,7 +93,7 @@ function note(text: string): void {
 
 /** The reader closed the pipe, or the terminal is gone. */
 function isGone(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && (thrown.code === 'EPIPE' || thrown.code === 'EIO');
+  return ['EPIPE', 'EIO'].includes(systemCodeOf(thrown) ?? '');
 }
 
 /** Programs such as timeout(1) forward a signal that the process group has already received. Two signals within this time count as one. */

@@ -6,15 +6,7 @@
  * `OUTCOME_UNKNOWN` if a command was sent and its response was lost, so that it may or may not have been applied.
  */
 
-import {
-  type ErrorCode,
-  errorOf,
-  type Failure,
-  failure,
-  QuorateError,
-  succeeded,
-  throwFailure,
-} from '../base/error.ts';
+import { type ErrorCode, errorOf, type Failure, failure, QuorateError, succeeded, throwFailure, isFailure } from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
@@ -390,7 +382,7 @@ export class AdminClient {
     let refusal: Failure | null = null;
     for (const address of addresses) {
       const response = await this.#ask(call, address, timeoutMs);
-      if (!('code' in response)) return response;
+      if (!isFailure(response)) return response;
       // A closed client stops here, and so does an error that every controller would return.
       if (this.#closing.signal.aborted || SAME_EVERYWHERE.has(response.code)) throw errorOf(response);
       // A controller that has just started may not know a new password yet.
@@ -488,7 +480,7 @@ export class AdminClient {
       case 'settle': {
         const waiting = this.#waiting.get(effect.number);
         this.#waiting.delete(effect.number);
-        if ('code' in effect.result) waiting?.reject(errorOf(effect.result));
+        if (isFailure(effect.result)) waiting?.reject(errorOf(effect.result));
         else waiting?.resolve(effect.result as never);
         break;
       }
@@ -513,7 +505,7 @@ export class AdminClient {
     }
     const response = (result: AdminResult): void => this.#loop.post({ kind: 'answer', link, number, result });
     const call = encodedOrFailure(request.kind, () => quorumCall(request));
-    if ('code' in call) {
+    if (isFailure(call)) {
       response({ kind: 'failed', failure: call, leader: null });
       return;
     }
@@ -523,7 +515,7 @@ export class AdminClient {
         return;
       }
       const reply = readOrFailure(request.kind, () => call.read(bytes));
-      response('code' in reply ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
+      response(isFailure(reply) ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
     });
   }
 

@@ -16,7 +16,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import { assertNever } from '../base/assert.ts';
-import { errorOf, type Failure, failure, QuorateError } from '../base/error.ts';
+import { errorOf, type Failure, failure, QuorateError, isFailure } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
 import { randomUuid, type Uuid } from '../base/uuid.ts';
 import type { LeaderRecoveryState } from '../metadata/records.ts';
@@ -295,7 +295,7 @@ export class BrokerClient {
       case 'isrAltered': {
         const request = this.#isrRequests.get(effect.requestNumber);
         this.#isrRequests.delete(effect.requestNumber);
-        if ('code' in effect.result) request?.reject(errorOf(effect.result));
+        if (isFailure(effect.result)) request?.reject(errorOf(effect.result));
         else request?.resolve(effect.result);
         break;
       }
@@ -360,7 +360,7 @@ export class BrokerClient {
     const fail = (why: Failure): void => this.#loop.post({ kind: 'followFailed', stream, failure: why });
     call.on('data', (frame: Buffer) => {
       const messages = orFailure(() => reader.read(frame));
-      if ('code' in messages) fail(messages);
+      if (isFailure(messages)) fail(messages);
       else for (const message of messages) this.#loop.post({ ...message, stream });
     });
     call.on('error', (error: ServiceError) => fail(callFailureOf(error).failure));

@@ -1,5 +1,5 @@
 /** Numbered commands to a controller, and its responses. Commands of the same turn share a frame. */
-import { type Failure, failure, QuorateError } from '../base/error.ts';
+import { type Failure, failure, QuorateError, isFailure } from '../base/error.ts';
 import { asBuffer } from '../net/channel/stream-writer.ts';
 import { type CommandStreamName, decodeResultFrame, encodeCommandFrame } from '../schema/command-frames.ts';
 import { type Command, isBrokerCommand } from '../schema/commands/commands.ts';
@@ -73,7 +73,7 @@ export class Pipelines {
   /** Reads a frame of responses. */
   receive(name: CommandStreamName, frame: Uint8Array): void {
     const results = orFailure(() => decodeResultFrame(name, frame));
-    if ('code' in results) this.#events.lost(failure('MALFORMED_MESSAGE', results.message));
+    if (isFailure(results)) this.#events.lost(failure('MALFORMED_MESSAGE', results.message));
     else for (const { number, result } of results) this.#onResult(this.#streams[name].widen(number), result);
   }
 

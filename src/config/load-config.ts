@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { messageOf, QuorateError } from '../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import { parseAddress } from './address.ts';
 import { configProblems } from './check-config.ts';
@@ -79,7 +79,7 @@ export function readConfigFile(file: string): { readonly bytes: Uint8Array; read
   try {
     bytes = readFileSync(file);
   } catch (thrown) {
-    const missing = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
+    const missing = systemCodeOf(thrown) === 'ENOENT';
     throw unreadable(missing ? 'there is no such file; name one with -c' : messageOf(thrown));
   }
   const text = fileText(bytes, isKafkaFile(file, Buffer.from(bytes).toString('latin1')) ? 'latin1' : null);

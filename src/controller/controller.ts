@@ -8,7 +8,7 @@
  */
 
 import { assertNever, must } from '../base/assert.ts';
-import type { Failure } from '../base/error.ts';
+import { type Failure, isFailure } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
@@ -167,7 +167,7 @@ export class ControllerCore {
   execute(command: Command, now: Now, nextOffset: number): Outcome {
     if (isRead(command)) {
       const reply = this.read(command, now);
-      return 'code' in reply ? failed(reply) : replyOnly(reply);
+      return isFailure(reply) ? failed(reply) : replyOnly(reply);
     }
     if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
     if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);

@@ -1,5 +1,5 @@
 /** Explain: why brokers and partitions are in their present state. */
-import { type Failure, failure } from '../base/error.ts';
+import { type Failure, failure, isFailure } from '../base/error.ts';
 import { rowOf } from '../metadata/topics.ts';
 import type { ExplainCommand, ExplainReply } from '../schema/commands/explanations.ts';
 import { explainBroker } from './brokers/explain-broker.ts';
@@ -39,5 +39,5 @@ export function explain(context: QueryContext, { brokerIds, partitions }: Explai
     }),
   };
   const explained = [...reply.brokers, ...reply.partitions];
-  return budget.refusesTexts(explained.map((one) => ('code' in one ? one.message : one.summary))) ?? reply;
+  return budget.refusesTexts(explained.map((one) => (isFailure(one) ? one.message : one.summary))) ?? reply;
 }

@@ -6,7 +6,7 @@
  * 1. The parts of an answer, joined, are the complete answer.
  * 2. All steps read the same state, which must not change meanwhile. A caller that does other work in between freezes it first.
  */
-import type { Failure } from '../base/error.ts';
+import { type Failure, isFailure } from '../base/error.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import type { DescribeTopicsReply, ReadKind, Replies, Reply } from '../schema/commands/commands.ts';
 import type { ControllerContext } from './context.ts';
@@ -64,7 +64,7 @@ export function* inParts<T>(items: Items<T>, partOf: (items: readonly T[]) => Re
 
 /** An answer that is always short. */
 export function* inOnePart(result: ReadReply | Failure): QuerySteps {
-  if ('code' in result) return result;
+  if (isFailure(result)) return result;
   yield result;
   return null;
 }
@@ -105,7 +105,7 @@ function withWholeTopics(topics: DescribeTopicsReply['topics']): DescribeTopicsR
   const whole: DescribeTopicsReply['topics'][number][] = [];
   for (let at = 0; at < topics.length; ) {
     const topic = topics[at++] as DescribeTopicsReply['topics'][number];
-    if ('code' in topic) {
+    if (isFailure(topic)) {
       whole.push(topic);
       continue;
     }

@@ -1,5 +1,5 @@
 /** Sorts and lists values of the state in steps. */
-import type { Failure } from '../base/error.ts';
+import { type Failure, isFailure } from '../base/error.ts';
 import { RunMerge } from '../metadata/run-merge.ts';
 import { type Asked, type Items, StepWork } from './query-steps.ts';
 import { ResponseSizeBudget } from './response-size-budget.ts';
@@ -63,7 +63,7 @@ export function* listed<V, Item>({ options }: Asked, listing: Listing<V, Item>):
   const work = new StepWork(options);
   const admits = (value: V): boolean | Failure => isWanted(value) && (budget.refusesTexts(textsOf(value)) ?? true);
   const wanted = yield* valuesInOrder(values, keyOf, admits, work);
-  if ('code' in wanted) return wanted;
+  if (isFailure(wanted)) return wanted;
   for (const value of wanted) {
     yield itemOf(value);
     if (work.spend(cost)) yield null;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type ErrorCode, failure } from '../../src/base/error.ts';
+import { type ErrorCode, failure, isFailure } from '../../src/base/error.ts';
 import { epoch } from '../../src/base/ids.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { ZERO_UUID } from '../../src/base/uuid.ts';
@@ -88,7 +88,7 @@ class Harness {
     if (effect.kind === 'send') this.sent.push(effect.number);
     if (effect.kind === 'settle') {
       expect(this.settled.has(effect.number), 'A1: settled once').toBe(false);
-      this.settled.set(effect.number, 'code' in effect.result ? effect.result.code : 'ok');
+      this.settled.set(effect.number, isFailure(effect.result) ? effect.result.code : 'ok');
     }
   }
 }

@@ -8,7 +8,7 @@ import {
   type ServerWritableStream,
   type sendUnaryData,
 } from '@grpc/grpc-js';
-import { failure } from '../../src/base/error.ts';
+import { failure, isFailure } from '../../src/base/error.ts';
 import { epoch, offset } from '../../src/base/ids.ts';
 import { type MetadataRecord, totalOffsetSpan } from '../../src/metadata/records.ts';
 import { ADMIN_SERVICE, BROKER_SERVICE } from '../../src/net/channel/service-definitions.ts';
@@ -158,7 +158,7 @@ export class FakeController {
       const items = decodeCommandFrame(name, bytes);
       this.frames.push(items.length);
       for (const { number, command } of items) {
-        if ('code' in command) throw new Error(command.message);
+        if (isFailure(command)) throw new Error(command.message);
         this.commands.push(command);
         const result = this.respond(command);
         if (result !== null) call.write(Buffer.from(encodeResultFrame(number, result)));

@@ -27,6 +27,7 @@
  *   topic <name> | topics | brokers [id…] | health
  */
 
+import { isFailure } from '../../src/base/error.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
@@ -498,7 +499,7 @@ type ResourcesReply = AlterConfigsReply | IncrementalAlterConfigsReply | Describ
 function resourceLines(resource: ResourcesReply['resources'][number]): string[] {
   const name = `  ${resource.resourceType} '${resource.resourceName}'`;
   if ('failure' in resource) return [`${name}: ${resource.failure === null ? 'done' : failureText(resource.failure)}`];
-  if ('code' in resource.result) return [`${name}: ${failureText(resource.result)}`];
+  if (isFailure(resource.result)) return [`${name}: ${failureText(resource.result)}`];
   const lines = resource.result.configs.map(({ synonyms, type, ...config }) => {
     const from = synonyms.map((synonym) => `${synonym.source}:${synonym.name}=${synonym.value}`).join(', ');
     return `    ${config.name}=${config.value} ${type}${config.isSensitive ? ' sensitive' : ''} {${from}}`;

@@ -2,6 +2,7 @@
  * Runs the broker in Go, which was written from proto/ and docs/ alone, in one cluster with a broker that uses the TypeScript
  * client. The tests are skipped, with a message, if `go` is not on the PATH.
  */
+import { isFailure } from '../../src/base/error.ts';
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -88,7 +89,7 @@ describe.skipIf(!hasGo)('go-broker', () => {
 
   async function partitions(name: string): Promise<readonly PartitionDescription[]> {
     const [topic] = (await admin.describeTopics([{ name }])).topics;
-    if (topic === undefined || 'code' in topic) throw new Error(`topic ${name}: ${topic?.message}`);
+    if (topic === undefined || isFailure(topic)) throw new Error(`topic ${name}: ${topic?.message}`);
     return topic.partitions;
   }
 
@@ -102,7 +103,7 @@ describe.skipIf(!hasGo)('go-broker', () => {
 
   async function unfenced(): Promise<readonly number[]> {
     const { brokers } = await admin.describeBrokers();
-    return brokers.flatMap((broker) => ('code' in broker || broker.fenced ? [] : [broker.brokerId])).sort();
+    return brokers.flatMap((broker) => (isFailure(broker) || broker.fenced ? [] : [broker.brokerId])).sort();
   }
 
   test('is formatted, passes go vet and has current generated code', async () => {

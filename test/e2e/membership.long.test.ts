@@ -1,3 +1,4 @@
+import { isFailure } from '../../src/base/error.ts';
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { AdminClient } from '../../src/client/admin-client.ts';
@@ -46,7 +47,7 @@ class Client {
     const command = { kind: 'CreateTopics', topics: [topic], validateOnly: false } as const;
     const reply = await this.#history.execute(admin, number, command);
     const result = reply?.topics[0]?.result;
-    if (result !== undefined && !('code' in result)) this.acknowledged.push(name);
+    if (result !== undefined && !isFailure(result)) this.acknowledged.push(name);
   }
 
   async #look(admin: AdminClient, number: number, i: number): Promise<void> {

@@ -1,6 +1,6 @@
 /** Brokers without a process: they are registered and unfenced, so that replicas can be placed on them. */
 
-import { QuorateError } from '../../src/base/error.ts';
+import { QuorateError, isFailure } from '../../src/base/error.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { systemRandom } from '../../src/client/system-random.ts';
@@ -46,7 +46,7 @@ export async function createTopicOnce(
   const { topics } = await admin.createTopics([topic]);
   const result = topics[0]?.result;
   if (result === undefined) throw new Error(`no answer for ${name}`);
-  if ('code' in result) throw new QuorateError(result.code, result.message);
+  if (isFailure(result)) throw new QuorateError(result.code, result.message);
 }
 
 /** Like {@link createTopicOnce}, but if the leader may change: before another attempt, it checks whether the topic exists. */
@@ -58,7 +58,7 @@ export async function createTopic(...wanted: Parameters<typeof createTopicOnce>)
     } catch (thrown) {
       if (!(thrown instanceof QuorateError) || thrown.code !== 'OUTCOME_UNKNOWN') throw thrown;
       const [found] = (await admin.describeTopics([{ name }])).topics;
-      if (found !== undefined && !('code' in found)) return;
+      if (found !== undefined && !isFailure(found)) return;
     }
   }
 }

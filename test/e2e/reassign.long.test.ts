@@ -1,4 +1,5 @@
 /** Moves a topic with messages to another broker by the command line, and back with the saved file. */
+import { isFailure } from '../../src/base/error.ts';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { AdminClient } from '../../src/client/admin-client.ts';
@@ -46,7 +47,7 @@ async function logBroker(...args: readonly string[]): Promise<string> {
 
 async function leaders(): Promise<readonly number[]> {
   const topic = (await admin.describeTopics([{ name: 't' }])).topics[0];
-  if (topic === undefined || 'code' in topic) throw new Error('there is no topic t');
+  if (topic === undefined || isFailure(topic)) throw new Error('there is no topic t');
   return topic.partitions.map(({ leader }) => leader);
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { QuorateError } from '../../src/base/error.ts';
+import { QuorateError, isFailure } from '../../src/base/error.ts';
 import {
   type CommandStreamName,
   decodeCommandFrame,
@@ -58,7 +58,7 @@ describe('command messages', () => {
     });
     const problems = decodeCommandFrame('commands', bytes).map(({ number: n, command }) => [
       n,
-      'code' in command ? `${command.code}: ${command.message}` : command.kind,
+      isFailure(command) ? `${command.code}: ${command.message}` : command.kind,
     ]);
     expect(problems).toEqual([
       [1, 'INVALID_REQUEST: election type must be one of PREFERRED (1), UNCLEAN (2), DESIGNATED (3), not 9'],

@@ -3,7 +3,7 @@
  * ends, and the ledger gets the result. "Certainly not applied" and "unknown" are different results.
  */
 
-import { type Failure, failure } from '../../src/base/error.ts';
+import { type Failure, failure, isFailure } from '../../src/base/error.ts';
 import { ZERO_UUID } from '../../src/base/uuid.ts';
 import type { QuorumChangeDone } from '../../src/engine/driver/ports.ts';
 import type { Command, CreatedTopic, Reply } from '../../src/schema/commands/commands.ts';
@@ -84,7 +84,7 @@ export class AdminClient extends Client {
     counters.add(`op.${op.kind}`);
     if (op.kind === 'describeQuorum') {
       this.#connection(this.#target()).describeQuorum((result) =>
-        counters.add('code' in result ? 'op.failed' : 'op.ok'),
+        counters.add(isFailure(result) ? 'op.failed' : 'op.ok'),
       );
       return;
     }
@@ -168,7 +168,7 @@ export class AdminClient extends Client {
     const count = (outcome: string): void => counters.add(`op.${op.kind}.${outcome}`);
     const connection = this.#connection(this.#target());
     if (op.kind === 'transferLeader') {
-      connection.transferLeadership(op.node, (result) => count('code' in result ? result.code : 'ok'));
+      connection.transferLeadership(op.node, (result) => count(isFailure(result) ? result.code : 'ok'));
       return;
     }
     const { node: id, change, isUnheardOf } = op;
@@ -273,7 +273,7 @@ export class AdminClient extends Client {
 
   /** The library retries by itself, so this is the final result. */
   #ended(running: Running, result: Reply | Failure): void {
-    if (!('code' in result)) {
+    if (!isFailure(result)) {
       this.#done(running, result);
       return;
     }
@@ -355,7 +355,7 @@ export class AdminClient extends Client {
         break;
       case 'DescribeTopics': {
         if (op.kind !== 'describeTopic') break;
-        const found = new Set(reply.topics.flatMap((topic) => ('code' in topic ? [] : [topic.name])));
+        const found = new Set(reply.topics.flatMap((topic) => (isFailure(topic) ? [] : [topic.name])));
         const asked = [op.name, ...op.also];
         const only = (names: readonly string[]): string[] => names.filter((name) => asked.includes(name));
         this.#reads.checkRead({ present: only(expected.present), absent: only(expected.absent) }, found);
@@ -368,7 +368,7 @@ export class AdminClient extends Client {
 
   #learnCreation(name: string, result: CreatedTopic | Failure, inDoubt: boolean): void {
     const { counters } = this.world;
-    if (!('code' in result)) this.#ledger.created(name, result.topicId);
+    if (!isFailure(result)) this.#ledger.created(name, result.topicId);
     else if (result.code === 'TOPIC_ALREADY_EXISTS') {
       if (!inDoubt) this.#ledger.foundTaken(name);
       this.#ledger.created(name, null);

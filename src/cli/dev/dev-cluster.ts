@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError, isFailure } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { addressText } from '../../config/address.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -57,7 +57,7 @@ export class DevCluster {
     for (const broker of brokers) this.#addBroker(broker);
     await this.#until('not all brokers are unfenced', async (admin) => {
       const reply = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
-      const unfenced = reply.brokers.flatMap((broker) => ('code' in broker || broker.fenced ? [] : [broker.brokerId]));
+      const unfenced = reply.brokers.flatMap((broker) => (isFailure(broker) || broker.fenced ? [] : [broker.brokerId]));
       return brokers.every(({ id }) => unfenced.includes(id));
     });
   }

@@ -1,4 +1,5 @@
 /** The replicas that are still assigned to a broker, for the command that unregisters it. */
+import { isFailure } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import type { Admin } from '../connection/admin.ts';
 import { nameOf } from '../topics/described-partitions.ts';
@@ -18,7 +19,7 @@ export function hostedReplicas(admin: Admin, brokerId: number): Promise<HostedRe
   return orWhy(async () => {
     const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
     const hosted = topics.flatMap((topic) =>
-      'code' in topic
+      isFailure(topic)
         ? []
         : topic.partitions.flatMap((one) => (one.replicas.includes(brokerId) ? [{ ...one, topic: topic.name }] : [])),
     );

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
-import { messageOf } from '../../base/error.ts';
+import { messageOf, systemCodeOf } from '../../base/error.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -117,7 +117,7 @@ function read(file: string, todo: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch (thrown) {
-    const isMissing = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
+    const isMissing = systemCodeOf(thrown) === 'ENOENT';
     throw usageError(`${isMissing ? `${file} is not there` : messageOf(thrown)}: ${todo}`);
   }
 }

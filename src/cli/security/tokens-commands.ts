@@ -1,6 +1,6 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
-import { errorOf, type Failure, succeeded } from '../../base/error.ts';
+import { errorOf, type Failure, succeeded, isFailure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -162,7 +162,7 @@ function printChanged(
   result: ChangedToken | Failure,
   textOf: (changed: { readonly tokenId: string; readonly expires: string }) => string,
 ): void {
-  if ('code' in result) throw errorOf(result);
+  if (isFailure(result)) throw errorOf(result);
   const changed = { tokenId: result.tokenId, expires: new Date(result.expiryTimestampMs).toISOString() };
   const data = { ...changed, dryRun: options.dryRun === true };
   print(data, () => [textOf(changed)]);

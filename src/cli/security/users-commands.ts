@@ -1,7 +1,7 @@
 /** `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and are never printed. */
 
 import { readFileSync } from 'node:fs';
-import { QuorateError, throwFailure } from '../../base/error.ts';
+import { QuorateError, throwFailure, isFailure } from '../../base/error.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -48,7 +48,7 @@ export const USERS_COMMANDS = group(
 async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const reply = await ask(io, options, { kind: 'DescribeUserScramCredentials', users: null });
   const shown = reply.users.flatMap(({ user, result }) =>
-    'code' in result ? [] : result.credentials.map((credential) => ({ user, ...credential })),
+    isFailure(result) ? [] : result.credentials.map((credential) => ({ user, ...credential })),
   );
   print(shown, () =>
     textTable(shown, {
@@ -92,7 +92,7 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
 async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism): Promise<boolean> {
   const { users } = await admin.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
   return users.some(
-    ({ result }) => !('code' in result) && result.credentials.some((each) => each.mechanism === mechanism),
+    ({ result }) => !isFailure(result) && result.credentials.some((each) => each.mechanism === mechanism),
   );
 }
 

@@ -1,5 +1,5 @@
 /** Asks the controllers again and again about a broker that has no controller on its node. */
-import { messageOf } from '../../base/error.ts';
+import { messageOf, isFailure } from '../../base/error.ts';
 import type { NodeLogger } from '../../server/node/logger.ts';
 import type { Admin } from '../connection/admin.ts';
 import type { Registration } from './broker-process-state.ts';
@@ -52,7 +52,7 @@ export class RegistrationWatch {
 async function describe(admin: Admin, brokerId: number): Promise<Registration> {
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: [brokerId] });
   const [broker] = brokers;
-  if (broker === undefined || 'code' in broker) return { kind: 'unregistered' };
+  if (broker === undefined || isFailure(broker)) return { kind: 'unregistered' };
   const { brokerEpoch, fenced, inControlledShutdown } = broker;
   return { kind: 'registered', brokerEpoch, fenced, inControlledShutdown };
 }

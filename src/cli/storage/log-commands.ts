@@ -4,7 +4,7 @@
  */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import {
   BOOTSTRAP_CHECKPOINT,
@@ -174,7 +174,7 @@ function checkReadableFile(path: string): void {
     accessSync(path, constants.R_OK);
   } catch (thrown) {
     // Missing files are reported later.
-    if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'EACCES')) return;
+    if (systemCodeOf(thrown) !== 'EACCES') return;
     const what = `no permission to read ${path}: run the command as the controller's user`;
     throw new QuorateError('KAFKA_STORAGE_ERROR', what, { cause: thrown });
   }

@@ -1,7 +1,7 @@
 /** Reads and moves the partitions of topics, and describes how a reassignment changes them. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { type Failure, QuorateError } from '../../base/error.ts';
+import { type Failure, QuorateError, isFailure } from '../../base/error.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../connection/admin.ts';
 import { textTable } from '../text-table.ts';
@@ -28,7 +28,7 @@ export async function describedPartitions(
   const reply = await admin.execute({ kind: 'DescribeTopics', topics: names.map((name) => ({ name })) });
   const found = new Map<string, NamedPartition>();
   for (const topic of reply.topics) {
-    if ('code' in topic) {
+    if (isFailure(topic)) {
       if (mayBeMissing && topic.code === 'UNKNOWN_TOPIC_OR_PARTITION') continue;
       throw new QuorateError(topic.code, topic.message);
     }

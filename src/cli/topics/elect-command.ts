@@ -1,6 +1,6 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
 
-import { succeeded } from '../../base/error.ts';
+import { succeeded, isFailure } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { electionLoss } from '../../metadata/partitions/log-end.ts';
 import type {
@@ -176,7 +176,7 @@ async function forecastsOf(
 async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
   const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
   return topics.flatMap((topic) =>
-    'code' in topic
+    isFailure(topic)
       ? []
       : topic.partitions
           .filter(({ leader, replicas }) => (type === 'PREFERRED' ? leader !== replicas[0] : leader < 0))

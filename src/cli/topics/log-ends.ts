@@ -1,5 +1,5 @@
 /** Asks Kafka's brokers for the log ends that the controller does not know, with the user's own login. */
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError, isFailure } from '../../base/error.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/partitions/log-end.ts';
@@ -41,14 +41,14 @@ export async function withLogEnds(
   const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: names });
   const described = new Map(
     topics
-      .flatMap((topic) => ('code' in topic ? [] : [topic]))
+      .flatMap((topic) => (isFailure(topic) ? [] : [topic]))
       .flatMap(({ name: topic, topicId, partitions }) => partitions.map((one) => ({ ...one, topic, topicId })))
       .map((partition) => [nameOf(partition), partition]),
   );
   const found = new Map<string, LogEnd>();
   const thread = await io.openBrokers();
   for (const broker of brokers) {
-    if ('code' in broker || brokerKindOf(broker) !== 'kafka') continue;
+    if (isFailure(broker) || brokerKindOf(broker) !== 'kafka') continue;
     const { brokerId } = broker;
     const wanted = explained.flatMap((one) => (lacks(one, brokerId) ? (described.get(nameOf(one)) ?? []) : []));
     if (wanted.length === 0) continue;

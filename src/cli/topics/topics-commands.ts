@@ -1,6 +1,6 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
-import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import { errorOf, type Failure, QuorateError, succeeded, isFailure } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -96,7 +96,7 @@ async function create({ io, print }: CliContext, options: CreateOptions): Promis
     const reply = await admin.execute({ kind: 'CreateTopics', topics: [topic], validateOnly });
     const result = reply.topics[0]?.result;
     if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the response contains no topic');
-    if ('code' in result) {
+    if (isFailure(result)) {
       if (result.code !== 'TOPIC_ALREADY_EXISTS' || options.ifNotExists !== true) throw errorOf(result);
       print({ topic: topic.name, exists: true, dryRun: validateOnly }, () => []);
       return;

@@ -11,7 +11,7 @@
  */
 import { assert, must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
+import { type ErrorCode, type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState } from '../../metadata/records.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
@@ -183,7 +183,7 @@ export class IsrChanges {
         const key = partitionKey(topicId, partition);
         const entry = this.#entries.get(key);
         if (entry?.place !== 'request') continue;
-        if ('code' in result) this.#refused(key, entry, result, nowMs, out);
+        if (isFailure(result)) this.#refused(key, entry, result, nowMs, out);
         else this.#accepted(key, entry, result, out);
       }
     }

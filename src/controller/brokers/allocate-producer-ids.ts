@@ -2,7 +2,7 @@
  * AllocateProducerIds: the next block of producer ids for a broker. The block is recorded before it is returned, so no id is
  * ever in two blocks, whichever controller leads. If the reply is lost, the block stays unused.
  */
-import { failure } from '../../base/error.ts';
+import { failure, isFailure } from '../../base/error.ts';
 import type { AllocateProducerIdsCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import { findSender } from '../lookups.ts';
@@ -15,7 +15,7 @@ export const PRODUCER_ID_BLOCK = 1000;
 export function allocateProducerIds({ state }: Decision, command: AllocateProducerIdsCommand): Outcome {
   const { brokerId, brokerEpoch } = command;
   const broker = findSender(state, command);
-  if ('code' in broker) return failed(broker);
+  if (isFailure(broker)) return failed(broker);
   const producerIdStart = state.producerIds.nextProducerId ?? 0;
   const nextProducerId = producerIdStart + PRODUCER_ID_BLOCK;
   if (nextProducerId > Number.MAX_SAFE_INTEGER) {

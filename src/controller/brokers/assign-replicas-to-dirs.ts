@@ -1,4 +1,4 @@
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
@@ -21,7 +21,7 @@ const PARTITIONS_PER_STEP = 2000;
 /** Decides changes of directories. */
 export function assignReplicasToDirs(decision: Decision, command: AssignReplicasToDirsCommand): Outcome {
   const broker = findSender(decision.state, command);
-  if ('code' in broker) return failed(broker);
+  if (isFailure(broker)) return failed(broker);
   const directories: AssignedDirectory[] = [];
   const steps = assignments(decision, broker, command, directories);
   return unit(`directories of broker ${broker.brokerId}`, steps, () => ({ kind: 'AssignReplicasToDirs', directories }));
@@ -44,9 +44,9 @@ function* assignments(
       return failure('INVALID_REQUEST', `the request names partition ${index} of topic ${topicId} twice`);
     done.add(key);
     const topic = findTopic(state, { topicId });
-    if ('code' in topic) return topic;
+    if (isFailure(topic)) return topic;
     const partition = findPartition(state, topic, index);
-    if ('code' in partition) return partition;
+    if (isFailure(partition)) return partition;
     const { replicas, directories, isr } = partition;
     const at = replicas.indexOf(brokerId);
     if (at < 0) {

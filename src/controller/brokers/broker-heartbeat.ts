@@ -2,6 +2,7 @@
  * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut down.
  * A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
  */
+import { isFailure } from '../../base/error.ts';
 import { assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { timeText } from '../../base/time-text.ts';
@@ -21,7 +22,7 @@ import { WAS_SHUT_DOWN } from './explain-broker.ts';
 /** Decides a heartbeat. */
 export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatCommand): Outcome {
   const broker = findSender(decision.state, command);
-  if ('code' in broker) return failed(broker);
+  if (isFailure(broker)) return failed(broker);
   const session = decision.sessions.touch(command.brokerId, decision.now.monotonicMs);
   decision.crashes.noteHeartbeat(command.brokerId, decision.now.monotonicMs);
   session.metadataEndOffset = Math.max(session.metadataEndOffset, command.metadataEndOffset);

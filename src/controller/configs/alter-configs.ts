@@ -7,7 +7,7 @@
  * new min.insync.replicas lose their ELR in the same unit.
  */
 import { assertNever } from '../../base/assert.ts';
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
@@ -117,9 +117,9 @@ class ConfigAlteration {
         ? failure('INVALID_REQUEST', `the request names ${resourceType} '${resourceName}' twice`)
         : twice(resource.configs);
       const wanted = problem ?? wantedOf(resource);
-      const records = 'code' in wanted ? wanted : this.#records(resource, wanted);
-      this.results.push({ resourceType, resourceName, failure: 'code' in records ? records : null });
-      if ('code' in records || this.#validateOnly) continue;
+      const records = isFailure(wanted) ? wanted : this.#records(resource, wanted);
+      this.results.push({ resourceType, resourceName, failure: isFailure(records) ? records : null });
+      if (isFailure(records) || this.#validateOnly) continue;
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
         this.#builder.add(record);

@@ -4,7 +4,7 @@
  * ({@link ./partition-change.ts}). The rules are KRaft's, with one difference: a replica that an earlier, unfinished
  * reassignment was adding still counts as being added. So cancelling restores the replicas from before all of them.
  */
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import {
   cancelLosesRecords,
@@ -71,7 +71,7 @@ class Reassignment {
         const key = `${name}/${partition}`;
         const problem = done.has(key)
           ? failure('INVALID_REQUEST', `the request names partition ${name}-${partition} twice`)
-          : 'code' in topic
+          : isFailure(topic)
             ? topic
             : this.#reassign(topic, partition, replicas);
         done.add(key);
@@ -83,7 +83,7 @@ class Reassignment {
 
   #reassign(topic: Topic, index: number, replicas: readonly number[] | null): Failure | null {
     const partition = findPartition(this.#decision.state, topic, index);
-    if ('code' in partition) return partition;
+    if (isFailure(partition)) return partition;
     const name = `${topic.name}-${index}`;
     const { brokers } = this.#decision.state;
     const problem =

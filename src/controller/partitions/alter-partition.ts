@@ -3,7 +3,7 @@
  * newest leader and partition epochs. The checks and their order are KRaft's.
  */
 import { sometimes } from '../../base/coverage.ts';
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
@@ -31,7 +31,7 @@ const LAST_EPOCH_ASKED_FOR = 2 ** 31 - 2 ** 24;
 /** Decides ISR changes. */
 export function alterPartition(decision: Decision, command: AlterPartitionCommand): Outcome {
   const sender = findSender(decision.state, command);
-  if ('code' in sender) return failed(sender);
+  if (isFailure(sender)) return failed(sender);
   const results: AlteredTopic[] = [];
   return unit(`ISR changes of broker ${command.brokerId}`, steps(decision, command, results), () => ({
     kind: 'AlterPartition',
@@ -54,7 +54,7 @@ function* steps(decision: Decision, command: AlterPartitionCommand, results: Alt
       const key = `${topicId}/${wanted.partition}`;
       const result = done.has(key)
         ? failure('INVALID_REQUEST', `the request names partition ${wanted.partition} of topic ${topicId} twice`)
-        : 'code' in topic
+        : isFailure(topic)
           ? topic
           : alterOne(decision, command.brokerId, topic, wanted, acceptable, builder);
       done.add(key);
@@ -73,7 +73,7 @@ function alterOne(
   builder: BatchBuilder,
 ): AlteredPartition | Failure {
   const partition = findPartition(context.state, topic, wanted.partition);
-  if ('code' in partition) return partition;
+  if (isFailure(partition)) return partition;
   const name = `${topic.name}-${wanted.partition}`;
   const problem =
     epochProblem(name, sender, partition, wanted) ??

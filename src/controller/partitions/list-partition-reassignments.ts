@@ -1,4 +1,5 @@
 /** ListPartitionReassignments: partitions whose replicas are being changed. Unknown names are ignored, as in KRaft. */
+import { isFailure } from '../../base/error.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
 import type {
   ListPartitionReassignmentsCommand,
@@ -46,7 +47,7 @@ function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignments
     () => true,
     work,
   );
-  if ('code' in inOrder) return inOrder;
+  if (isFailure(inOrder)) return inOrder;
   for (const { topic, rows } of inOrder) {
     const ongoing: Reassigned['partitions'][number][] = [];
     for (const row of rows) {

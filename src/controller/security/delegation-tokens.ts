@@ -3,7 +3,7 @@
  *
  * Invariants: 1. No token expires later than its maximum. 2. An expired token cannot be renewed.
  */
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import { hasExpired } from '../../metadata/entity-tables.ts';
@@ -84,7 +84,7 @@ function change(
   let result: ChangedToken | Failure = DISABLED;
   function* steps(): Steps {
     const token = yield* find(decision, command.token, command.requester ?? NO_REQUESTER);
-    if ('code' in token) {
+    if (isFailure(token)) {
       result = token;
       return;
     }

@@ -1,5 +1,5 @@
 /** Answers questions about quotas and SCRAM credentials, in steps. */
-import { failure } from '../../base/error.ts';
+import { failure, isFailure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import { credentialKey, entityKey } from '../../metadata/entity-tables.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
@@ -60,7 +60,7 @@ function* describedUsers(
       () => true,
       work,
     );
-    if ('code' in credentials) return credentials;
+    if (isFailure(credentials)) return credentials;
     names = [...new Set(credentials.map(({ name }) => name))];
   }
   const repeated = repeatedIn(names);

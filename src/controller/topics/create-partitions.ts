@@ -1,5 +1,5 @@
 /** CreatePartitions: adds partitions to topics. Existing partitions do not change. */
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
 import type { CreatePartitionsCommand } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
@@ -56,8 +56,8 @@ class TopicGrowth {
     for (const growth of this.#command.topics) {
       if (++checked % TOPICS_PER_STEP === 0) yield [];
       const run = this.#plan(growth);
-      this.results.push({ name: growth.name, failure: 'code' in run ? run : null });
-      if (!('code' in run) && !this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
+      this.results.push({ name: growth.name, failure: isFailure(run) ? run : null });
+      if (!isFailure(run) && !this.#command.validateOnly) yield* newPartitionSteps(builder, replicas, run);
     }
     yield* lastBatch(builder);
   }
@@ -78,7 +78,7 @@ class TopicGrowth {
     if (tooMany !== null) return tooMany;
     const run =
       growth.assignments === null ? this.#placed(topic, added) : this.#assigned(topic, added, growth.assignments);
-    return 'code' in run ? run : (this.allowance.take(added) ?? run);
+    return isFailure(run) ? run : (this.allowance.take(added) ?? run);
   }
 
   #placed(topic: Topic, count: number): PartitionRun | Failure {

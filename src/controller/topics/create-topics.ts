@@ -1,5 +1,5 @@
 /** CreateTopics: one atomic unit for all topics of the request. Rejected topics add no records. */
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { randomUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { collisionKey } from '../../metadata/topics.ts';
@@ -76,7 +76,7 @@ class TopicCreation {
     for (const topic of this.#command.topics) {
       if (++checked % TOPICS_PER_STEP === 0) yield [];
       const plan = this.#plan(topic);
-      if ('code' in plan) {
+      if (isFailure(plan)) {
         this.results.push({ name: topic.name, result: plan });
         continue;
       }
@@ -112,7 +112,7 @@ class TopicCreation {
     const problem = this.#nameProblem(topic.name) ?? configsProblem(topic, this.#decision, this.#definitions);
     if (problem !== null) return problem;
     const plan = topic.assignments === null ? this.#placed(topic) : this.#assigned(topic, topic.assignments);
-    if ('code' in plan) return plan;
+    if (isFailure(plan)) return plan;
     return this.#policyProblem(topic, plan) ?? this.allowance.take(plan.partitions) ?? plan;
   }
 
@@ -153,7 +153,7 @@ class TopicCreation {
       );
     }
     const lists = orderAssignments(assignments);
-    if ('code' in lists) return lists;
+    if (isFailure(lists)) return lists;
     const problem = assignmentProblem(this.#decision.state, lists, 0, null);
     if (problem !== null) return problem;
     const replicasOf: ReplicaSource = (index, out, at) => out.set(lists[index] ?? [], at);

@@ -1,5 +1,5 @@
 /** DeleteTopics: one record per topic. Its partitions and configs are deleted with it. */
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { DeleteTopicsCommand, DeleteTopicsReply, TopicSelector } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
@@ -29,11 +29,11 @@ function* steps(decision: Decision, command: DeleteTopicsCommand, results: Delet
   const builder = new BatchBuilder(decision.options);
   const found = command.topics.map((selector) => findTopic(decision.state, selector));
   const times = new Map<Topic, number>();
-  for (const topic of found) if (!('code' in topic)) times.set(topic, (times.get(topic) ?? 0) + 1);
+  for (const topic of found) if (!isFailure(topic)) times.set(topic, (times.get(topic) ?? 0) + 1);
   for (const [index, topic] of found.entries()) {
     const selector = command.topics[index];
     if (selector === undefined) continue;
-    if ('code' in topic) {
+    if (isFailure(topic)) {
       results.push(refused(selector, topic));
     } else if ((times.get(topic) ?? 0) > 1) {
       results.push(refused(selector, failure('INVALID_REQUEST', `the request names topic '${topic.name}' twice`)));

@@ -1,5 +1,5 @@
 /** ListTopics and DescribeTopics, in steps. The size of an answer is counted before anything is collected for it. */
-import type { Failure } from '../../base/error.ts';
+import { type Failure, isFailure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import { Topic } from '../../metadata/topics.ts';
@@ -33,7 +33,7 @@ export function listTopics(asked: Asked): QuerySteps {
 function* listed(asked: Asked): Items<ListTopicsReply['topics'][number]> {
   const work = new StepWork(asked.options);
   const topics = yield* allByName(asked, work);
-  if ('code' in topics) return topics;
+  if (isFailure(topics)) return topics;
   for (const { name, id: topicId, partitionCount: partitions } of topics) {
     yield { name, topicId, partitions };
     if (work.spend(DESCRIBE)) yield null;
@@ -52,19 +52,19 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const found: (Topic | Refused)[] = [];
   const wanted = command.topics ?? (yield* allByName(asked, work));
-  if ('code' in wanted) return wanted;
+  if (isFailure(wanted)) return wanted;
   for (const each of wanted) {
     if (work.spend(LOOK_UP)) yield null;
     const topic = each instanceof Topic ? each : findTopic(state, each);
     const problem =
-      'code' in topic ? budget.refusesTexts([topic.message]) : yield* refusesTopic(asked, budget, topic, work);
+      isFailure(topic) ? budget.refusesTexts([topic.message]) : yield* refusesTopic(asked, budget, topic, work);
     if (problem !== null) return problem;
-    found.push('code' in topic ? { ...topic, topic: each as TopicSelector } : topic);
+    found.push(isFailure(topic) ? { ...topic, topic: each as TopicSelector } : topic);
   }
   for (const topic of found) {
-    if ('code' in topic) yield topic;
+    if (isFailure(topic)) yield topic;
     else yield* describeTopic(asked, topic);
-    if (work.spend(DESCRIBE * (1 + ('code' in topic ? 0 : topic.partitionCount)))) yield null;
+    if (work.spend(DESCRIBE * (1 + (isFailure(topic) ? 0 : topic.partitionCount)))) yield null;
   }
   return null;
 }

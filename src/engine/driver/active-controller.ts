@@ -10,7 +10,7 @@
 
 import { assert, assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { type ErrorCode, type Failure, failure, messageOf } from '../../base/error.ts';
+import { type ErrorCode, type Failure, failure, messageOf, isFailure } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerCore } from '../../controller/controller.ts';
@@ -318,7 +318,7 @@ export class ActiveController {
     // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
     const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
     const waits = { endOffset: raft.logEndOffset, readRound, wrote, deadlineMs };
-    this.#pending.add(waits, 'code' in reply ? failed(reply) : { kind: 'reply', reply }, done);
+    this.#pending.add(waits, isFailure(reply) ? failed(reply) : { kind: 'reply', reply }, done);
   }
 
   /** Heartbeats that change nothing are answered even between the steps of a transaction; the others wait for its end. */

@@ -10,7 +10,7 @@
  */
 
 import { sometimes } from '../../base/coverage.ts';
-import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { type Failure, failure, QuorateError, isFailure } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
@@ -232,7 +232,7 @@ export class FollowStreams {
     this.#snapshots.store.read(snapshot.id, snapshot.sent, this.#messageBytes, (result) => {
       stream.reading = false;
       if (!this.#streams.has(stream)) return;
-      if ('code' in result) {
+      if (isFailure(result)) {
         this.#fail(stream, result);
         return;
       }

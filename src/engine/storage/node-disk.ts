@@ -12,7 +12,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { callbackify, promisify } from 'node:util';
 import { assertNever } from '../../base/assert.ts';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Disk, DiskDone, DiskError, DiskLane, DiskOp } from './disk.ts';
 
 /** Zeros for reserving space, which is written in pieces of this size. */
@@ -374,5 +374,5 @@ function ifThere<T>(read: () => T): T | null {
 
 /** Whether a system call has failed with this error. */
 export function hasCode(thrown: unknown, code: string): boolean {
-  return thrown instanceof Error && 'code' in thrown && thrown.code === code;
+  return systemCodeOf(thrown) === code;
 }

@@ -9,7 +9,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { BoundedMap } from '../bounded-map.ts';
 
 /** All addresses of a name, in the system's order. Rejects with the system's error. */
@@ -63,7 +63,7 @@ export class NameLookups {
       this.#known.set(host, addresses);
       return addresses;
     } catch (thrown) {
-      const code = thrown instanceof Error && 'code' in thrown ? thrown.code : null;
+      const code = systemCodeOf(thrown);
       const known = this.#known.get(host);
       if (code === 'EAI_AGAIN' && known !== undefined) return known;
       throw new QuorateError('UNREACHABLE', whyNone(host, code, thrown));

@@ -1,7 +1,7 @@
 /** Logs clients whose TLS handshake fails: each address and reason once, with an explanation. */
 
 import type { Socket } from 'node:net';
-import { messageOf } from '../../base/error.ts';
+import { messageOf, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { BoundedMap } from '../bounded-map.ts';
 
@@ -24,7 +24,7 @@ export class FailedHandshakes {
 
   /** Node leaves the socket to us. Without this, a client that sends nothing would stay connected forever. */
   note(error: Error, socket: Socket): void {
-    const code = 'code' in error ? String(error.code) : messageOf(error);
+    const code = systemCodeOf(error) ?? messageOf(error);
     this.#end(socket, code, advice(code, error));
   }
 

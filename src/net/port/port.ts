@@ -9,7 +9,7 @@
 
 import { lookup } from 'node:dns/promises';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
@@ -165,7 +165,7 @@ export function clientOf(socket: Socket): string {
 }
 
 export function isNotHere(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && ['EADDRNOTAVAIL', 'EAFNOSUPPORT'].includes(String(thrown.code));
+  return ['EADDRNOTAVAIL', 'EAFNOSUPPORT'].includes(systemCodeOf(thrown) ?? '');
 }
 
 function listen(server: Server, host: string | null, port: number): Promise<number> {

@@ -5,7 +5,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { fileName, readReference } from '../../base/file-reference.ts';
 import { readKeyStore } from './key-store.ts';
 import { nameLine } from './subject.ts';
@@ -115,7 +115,7 @@ function readBytes(file: string, what: string): Buffer {
   try {
     return readFileSync(path);
   } catch (thrown) {
-    const missing = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
+    const missing = systemCodeOf(thrown) === 'ENOENT';
     throw refused(`cannot read the ${what} file ${path}: ${missing ? 'there is no such file' : messageOf(thrown)}`);
   }
 }

@@ -13,7 +13,7 @@
 import { stat } from 'node:fs/promises';
 import type { SecureContextOptions } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError, systemCodeOf } from '../../base/error.ts';
 import { readReference } from '../../base/file-reference.ts';
 import { type CertificateSummary, readTlsFiles, type TlsFiles, type TlsMaterial } from './tls-files.ts';
 
@@ -121,7 +121,7 @@ async function lookAt({ certificateFile, keyFile, caFile }: TlsFiles): Promise<s
       const { ino, size, mtimeMs } = await stat(path);
       return `${ino} ${size} ${mtimeMs}`;
     } catch (thrown) {
-      return thrown instanceof Error && 'code' in thrown ? String(thrown.code) : String(thrown);
+      return systemCodeOf(thrown) ?? String(thrown);
     }
   });
   return (await Promise.all(looks)).join('\n');

@@ -1,6 +1,6 @@
 /** Commands for delegation tokens, with Kafka's names and semantics. */
 
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import { inlineOutcome } from '../failures.ts';
 import { bool, bytes, localOnly, optional, repeated, string, uint64, wrappedList } from '../fields.ts';
@@ -106,7 +106,7 @@ const TOKEN_CHANGE = {
   role: 'readOnly',
   needs: () => [],
   changes: ({ result }: { readonly result: ChangedToken | Failure }): Changes => ({
-    items: ['code' in result ? { name: null, failure: failure(result.code, '') } : done(result.tokenId)],
+    items: [isFailure(result) ? { name: null, failure: failure(result.code, '') } : done(result.tokenId)],
   }),
 } as const;
 

@@ -1,6 +1,6 @@
 /** Commands for topics, with Kafka's names and semantics. */
 
-import type { Failure } from '../../base/error.ts';
+import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
 import { describedOrFailed, failed, outcome } from '../failures.ts';
@@ -116,7 +116,7 @@ export const createTopics = change<CreateTopicsCommand, CreateTopicsReply>('Crea
   needs: ({ topics }, known) => onTopics('CREATE', topics, known),
   changes: ({ topics }) => ({
     event: 'topics-created',
-    items: topics.map(({ name, result }) => ({ name, failure: 'code' in result ? result : null })),
+    items: topics.map(({ name, result }) => ({ name, failure: isFailure(result) ? result : null })),
   }),
 });
 

@@ -2,6 +2,7 @@
  * Answers of the active controller: partitions that are being moved, feature levels, settings, users and ACLs, and why a broker or a
  * partition is in its state. Also this controller's snapshot.
  */
+import { isFailure } from '../../base/error.ts';
 import { naturalOrder } from '../../base/natural-order.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
@@ -87,7 +88,7 @@ export function snapshot(client: ConsoleClient): SnapshotState {
 export async function users(client: ConsoleClient, query: Query): Promise<Page<UserRow>> {
   const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: null });
   const rows = users.map(({ user, result }): UserRow => {
-    return { name: user, mechanisms: 'code' in result ? [] : result.credentials.map(({ mechanism }) => mechanism) };
+    return { name: user, mechanisms: isFailure(result) ? [] : result.credentials.map(({ mechanism }) => mechanism) };
   });
   rows.sort((a, b) => naturalOrder(a.name, b.name));
   const found = rows.filter(({ name }) => fits(query, name));

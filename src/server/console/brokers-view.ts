@@ -2,7 +2,7 @@
  * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows the last contact of
  * each broker, and why a broker is fenced.
  */
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError, isFailure } from '../../base/error.ts';
 import { counted } from '../../base/sentences.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
@@ -73,7 +73,7 @@ export class BrokersView {
       const problem = `The active controller does not answer, so the last contact of brokers and the reasons for fencing are missing (${reply}).`;
       return { brokers: new Map(), problem };
     }
-    const known = reply.brokers.flatMap((broker) => ('code' in broker ? [] : [[broker.brokerId, broker] as const]));
+    const known = reply.brokers.flatMap((broker) => (isFailure(broker) ? [] : [[broker.brokerId, broker] as const]));
     return { brokers: new Map(known), problem: null };
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import { QuorateError, throwFailure } from '../../base/error.ts';
+import { QuorateError, throwFailure, isFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import { counted, sentence } from '../../base/sentences.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -327,7 +327,7 @@ async function removeUser(
 async function hasPassword(client: ConsoleClient, user: string): Promise<boolean> {
   const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: [user] });
   return users.some(
-    ({ result }) => !('code' in result) && result.credentials.some(({ mechanism }) => mechanism === MECHANISM),
+    ({ result }) => !isFailure(result) && result.credentials.some(({ mechanism }) => mechanism === MECHANISM),
   );
 }
 

@@ -14,7 +14,7 @@
  */
 
 import { totalLength } from '../../base/bytes.ts';
-import { type Failure, failure } from '../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Limiter } from '../../base/limiter.ts';
 import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -152,7 +152,7 @@ export class CommandStream {
       return false;
     }
     if (next !== null) {
-      this.#take(next.number, 'code' in next.command ? next.command : askedBy(this.#caller, next.command));
+      this.#take(next.number, isFailure(next.command) ? next.command : askedBy(this.#caller, next.command));
       return true;
     }
     this.#frames.shift();
@@ -163,16 +163,16 @@ export class CommandStream {
   };
 
   #mustWait(command: Command | Failure): boolean {
-    return this.#readsInFlight >= this.#limits.maxReadsPerStream && !('code' in command) && isRead(command);
+    return this.#readsInFlight >= this.#limits.maxReadsPerStream && !isFailure(command) && isRead(command);
   }
 
   #take(number: number, command: Command | Failure): void {
-    if ('code' in command) {
+    if (isFailure(command)) {
       this.#respond(number, { kind: 'failed', failure: command, leader: null });
       return;
     }
     const part = this.#tooMany() ?? this.#caller?.allowed(command) ?? wholeOf(command);
-    if ('code' in part) {
+    if (isFailure(part)) {
       this.#respond(number, { kind: 'failed', failure: part, leader: null });
       return;
     }

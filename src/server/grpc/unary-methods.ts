@@ -1,7 +1,7 @@
 /** Unary methods: one command, one answer. For other languages and tools; our own client uses the streams. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
-import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { type Failure, failure, QuorateError, isFailure } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { ControllerService, LeadershipTransferDone, QuorumChangeDone } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';
@@ -95,7 +95,7 @@ export class UnaryMethods {
       const caller = this.#access?.callerOf(call) ?? null;
       const command = askedBy(caller, request.decode(call.request));
       const part = caller?.allowed(command) ?? wholeOf(command);
-      if ('code' in part) {
+      if (isFailure(part)) {
         this.#fail(call, part);
         return;
       }
@@ -119,7 +119,7 @@ export class UnaryMethods {
 
   /** Ends a call that is not a command with its result. */
   #end<T extends object>(call: UnaryCall, result: T | FailureHere, response: Message<T>): void {
-    if ('code' in result) this.#fail(call, result, result.leader);
+    if (isFailure(result)) this.#fail(call, result, result.leader);
     else this.#reply(call, response.encode(result));
   }
 

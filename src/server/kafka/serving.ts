@@ -1,6 +1,6 @@
 /** The context of a request: who sends it, and how it is answered. */
 
-import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { Address } from '../../config/address.ts';
@@ -73,7 +73,7 @@ type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failu
 /** Runs a command. `orRole`: a role that is sufficient too. */
 export function run<C extends Command>(context: Context, command: C, done: Done<C>, orRole?: Role | undefined): void {
   const part = context.caller?.allowed(command, orRole) ?? wholeOf(command);
-  if ('code' in part) done(null, part);
+  if (isFailure(part)) done(null, part);
   else submit<C>(context, part.command, (reply, failure) => done(reply && part.completion()(reply), failure));
 }
 
@@ -90,7 +90,7 @@ export function ask<C extends Command, T>(
 ): void {
   const allowed = context.caller?.allowed(command) ?? wholeOf(command);
   let collected = begin();
-  if ('code' in allowed) {
+  if (isFailure(allowed)) {
     done(collected, allowed);
     return;
   }

@@ -3,7 +3,7 @@
  * first change of a kind is logged right after its reply. Further ones within a second share one line.
  */
 
-import type { Failure } from '../../base/error.ts';
+import { type Failure, isFailure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
 import { LogRate } from '../../base/log-rate.ts';
@@ -52,8 +52,8 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
     },
     transferLeadership(to, dryRun, done, origin) {
       service.transferLeadership(to, dryRun, (result) => {
-        const refusal = 'code' in result ? result : null;
-        if (!('code' in result) && !dryRun)
+        const refusal = isFailure(result) ? result : null;
+        if (!isFailure(result) && !dryRun)
           log('info', 'leadership-transferred', { to: result.to, ...(origin ?? NO_CLIENT) });
         if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], origin ?? NO_CLIENT);
         done(result);

@@ -1,4 +1,5 @@
 /** Standard output and standard error for a process that must not wait for their readers. */
+import { systemCodeOf } from '../../base/error.ts';
 import { constants, fstatSync, openSync, writeSync } from 'node:fs';
 import { NonBlockingOutput, type WriteSome } from './non-blocking-output.ts';
 
@@ -21,7 +22,7 @@ function withoutWaiting(fd: 1 | 2): WriteSome {
     try {
       return writeSync(own, bytes);
     } catch (thrown) {
-      if (thrown instanceof Error && 'code' in thrown && thrown.code === 'EAGAIN') return 0;
+      if (systemCodeOf(thrown) === 'EAGAIN') return 0;
       throw thrown;
     }
   };

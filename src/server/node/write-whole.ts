@@ -1,4 +1,5 @@
 /** Writes to a standard stream before it returns, so that nothing is lost if the process ends right after. */
+import { systemCodeOf } from '../../base/error.ts';
 import { writeSync } from 'node:fs';
 
 const PAUSE = new Int32Array(new SharedArrayBuffer(4));
@@ -12,7 +13,7 @@ export function writeWhole(fd: number, text: string): void {
     try {
       at += writeSync(fd, bytes, at);
     } catch (thrown) {
-      if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'EAGAIN')) throw thrown;
+      if (systemCodeOf(thrown) !== 'EAGAIN') throw thrown;
       Atomics.wait(PAUSE, 0, 0, PAUSE_MS);
     }
   }

@@ -1,5 +1,6 @@
 /** What is told of min.insync.replicas before eligible leader replicas are turned on is what all brokers then get. */
 
+import { isFailure } from '../../../src/base/error.ts';
 import { expect, test } from 'vitest';
 import type { DescribeConfigsReply } from '../../../src/schema/commands/commands.ts';
 import { activeWorld } from '../world.ts';
@@ -17,7 +18,7 @@ test.each([1, 2])(
     const described = () => {
       const { reply } = world.run({ kind: 'DescribeConfigs', resources: [{ ...ALL, names: [NAME] }] });
       const result = (reply as DescribeConfigsReply).resources[0]?.result ?? { configs: [] };
-      return 'code' in result ? null : (result.configs[0]?.value ?? '1');
+      return isFailure(result) ? null : (result.configs[0]?.value ?? '1');
     };
     expect(described()).toBe(String(minInsyncReplicas));
     world.run({

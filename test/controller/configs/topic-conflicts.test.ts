@@ -1,5 +1,6 @@
 /** Settings of a topic that do not go together, where test/kafka/vectors has none: at creation, and stored by an earlier release. */
 
+import { isFailure } from '../../../src/base/error.ts';
 import { expect, test } from 'vitest';
 import type { CreateTopicsReply } from '../../../src/schema/commands/commands.ts';
 import { changeSettings, topic, worldOf } from '../requests.ts';
@@ -9,7 +10,7 @@ function created(world: World, settings: Readonly<Record<string, string>>): stri
   const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
   const { reply } = world.run({ kind: 'CreateTopics', topics: [topic('t', { configs })], validateOnly: false });
   const { result } = (reply as CreateTopicsReply).topics[0] ?? {};
-  return result !== undefined && 'code' in result ? `${result.code}: ${result.message}` : 'done';
+  return result !== undefined && isFailure(result) ? `${result.code}: ${result.message}` : 'done';
 }
 
 const LAGS = { 'min.compaction.lag.ms': '10', 'max.compaction.lag.ms': '5' };

@@ -1,7 +1,7 @@
 /** Delegation tokens: who gets them, who may change them, how long they last. */
 
 import { beforeEach, expect, test } from 'vitest';
-import type { Failure } from '../../../src/base/error.ts';
+import { type Failure, isFailure } from '../../../src/base/error.ts';
 import type {
   CreateDelegationTokenCommand,
   CreateDelegationTokenReply,
@@ -35,7 +35,7 @@ function create(given: Partial<CreateDelegationTokenCommand> = {}): CreateDelega
 
 function created(given?: Partial<CreateDelegationTokenCommand>): CreateDelegationTokenReply {
   const reply = create(given);
-  if ('code' in reply) throw new Error(reply.message);
+  if (isFailure(reply)) throw new Error(reply.message);
   return reply;
 }
 
@@ -48,7 +48,7 @@ function change(
 ): string | number {
   const { reply } = world.run({ kind, token, periodMs, validateOnly, requester });
   const { result } = reply as ExpireDelegationTokenReply;
-  return 'code' in result ? result.code : result.expiryTimestampMs - world.now.wallMs;
+  return isFailure(result) ? result.code : result.expiryTimestampMs - world.now.wallMs;
 }
 const renew = change.bind(null, 'RenewDelegationToken');
 const expire = change.bind(null, 'ExpireDelegationToken');

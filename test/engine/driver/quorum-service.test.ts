@@ -1,3 +1,4 @@
+import { isFailure } from '../../../src/base/error.ts';
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
@@ -18,7 +19,7 @@ function threeVoters(maxWaitingCommands = 100) {
     return { kind: 'remove', id, directoryId: cluster.directoryIds.get(id) ?? ZERO_UUID };
   };
   const outcomes: string[] = [];
-  const done: Done = (result) => outcomes.push(result !== null && 'code' in result ? String(result.code) : 'ok');
+  const done: Done = (result) => outcomes.push(result !== null && isFailure(result) ? String(result.code) : 'ok');
   return { cluster, leader, first, second, removal, outcomes, done };
 }
 

@@ -1,5 +1,6 @@
 /** A few controllers on disks in memory, a network without delay, and a clock that only moves when told. */
 
+import { isFailure } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
@@ -207,7 +208,7 @@ export class SmallCluster {
     const responses: QuorumDescription[] = [];
     this.until('a leader', () => this.leader !== null);
     this.driver(this.leader ?? 0).describeQuorum((response) => {
-      if ('code' in response) throw new Error(response.message);
+      if (isFailure(response)) throw new Error(response.message);
       responses.push(response);
     });
     this.until('a description', () => responses.length > 0);

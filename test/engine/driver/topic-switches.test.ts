@@ -1,4 +1,5 @@
 /** What a configuration says of all topics reaches the decisions of the controller. */
+import { isFailure } from '../../../src/base/error.ts';
 import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { SingleNode } from './single-node.ts';
@@ -41,7 +42,7 @@ test.each([
   const topic = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs };
   const { topics } = node.run({ kind: 'CreateTopics', validateOnly: false, topics: [topic] });
   const result = topics[0]?.result ?? {};
-  expect('code' in result ? result.code : undefined).toBe(code);
+  expect(isFailure(result) ? result.code : undefined).toBe(code);
 });
 
 test.each([

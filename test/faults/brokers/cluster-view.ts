@@ -1,5 +1,5 @@
 /** Asks the quorum for leaders and ISRs, to select the targets of faults, and to check the recovery at the end. */
-import { QuorateError } from '../../../src/base/error.ts';
+import { QuorateError, isFailure } from '../../../src/base/error.ts';
 import type { AdminClient } from '../../../src/client/admin-client.ts';
 import type { PartitionDescription, TopicDescription } from '../../../src/schema/commands/commands.ts';
 import type { FinalTopic } from './history.ts';
@@ -21,7 +21,7 @@ export class ClusterView {
   async partition({ topic, partition }: WorkloadPartition): Promise<PartitionDescription | null> {
     const reply = await resultOf(this.#admin.describeTopics([{ name: topic }], { timeoutMs: TIMEOUT_MS }));
     const described = reply?.topics[0];
-    if (described === undefined || 'code' in described) return null;
+    if (described === undefined || isFailure(described)) return null;
     return described.partitions.find((one) => one.partition === partition) ?? null;
   }
 
@@ -47,7 +47,7 @@ export class ClusterView {
     if (reply === null) return 'no controller answers';
     return reply.brokers
       .map((broker) =>
-        'code' in broker
+        isFailure(broker)
           ? `${broker.brokerId}: ${broker.code}`
           : `${broker.brokerId}: epoch ${broker.brokerEpoch}, ${broker.fenced ? `fenced (${broker.fencedReason})` : 'unfenced'}`,
       )

@@ -1,5 +1,6 @@
 /** The clients: writers and readers, each with its own connection, and with one command at a time. */
 
+import { isFailure } from '../../../src/base/error.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
@@ -60,7 +61,7 @@ export class Workload {
     await registerPaperBrokers({ execute }, this.#options.clusterId, PAPER_BROKERS);
     const { brokers } = await admin.describeBrokers();
     this.#brokerEpochs = new Map(
-      brokers.flatMap((broker) => ('code' in broker ? [] : [[broker.brokerId, broker.brokerEpoch] as const])),
+      brokers.flatMap((broker) => (isFailure(broker) ? [] : [[broker.brokerId, broker.brokerEpoch] as const])),
     );
   }
 
@@ -166,7 +167,7 @@ export class Workload {
           { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
           { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
         ],
-        previousBrokerEpoch: broker === undefined || 'code' in broker ? null : broker.brokerEpoch,
+        previousBrokerEpoch: broker === undefined || isFailure(broker) ? null : broker.brokerEpoch,
       }),
     );
     return registered !== null;

@@ -1,5 +1,6 @@
 /** Who may do what when ACLs decide. */
 
+import { isFailure } from '../../../src/base/error.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
@@ -149,7 +150,7 @@ describe('authorization by ACLs', () => {
     ];
     const reported = commands.map((command) => {
       const part = callerOf('User:alice').allowed(command);
-      if ('code' in part) throw new Error(part.message);
+      if (isFailure(part)) throw new Error(part.message);
       const list = 'resources' in command ? 'resources' : 'topics';
       const left = (part.command as unknown as Record<string, object[]>)[list] ?? [];
       const done = { kind: command.kind, [list]: left.map((_, at) => ({ done: at })) } as unknown as Reply;
@@ -175,7 +176,7 @@ describe('authorization by ACLs', () => {
     /** The answer, when the controller does and shows everything that is left of the command. */
     const responded = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
       const part = callerOf(name).allowed(command);
-      if ('code' in part) throw new Error(part.message);
+      if (isFailure(part)) throw new Error(part.message);
       return part.completion()(reply(part.command));
     };
 
@@ -233,7 +234,7 @@ describe('authorization by ACLs', () => {
   test('lists only the topics that a client may describe, and rejects a client that may describe none', () => {
     allow({ operation: 'READ' });
     const part = callerOf('User:alice').allowed({ kind: 'ListTopics' });
-    if ('code' in part) throw new Error(part.message);
+    if (isFailure(part)) throw new Error(part.message);
     const topics = ['orders', 'others'].map((name) => ({ name, topicId: ORDERS, partitions: 1 }));
     expect(part.completion()({ kind: 'ListTopics', topics }).topics).toEqual([topics[0]]);
     expect(callerOf('User:bob').allowed({ kind: 'ListTopics' })).toMatchObject({

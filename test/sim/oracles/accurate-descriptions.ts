@@ -1,3 +1,4 @@
+import { isFailure } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
@@ -80,7 +81,7 @@ export class AccurateDescriptions extends RecordOracle<{
     if (reply.kind === 'DescribeBrokers' && command.kind === 'DescribeBrokers')
       this.#checkBrokers(command.brokerIds, reply, receivedMs - this.given.maxStalenessMs, completedMs);
     if (reply.kind === 'DescribeBrokers') {
-      for (const broker of reply.brokers) if (!('code' in broker)) this.#checkLeaderOnlyFields(controller, broker);
+      for (const broker of reply.brokers) if (!isFailure(broker)) this.#checkLeaderOnlyFields(controller, broker);
     }
   }
 
@@ -106,14 +107,14 @@ export class AccurateDescriptions extends RecordOracle<{
       this.fail(`${asked.length} topics were asked for; there are ${topics.length} answers`);
     for (const [index, topic] of topics.entries()) {
       const selector = asked?.[index];
-      const named = 'code' in topic ? topic.topic : topic;
+      const named = isFailure(topic) ? topic.topic : topic;
       const isOther =
         selector !== undefined &&
         ('name' in selector
           ? !('name' in named) || named.name !== selector.name
           : !('topicId' in named) || named.topicId !== selector.topicId);
       if (isOther) this.fail(`${JSON.stringify(selector)} was asked for; the answer is of ${JSON.stringify(named)}`);
-      if (!('code' in topic)) this.#checkTopic(topic, fromMs, toMs);
+      if (!isFailure(topic)) this.#checkTopic(topic, fromMs, toMs);
     }
   }
 
@@ -189,7 +190,7 @@ function brokersProblem(
   for (const broker of brokers) {
     const { brokerId } = broker;
     const committed = content.get(brokerId);
-    if ('code' in broker) {
+    if (isFailure(broker)) {
       if (committed !== undefined) return `broker ${brokerId} is said not to be registered, and is`;
       continue;
     }

@@ -1,3 +1,4 @@
+import { isFailure } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { type Command, isRead, type Replies } from '../../../src/schema/commands/commands.ts';
 import { type BrokerInput, type BrokerOutput, brokerModel } from '../linearizability/broker-model.ts';
@@ -71,7 +72,7 @@ export class ClientHistories extends Oracle {
         if (command.kind !== 'CreateTopics' || command.validateOnly) break;
         for (const [index, { name, result }] of reply.topics.entries()) {
           const input: TopicInput = { kind: 'create', partitions: command.topics[index]?.partitions ?? 0 };
-          if (!('code' in result)) this.#topic(completed, name, input, { kind: 'created', id: result.topicId });
+          if (!isFailure(result)) this.#topic(completed, name, input, { kind: 'created', id: result.topicId });
           else if (result.code === 'TOPIC_ALREADY_EXISTS') this.#topic(completed, name, input, { kind: 'exists' });
         }
         break;
@@ -102,7 +103,7 @@ export class ClientHistories extends Oracle {
       }
       case 'DescribeTopics':
         for (const topic of reply.topics) {
-          if ('code' in topic) {
+          if (isFailure(topic)) {
             if (!('name' in topic.topic) || !isUnknownTopic(topic.code)) continue;
             this.#topic(completed, topic.topic.name, { kind: 'read' }, { kind: 'missing' });
             continue;
@@ -141,7 +142,7 @@ export class ClientHistories extends Oracle {
       case 'DescribeBrokers':
         for (const broker of reply.brokers) {
           const output: BrokerOutput =
-            'code' in broker
+            isFailure(broker)
               ? { kind: 'missing' }
               : { kind: 'seen', incarnation: broker.incarnationId, epoch: broker.brokerEpoch };
           this.#broker(completed, broker.brokerId, { kind: 'read' }, output);
@@ -168,7 +169,7 @@ export class ClientHistories extends Oracle {
         if (request === undefined) continue;
         const key = `${topicId}-${partition}`;
         const input: PartitionInput = { kind: 'swap', epoch: request.partitionEpoch };
-        if (!('code' in result))
+        if (!isFailure(result))
           this.#partition(completed, key, input, { kind: 'swapped', epoch: result.partitionEpoch });
         else if (result.code === 'INVALID_UPDATE_VERSION') this.#partition(completed, key, input, { kind: 'too late' });
       }

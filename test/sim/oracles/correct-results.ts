@@ -1,3 +1,4 @@
+import { isFailure } from '../../../src/base/error.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type {
   AlterPartitionCommand,
@@ -127,12 +128,12 @@ export class CorrectResults extends RecordOracle<PartitionContents> {
       if (validateOnly) {
         this.#tried.add(name);
         if (this.#names.has(name)) this.fail(`${name} was created, though it was only to be checked`);
-      } else if (!('code' in result) && (this.#created.get(result.topicId) ?? -1) < result.partitions) {
+      } else if (!isFailure(result) && (this.#created.get(result.topicId) ?? -1) < result.partitions) {
         this.fail(
           `${name} (${result.topicId}) is said to be created with ${result.partitions} partitions; ` +
             `committed are ${this.#created.get(result.topicId) ?? 'none'}`,
         );
-      } else if (!('code' in result)) this.#asAsked(topics[index], result.topicId);
+      } else if (!isFailure(result)) this.#asAsked(topics[index], result.topicId);
     }
     this.#checkEachHasResult(
       topics.map(({ name }) => name),
@@ -167,7 +168,7 @@ export class CorrectResults extends RecordOracle<PartitionContents> {
       const requests = command.topics.find((topic) => topic.topicId === topicId)?.partitions ?? [];
       for (const { partition, result } of partitions) {
         const request = requests.find((wanted) => wanted.partition === partition);
-        if ('code' in result || request === undefined) continue;
+        if (isFailure(result) || request === undefined) continue;
         this.countCheck('M8: a leader has changed its ISR');
         const name = `${topicId}-${partition}`;
         const content = this.given.at(topicId, partition, result.partitionEpoch);

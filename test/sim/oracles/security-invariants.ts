@@ -1,4 +1,4 @@
-import type { Failure } from '../../../src/base/error.ts';
+import { type Failure, isFailure } from '../../../src/base/error.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { isAllowed } from '../../../src/metadata/security/authorize.ts';
@@ -174,7 +174,7 @@ function resultProblem(
     }
     case 'DescribeUserScramCredentials': {
       const said = (reply as Replies['DescribeUserScramCredentials']).users.flatMap(({ user, result }) =>
-        'code' in result
+        isFailure(result)
           ? result.message
           : result.credentials.map((each) => `${user} ${each.mechanism} ${each.iterations}`),
       );

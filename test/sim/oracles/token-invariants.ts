@@ -1,3 +1,4 @@
+import { isFailure } from '../../../src/base/error.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { RecordOf } from '../../../src/metadata/records.ts';
 import type { DelegationToken } from '../../../src/metadata/security/security-records.ts';
@@ -26,7 +27,7 @@ export class TokenInvariants extends RecordOracle {
   override completed({ command, result }: CompletedCommand): void {
     if (result.kind !== 'reply' || command.kind !== 'ExpireDelegationToken') return;
     const { reply } = result;
-    const reports = reply.kind === command.kind && 'code' in reply.result && reply.result.code;
+    const reports = reply.kind === command.kind && isFailure(reply.result) && reply.result.code;
     if (command.periodMs === null && reports === 'DELEGATION_TOKEN_EXPIRED')
       this.fail('a token that has expired cannot be removed');
   }

@@ -3,6 +3,7 @@
  * leader adds every active replica after a while, and sometimes drops one.
  */
 
+import { isFailure } from '../../../src/base/error.ts';
 import { assertNever } from '../../../src/base/assert.ts';
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
@@ -189,8 +190,8 @@ export class SimBroker extends Actor {
         this.#led.delete(`${effect.topicId}/${effect.partition}`);
         break;
       case 'isrAltered':
-        counters.add('code' in effect.result ? `broker.isrRefused.${effect.result.code}` : 'broker.isrAltered');
-        this.#retryIsrRequest(effect.requestNumber, 'code' in effect.result);
+        counters.add(isFailure(effect.result) ? `broker.isrRefused.${effect.result.code}` : 'broker.isrAltered');
+        this.#retryIsrRequest(effect.requestNumber, isFailure(effect.result));
         break;
       case 'registered':
       case 'fenced':

@@ -4,7 +4,7 @@
  */
 import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
-import type { ErrorCode } from '../../../src/base/error.ts';
+import { type ErrorCode, isFailure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
@@ -217,7 +217,7 @@ export class RpcConnection {
         };
         this.#respond('rpc.result', frame, take, () => `${command.kind}: ${describeResult(result)}`);
       };
-      if ('code' in received.command) respond({ kind: 'failed', failure: received.command, leader: null });
+      if (isFailure(received.command)) respond({ kind: 'failed', failure: received.command, leader: null });
       else service.submit(askedBy(who, received.command), respond);
     });
   }
@@ -253,7 +253,7 @@ export class RpcConnection {
   ): (result: Result) => void {
     const responded = this.#tap.quorumAsked(this.#to, request);
     return (result) => {
-      const error = result !== null && 'code' in result ? (result.code as ErrorCode) : null;
+      const error = result !== null && isFailure(result) ? (result.code as ErrorCode) : null;
       if (this.#served?.process.alive === true && (checksSuccess || error !== null)) responded(error);
       this.#respond('rpc.result', EMPTY, () => done(result), null);
     };

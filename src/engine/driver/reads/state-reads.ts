@@ -11,7 +11,7 @@
  */
 
 import { sometimes } from '../../../base/coverage.ts';
-import { type Failure, failure } from '../../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import { type Offset, offset, ZERO_OFFSET } from '../../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../../base/limiter.ts';
 import type { ControllerCore } from '../../../controller/controller.ts';
@@ -234,7 +234,7 @@ export class StateReads {
 }
 
 function resultOf(reply: ReadReply | Failure, readFrom: ReadFrom): CommandResult {
-  if ('code' in reply) return failed(reply);
+  if (isFailure(reply)) return failed(reply);
   return { kind: 'reply', reply: { ...reply, readFrom } };
 }
 

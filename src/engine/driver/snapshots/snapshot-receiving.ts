@@ -9,7 +9,7 @@
  */
 
 import { sometimes } from '../../../base/coverage.ts';
-import { messageOf, QuorateError } from '../../../base/error.ts';
+import { messageOf, QuorateError, isFailure } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch } from '../../../base/ids.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
@@ -123,7 +123,7 @@ export class SnapshotReceiving {
     const { file, startedMs } = transfer;
     transfer.isFinishing = true;
     file.finish((result) => {
-      if ('code' in result) {
+      if ('message' in result) {
         this.#drop(transfer, result.message);
         return;
       }

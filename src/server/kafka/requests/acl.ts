@@ -1,6 +1,6 @@
 /** ACL requests in Kafka's protocol. */
 
-import { type Failure, failure } from '../../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
@@ -33,11 +33,11 @@ export const createAcls: Handler<'CreateAcls'> = ({ body }, context, respond) =>
     return;
   }
   const read = body.creations.map(aclOf);
-  const acls = read.filter((acl): acl is Acl => !('code' in acl));
+  const acls = read.filter((acl): acl is Acl => !isFailure(acl));
   run(context, { kind: 'CreateAcls', acls, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? acls.map(() => ({ failure: problem }))).values();
     respond({
-      results: read.map((acl) => problemOf('code' in acl ? acl : (results.next().value?.failure ?? null))),
+      results: read.map((acl) => problemOf(isFailure(acl) ? acl : (results.next().value?.failure ?? null))),
     });
   });
 };
@@ -48,12 +48,12 @@ export const deleteAcls: Handler<'DeleteAcls'> = ({ body }, context, respond) =>
     return;
   }
   const read = body.filters.map(filterOf);
-  const filters = read.filter((filter): filter is AclFilter => !('code' in filter));
+  const filters = read.filter((filter): filter is AclFilter => !isFailure(filter));
   run(context, { kind: 'DeleteAcls', filters, validateOnly: false }, (reply, problem) => {
     const results = (reply?.results ?? []).values();
     respond({
       filterResults: read.map((filter) => {
-        if ('code' in filter) return { ...problemOf(filter), matchingAcls: [] };
+        if (isFailure(filter)) return { ...problemOf(filter), matchingAcls: [] };
         if (reply === null) return { ...problemOf(problem), matchingAcls: [] };
         const acls = results.next().value?.acls ?? [];
         return { ...problemOf(null), matchingAcls: acls.map((acl) => ({ ...problemOf(null), ...wireAcl(acl) })) };
@@ -68,7 +68,7 @@ export const describeAcls: Handler<'DescribeAcls'> = (request, context, respond)
     return;
   }
   const filter = filterOf(request.body);
-  if ('code' in filter) {
+  if (isFailure(filter)) {
     respond({ ...problemOf(filter), resources: [] });
     return;
   }

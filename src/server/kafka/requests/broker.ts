@@ -1,5 +1,5 @@
 /** Requests that a broker makes for itself: registration, heartbeats, producer ids, ISR changes. */
-import { ERROR_NUMBERS } from '../../../base/error.ts';
+import { ERROR_NUMBERS, isFailure } from '../../../base/error.ts';
 import { SECURITY_PROTOCOLS } from '../../../metadata/records.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
 import type { AlterPartitionCommand, AlterPartitionReply } from '../../../schema/commands/commands.ts';
@@ -106,7 +106,7 @@ function alteredTopics({ topics }: AlterPartitionReply) {
   return topics.map(({ topicId, partitions }) => ({
     topicId,
     partitions: partitions.map(({ partition, result }) => {
-      if ('code' in result) {
+      if (isFailure(result)) {
         const errorCode = kafkaError(result);
         return { partitionIndex: partition, errorCode, leaderId: -1, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
       }

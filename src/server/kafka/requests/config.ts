@@ -1,6 +1,6 @@
 /** Requests for settings of topics, brokers, groups and client metrics. */
 
-import { type Failure, failure } from '../../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES } from '../../../metadata/records.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import { nameOfNumber } from '../../../net/kafka/wire/schema.ts';
@@ -69,7 +69,7 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
   const { known, unknown, loggers } = sorted(body.resources);
   const ofLoggers = loggers.map((logger) => {
     const result = describeLoggers(context, logger.resourceName);
-    return 'code' in result
+    return isFailure(result)
       ? { ...resultOf(logger, result), configs: [] }
       : { ...resultOf(logger, null), configs: result };
   });
@@ -91,8 +91,8 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
     part.resources.map(({ resourceType, resourceName, result }, at) => ({
       resourceType: CONFIG_RESOURCE_TYPES[resourceType],
       resourceName,
-      configs: 'code' in result ? [] : describe(result.configs, resources[first + at]),
-      ...problemOf('code' in result ? result : null),
+      configs: isFailure(result) ? [] : describe(result.configs, resources[first + at]),
+      ...problemOf(isFailure(result) ? result : null),
     }));
   const command = { kind: 'DescribeConfigs', resources, ...documented } as const;
   askForList(request, 'results', context, command, resultsOf, (list, result) => {

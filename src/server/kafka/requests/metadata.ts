@@ -7,7 +7,7 @@
  * running brokers there is only a controller.
  */
 
-import { ERROR_NUMBERS } from '../../../base/error.ts';
+import { ERROR_NUMBERS, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import { isContinued } from '../../../controller/query-steps.ts';
 import type { SecurityProtocol } from '../../../metadata/records.ts';
@@ -114,7 +114,7 @@ export function withNodes(
 }
 
 export function topicOf(topic: Described, up: ReadonlySet<number>): MetadataTopic {
-  if ('code' in topic) {
+  if (isFailure(topic)) {
     const { topic: asked } = topic;
     const name = 'name' in asked ? asked.name : null;
     const topicId = 'topicId' in asked ? asked.topicId : ZERO_UUID;
@@ -156,7 +156,7 @@ export interface KafkaNode {
 export function brokerNodes({ brokers }: DescribeBrokersReply, { isSecure, sasl }: Context): readonly KafkaNode[] {
   const protocol: SecurityProtocol = `${sasl === null ? '' : 'SASL_'}${isSecure ? 'SSL' : 'PLAINTEXT'}`;
   return brokers.flatMap((broker) => {
-    if ('code' in broker) return [];
+    if (isFailure(broker)) return [];
     const fits = broker.listeners.find(({ securityProtocol }) => securityProtocol === protocol);
     const listener = fits ?? broker.listeners[0];
     if (listener === undefined) return [];

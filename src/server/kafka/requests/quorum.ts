@@ -1,6 +1,6 @@
 /** Requests of Kafka's tools about the quorum and the brokers. */
 
-import { ERROR_NUMBERS, type Failure, failure } from '../../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { VoterChange } from '../../../raft/membership/voter-changes.ts';
@@ -15,7 +15,7 @@ import { brokerNodes } from './metadata.ts';
 
 export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, respond) => {
   service.describeQuorum((result) => {
-    if ('code' in result) {
+    if (isFailure(result)) {
       if (isNotLeading(result)) notLeading?.();
       respond({ ...problemOf(result), topics: [] });
       return;
@@ -61,7 +61,7 @@ export const describeCluster: Handler<'DescribeCluster'> = ({ body }, context, s
     sendResponse({ ...problemOf(problem), endpointType, clusterId, controllerId, brokers });
   if (endpointType === CONTROLLERS) {
     context.service.describeQuorum((result) => {
-      if ('code' in result) respond(result);
+      if (isFailure(result)) respond(result);
       else respond(null, result.leaderId, controllers(result, context));
     }, 'local');
     return;
@@ -93,7 +93,7 @@ export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, respond
   const { clusterId, voterId: id, voterDirectoryId: directoryId, listeners } = body;
   const done = (problem: Failure | null): void => respond(problemOf(problem));
   context.service.describeQuorum((quorum) => {
-    if ('code' in quorum) {
+    if (isFailure(quorum)) {
       if (isNotLeading(quorum)) context.notLeading?.();
       done(quorum);
       return;

@@ -1,5 +1,5 @@
 /** Delegation token requests in Kafka's protocol. Brokers answer DescribeDelegationToken themselves. */
-import { ERROR_NUMBERS, type Failure } from '../../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, isFailure } from '../../../base/error.ts';
 import { ANONYMOUS, type Requester } from '../../../schema/commands/tokens.ts';
 import { kafkaError } from '../errors.ts';
 import { type Context, type Handler, run } from '../serving.ts';
@@ -76,7 +76,7 @@ function change(
   const command = { kind, token: { hmac: hmac.slice() }, periodMs, validateOnly: false, requester } as const;
   run(context, command, (reply, problem) => {
     const result = reply?.result ?? problem;
-    if ('code' in result) respond({ errorCode: tokenError(result), expiryTimestampMs: NO_TIME });
+    if (isFailure(result)) respond({ errorCode: tokenError(result), expiryTimestampMs: NO_TIME });
     else respond({ errorCode: ERROR_NUMBERS.NONE, expiryTimestampMs: result.expiryTimestampMs });
   });
 }

@@ -1,4 +1,5 @@
 /** DescribeTopicPartitions: the topics of Metadata, page by page. Only what is on the page is kept in memory. */
+import { isFailure } from '../../../base/error.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { DescribeTopicsReply } from '../../../schema/commands/commands.ts';
 import { ask, type Handler } from '../serving.ts';
@@ -76,7 +77,7 @@ class Page {
         return;
       }
       const first = topicName === this.#from?.topicName ? this.#from.partitionIndex : 0;
-      const described = 'code' in topic ? [] : topic.partitions;
+      const described = isFailure(topic) ? [] : topic.partitions;
       const partitions = [...(earlier?.partitions ?? [])];
       for (const [at, partition] of entry.partitions.entries()) {
         const { partitionIndex, offlineReplicas = [] } = partition;

@@ -1,6 +1,6 @@
 /** Requests for topics and partitions, from brokers and, through them, from clients. */
 
-import { ERROR_NUMBERS, type Failure, failure as failureOf } from '../../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, failure as failureOf, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { ConfigDescription, CreateTopicsReply, TopicSelector } from '../../../schema/commands/commands.ts';
@@ -40,7 +40,7 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
   const command = { kind: 'CreateTopics', topics, validateOnly, client, ...asked } as const;
   const done = (reply: CreateTopicsReply | null, failure: Failure): void => {
     const resultOf = ({ name, result }: CreateTopicsReply['topics'][number]): Created => {
-      if ('code' in result) return { name, topicId: ZERO_UUID, ...problemOf(result) };
+      if (isFailure(result)) return { name, topicId: ZERO_UUID, ...problemOf(result) };
       const { topicId, partitions: numPartitions, replicationFactor } = result;
       const created = { name, topicId, ...problemOf(null) };
       if (!maySeeConfigs(name)) return { ...created, topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED };

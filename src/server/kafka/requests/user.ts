@@ -1,6 +1,6 @@
 /** Requests for quotas and SCRAM credentials in Kafka's protocol. */
 
-import { type Failure, failure } from '../../../base/error.ts';
+import { type Failure, failure, isFailure } from '../../../base/error.ts';
 import {
   QUOTA_ENTITY_TYPES,
   type QuotaEntity,
@@ -22,15 +22,15 @@ type QuotaChange = AlterClientQuotasCommand['entries'][number];
 export const alterClientQuotas: Handler<'AlterClientQuotas'> = ({ body }, context, respond) => {
   const read = body.entries.map(({ entity, ops }): QuotaChange | Failure => {
     const known = entityOf(entity);
-    if ('code' in known) return known;
+    if (isFailure(known)) return known;
     return { entity: known, changes: ops.map(({ key, value, remove }) => ({ key, value: remove ? null : value })) };
   });
-  const entries = read.filter((entry): entry is QuotaChange => !('code' in entry));
+  const entries = read.filter((entry): entry is QuotaChange => !isFailure(entry));
   run(context, { kind: 'AlterClientQuotas', entries, validateOnly: body.validateOnly }, (reply, problem) => {
     const results = (reply?.results ?? entries.map(() => ({ failure: problem }))).values();
     respond({
       entries: read.map((entry, at) => ({
-        ...problemOf('code' in entry ? entry : (results.next().value?.failure ?? null)),
+        ...problemOf(isFailure(entry) ? entry : (results.next().value?.failure ?? null)),
         // Kafka's order.
         entity: [...(body.entries[at]?.entity ?? [])].sort((a, b) => (a.entityType < b.entityType ? -1 : 1)),
       })),
@@ -103,7 +103,7 @@ export const describeUserScramCredentials: Handler<'DescribeUserScramCredentials
 };
 
 function describedUser({ user, result }: Replies['DescribeUserScramCredentials']['users'][number]) {
-  if ('code' in result) return { user, ...problemOf(result), credentialInfos: [] };
+  if (isFailure(result)) return { user, ...problemOf(result), credentialInfos: [] };
   const credentialInfos = result.credentials.map((one) => ({ ...one, mechanism: SCRAM_MECHANISMS[one.mechanism] }));
   return { user, ...problemOf(null), credentialInfos };
 }
