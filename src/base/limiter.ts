@@ -21,8 +21,8 @@ export class Limiter {
     this.limit = limit;
   }
 
-  /** Whether there is capacity for one more. If not, this counts as a rejection. */
-  admits(inUse: number): boolean {
+  /** Returns true if there is capacity for one more. Otherwise counts a rejection. */
+  tryAdmit(inUse: number): boolean {
     if (inUse < this.limit) return true;
     this.#refused++;
     return false;

@@ -12,7 +12,7 @@ const MAX_RESPONSE_BYTES = 4096;
 const PRODUCE = 0;
 
 /** Sends the request on a new connection, and destroys it afterwards. */
-export function respondsAsBroker(socket: Socket, timeoutMs: number): Promise<boolean> {
+export function probeBroker(socket: Socket, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => socket.destroy(), timeoutMs);
     let received = Buffer.alloc(0);

@@ -7,7 +7,7 @@ import { type Failure, failure } from '../base/error.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
-import { respondsAsBroker } from './broker-port.ts';
+import { probeBroker } from './broker-port.ts';
 
 /** Timeout for a port that accepts connections and sends nothing. Milliseconds. */
 const HANDSHAKE_MS = 1_000;
@@ -54,22 +54,22 @@ export async function silentPort(address: string, hasTls: boolean): Promise<stri
   const [host] = await nameLookups.addressesOf(name).catch(() => []);
   if (host === undefined) return null;
   const port = Number(address.slice(colon + 1));
-  if (hasTls || (await respondsToTls(host, port))) {
+  if (hasTls || (await probeTls(host, port))) {
     // The request has no secret, and only an error message depends on the response.
-    if (await respondsAsBroker(connect({ host, port, rejectUnauthorized: false }), HANDSHAKE_MS)) return A_BROKER;
+    if (await probeBroker(connect({ host, port, rejectUnauthorized: false }), HANDSHAKE_MS)) return A_BROKER;
     return hasTls
       ? null
       : 'this port has TLS: give the authority of its certificate with --tls-ca (in the library, tls.caFile)';
   }
-  if (await respondsAsBroker(connectPlain({ host, port }), HANDSHAKE_MS)) return A_BROKER;
-  return (await respondsToHttp(host, port)) ? NO_GRPC : null;
+  if (await probeBroker(connectPlain({ host, port }), HANDSHAKE_MS)) return A_BROKER;
+  return (await probeHttp(host, port)) ? NO_GRPC : null;
 }
 
 export function isSilent({ code, details }: ServiceError): boolean {
   return code === Status.UNAVAILABLE && /Failed to connect|Connection closed before|ECONNRESET/.test(details);
 }
 
-function respondsToTls(host: string, port: number): Promise<boolean> {
+function probeTls(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     // No data is sent and nothing trusted, so the certificate does not matter.
     const socket = connect({ host, port, ALPNProtocols: ['h2'], rejectUnauthorized: false }, () => end(true));
@@ -83,7 +83,7 @@ function respondsToTls(host: string, port: number): Promise<boolean> {
   });
 }
 
-function respondsToHttp(host: string, port: number): Promise<boolean> {
+function probeHttp(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const request = get({ host, port, agent: false, timeout: HANDSHAKE_MS }, () => end(true));
     const end = (responds: boolean): void => {

@@ -39,5 +39,5 @@ export function explain(context: QueryContext, { brokerIds, partitions }: Explai
     }),
   };
   const explained = [...reply.brokers, ...reply.partitions];
-  return budget.refusesTexts(explained.map((one) => (isFailure(one) ? one.message : one.summary))) ?? reply;
+  return budget.reserveTexts(explained.map((one) => (isFailure(one) ? one.message : one.summary))) ?? reply;
 }

@@ -29,48 +29,48 @@ export class ResponseSizeBudget {
   }
 
   /** Reserves room for a topic with its settings, but without its partitions. Returns why there is none, or null. */
-  refusesTopic({ name }: Topic, configs: Iterable<readonly [string, string]>): Failure | null {
+  reserveTopic({ name }: Topic, configs: Iterable<readonly [string, string]>): Failure | null {
     let bytes = name.length;
     for (const [key, value] of configs) bytes += PART_BYTES + key.length + value.length;
-    return this.#refuses(TOPIC_BYTES + bytes);
+    return this.#reserve(TOPIC_BYTES + bytes);
   }
 
   /** Reserves room for a partition, or returns why there is none. */
-  refusesPartition(replicas: number): Failure | null {
-    return this.#refuses(PARTITION_BYTES + replicas * REPLICA_BYTES);
+  reservePartition(replicas: number): Failure | null {
+    return this.#reserve(PARTITION_BYTES + replicas * REPLICA_BYTES);
   }
 
   /** Reserves room for a partition with a reassignment, or returns why there is none. */
-  refusesReassignment(replicas: number): Failure | null {
-    return this.#refuses(PARTITION_BYTES + replicas);
+  reserveReassignment(replicas: number): Failure | null {
+    return this.#reserve(PARTITION_BYTES + replicas);
   }
 
   /** Reserves room for a broker, or returns why there is none. */
-  refusesBroker({ listeners, features, logDirs }: BrokerRegistration): Failure | null {
+  reserveBroker({ listeners, features, logDirs }: BrokerRegistration): Failure | null {
     let bytes = PART_BYTES + UUID_BYTES * (1 + logDirs.length);
     for (const { name, host } of listeners) bytes += PART_BYTES + name.length + host.length;
     for (const { name } of features) bytes += PART_BYTES + name.length;
-    return this.#refuses(bytes);
+    return this.#reserve(bytes);
   }
 
   /** Reserves room for these settings, or returns why there is none. */
-  refusesSettings(configs: readonly ConfigDescription[]): Failure | null {
+  reserveConfigs(configs: readonly ConfigDescription[]): Failure | null {
     let bytes = PART_BYTES;
     for (const { name, synonyms } of configs) {
       bytes += PART_BYTES + name.length;
       for (const synonym of synonyms) bytes += PART_BYTES + synonym.name.length + (synonym.value?.length ?? 0);
     }
-    return this.#refuses(bytes);
+    return this.#reserve(bytes);
   }
 
   /** Reserves room for an item that consists of these texts, or returns why there is none. */
-  refusesTexts(texts: readonly string[]): Failure | null {
+  reserveTexts(texts: readonly string[]): Failure | null {
     let bytes = PART_BYTES;
     for (const text of texts) bytes += PART_BYTES + text.length;
-    return this.#refuses(bytes);
+    return this.#reserve(bytes);
   }
 
-  #refuses(bytes: number): Failure | null {
+  #reserve(bytes: number): Failure | null {
     this.#bytes += bytes;
     if (this.#bytes <= this.#maxBytes) return null;
     const what = `the answer would have more than the ${this.#maxBytes} bytes that an answer may have`;

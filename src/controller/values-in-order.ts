@@ -16,19 +16,19 @@ interface Keyed<V> {
 }
 
 /**
- * The values that `admits` accepts, sorted by key in code units. If `admits` returns a failure (there are too many), this returns it.
+ * The values that `tryAdmit` accepts, sorted by key in code units. If `tryAdmit` returns a failure (there are too many), this returns it.
  */
 export function* valuesInOrder<V>(
   values: Iterable<V>,
   keyOf: (value: V) => string,
-  admits: (value: V) => boolean | Failure,
+  tryAdmit: (value: V) => boolean | Failure,
   work: StepWork,
 ): Generator<null, readonly V[] | Failure, void> {
   const order = new RunMerge<Keyed<V>>((a, b) => (a.key < b.key ? -1 : 1));
   let run: Keyed<V>[] = [];
   for (const value of values) {
     if (work.spend(MAX_SCANNED)) yield null;
-    const verdict = admits(value);
+    const verdict = tryAdmit(value);
     if (typeof verdict === 'object') return verdict;
     if (verdict) run.push({ key: keyOf(value), value });
     if (run.length < RUN) continue;
@@ -61,8 +61,8 @@ export function* listed<V, Item>({ options }: Asked, listing: Listing<V, Item>):
   const { values, isWanted, keyOf, textsOf, itemOf, cost } = listing;
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const work = new StepWork(options);
-  const admits = (value: V): boolean | Failure => isWanted(value) && (budget.refusesTexts(textsOf(value)) ?? true);
-  const wanted = yield* valuesInOrder(values, keyOf, admits, work);
+  const tryAdmit = (value: V): boolean | Failure => isWanted(value) && (budget.reserveTexts(textsOf(value)) ?? true);
+  const wanted = yield* valuesInOrder(values, keyOf, tryAdmit, work);
   if (isFailure(wanted)) return wanted;
   for (const value of wanted) {
     yield itemOf(value);

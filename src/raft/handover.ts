@@ -9,7 +9,7 @@ import { sometimes } from '../base/coverage.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Core } from './core.ts';
 import { keyOf, type ReplicaKey } from './membership/voters.ts';
-import { acceptsHead } from './message-checks.ts';
+import { processResponseHead } from './message-checks.ts';
 import type { EndQuorumEpochResponse } from './messages.ts';
 import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Leader, Resigned } from './roles.ts';
@@ -66,7 +66,7 @@ export function deadlineOfResigned(role: Resigned): number {
 }
 
 export function onEndQuorumEpochResponse(core: Core, from: NodeId, response: EndQuorumEpochResponse): void {
-  if (acceptsHead(core, response) && core.role.kind === 'resigned') core.role.notifyAtMs.delete(from);
+  if (processResponseHead(core, response) && core.role.kind === 'resigned') core.role.notifyAtMs.delete(from);
 }
 
 /** A stopping node does not wait for voters that do not answer. */

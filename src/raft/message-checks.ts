@@ -4,14 +4,14 @@ import type { ErrorCode } from '../base/error.ts';
 import { ZERO_EPOCH } from '../base/ids.ts';
 import { type Core, refusalOf } from './core.ts';
 import type { ReplyTo } from './events.ts';
-import { comesFromAnotherLog, isUnheardOf, refuseAnotherLog, WHAT_TO_DO } from './identity/formed-apart.ts';
+import { isUnheardOf, rejectIfFromAnotherLog, WHAT_TO_DO } from './identity/formed-apart.ts';
 import { isVoterIn, matches, type ReplicaKey } from './membership/voters.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import { blankQuorumState, enterUnattached, learnLeader } from './transitions.ts';
 
 /** Rejects nodes of another cluster, and a node that uses our id. Returns true if the request was rejected and answered. */
-export function refusesUnknownReplica(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
+export function rejectIfUnknownReplica(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
   const { clusterId, self } = core.options;
   if (request.clusterId !== clusterId) {
     sometimes('raft: request of another cluster refused');
@@ -31,16 +31,13 @@ export function refusesUnknownReplica(core: Core, replyTo: ReplyTo, request: Raf
 }
 
 /** Rejects a request of an older epoch, or one meant for another voter (another disk). Returns true if it was rejected and answered. */
-export function refusesVoterRequest(
+export function rejectIfStaleOrMisdirected(
   core: Core,
   replyTo: ReplyTo,
   request: RaftRequest,
   meant: ReplicaKey | null,
 ): boolean {
-  if (comesFromAnotherLog(core, request, meant)) {
-    refuseAnotherLog(core, replyTo, request);
-    return true;
-  }
+  if (rejectIfFromAnotherLog(core, replyTo, request, meant)) return true;
   if (request.epoch < core.epoch) {
     sometimes('raft: request of an old epoch refused');
     core.refuse(replyTo, request, 'FENCED_LEADER_EPOCH');
@@ -71,7 +68,7 @@ const IGNORED_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INCONSISTENT
  * Adopts a newer epoch or a newly learned leader from an answer. Returns true if the rest of the answer may be used, because
  * it is of our epoch and nothing changed.
  */
-export function acceptsHead(core: Core, response: RaftResponse): boolean {
+export function processResponseHead(core: Core, response: RaftResponse): boolean {
   if (IGNORED_ERRORS.has(response.error)) return true;
   if (response.epoch < core.epoch) {
     sometimes('raft: answer of an old epoch ignored');

@@ -8,7 +8,7 @@ import {
   pollProspective,
   pollUnattached,
 } from './elections/election.ts';
-import { letsIsolatedReturn } from './elections/isolated-replicas.ts';
+import { maybeResignForIsolated } from './elections/isolated-replicas.ts';
 import { deadlineOfResigned, pollResigned, pollStop } from './handover.ts';
 import { deadlineOfLeader, pollLeader } from './leadership.ts';
 import { respondToReadOffsets } from './reads/read-offsets.ts';
@@ -48,7 +48,7 @@ function pollRole(core: Core): void {
       if (core.role === role) pollReceiving(core, role);
       return;
     case 'leader':
-      if (letsIsolatedReturn(core)) return;
+      if (maybeResignForIsolated(core)) return;
       respondToParked(core, role, 'expired');
       respondToReadOffsets(core, role);
       pollLeader(core, role);

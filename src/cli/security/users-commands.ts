@@ -61,7 +61,7 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
 
 async function add({ io, print }: CliContext, options: OptionsOf<typeof ADD>, user: string): Promise<void> {
   const { mechanism, iterations } = options;
-  const credential = await newCredential({ name: user, mechanism }, passwordOf(options.passwordFile), iterations);
+  const credential = await newCredential({ name: user, mechanism }, readPassword(options.passwordFile), iterations);
   if (options.dryRun === true) {
     const has = await withAdmin(io, options, (admin) => hasPassword(admin, user, mechanism));
     const text = `User ${user} can be given a password for ${mechanism}${has ? ', replacing the old one' : ''}.`;
@@ -97,7 +97,7 @@ async function hasPassword(admin: Admin, user: string, mechanism: ScramMechanism
 }
 
 /** Reads the first line of a file. */
-function passwordOf(path: string): string {
+function readPassword(path: string): string {
   let text: string;
   try {
     text = readFileSync(path === '-' ? 0 : path, 'utf8');

@@ -34,7 +34,7 @@ export async function prepareNode(io: CliIo, options: FirstStartOptions, configu
   if (broker === null) return;
   const directories = readBrokerDirectories(broker, null);
   const [own] = directories.flatMap((each) => (each.kind === 'formatted' ? [each.identity.clusterId] : []));
-  const clusterId = clusterIdIn(controller) ?? own ?? clusterIdOf(io, node, broker.dirs[0]);
+  const clusterId = clusterIdIn(controller) ?? own ?? chooseClusterId(io, node, broker.dirs[0]);
   for (const dir of formatBroker(broker, clusterId, io.random))
     io.err(`Formatted ${dir} for broker ${node.nodeId} of cluster ${clusterId}.\n`);
 }
@@ -52,7 +52,7 @@ function checkOptions(options: FirstStartOptions, { controller }: ConfiguredNode
 }
 
 /** The cluster for which the empty directory `dir` is formatted. */
-function clusterIdOf(io: CliIo, { clusterId, file, around, broker }: ConfiguredNode, dir: string): string {
+function chooseClusterId(io: CliIo, { clusterId, file, around, broker }: ConfiguredNode, dir: string): string {
   if (clusterId !== null && clusterId !== '') return clusterId;
   const isNew = broker === null || readBrokerDirectories(broker, null).every(({ kind }) => kind === 'empty');
   if (isNew && isImageConfiguration(file, around)) {
@@ -71,7 +71,7 @@ async function formatController(
   node: ConfiguredNode,
   controller: NodeConfig,
 ): Promise<void> {
-  const flags = { ...options, clusterId: clusterIdOf(io, node, controller.dir) };
+  const flags = { ...options, clusterId: chooseClusterId(io, node, controller.dir) };
   const { plan, users } = planNewNode(flags, controller, node.broker, io.random);
   await refuseSecondQuorum(io, flags, controller, plan);
   warnOfClusterId(io, plan);

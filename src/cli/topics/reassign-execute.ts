@@ -40,7 +40,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
   const wanted = readReassignment(io, file);
   const dryRun = options.dryRun === true;
   await withAdmin(io, options, async (admin) => {
-    const differences = await differencesOf(io, admin, wanted, options);
+    const differences = await checkDifferences(io, admin, wanted, options);
     const lines = differenceTable(differences);
     const data = differences.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
     if (differences.length === 0 || dryRun) {
@@ -70,7 +70,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
 }
 
 /** Throws if the plan cannot be carried out. */
-async function differencesOf(
+async function checkDifferences(
   io: CliIo,
   admin: Admin,
   wanted: readonly PartitionReplicas[],

@@ -159,7 +159,7 @@ export class AdminCore {
   #submit(number: number, request: AdminRequest, timeoutMs: number, nowMs: number, out: AdminEffect[]): void {
     if (this.#closed) {
       out.push({ kind: 'settle', number, result: failure('SHUTTING_DOWN', 'this client is closed') });
-    } else if (!this.#limiter.admits(this.#outstanding.size)) {
+    } else if (!this.#limiter.tryAdmit(this.#outstanding.size)) {
       const text = `${this.#outstanding.size} commands of this client are waiting; try again later`;
       out.push({ kind: 'settle', number, result: failure('OVERLOADED', text) });
     } else {
@@ -215,7 +215,7 @@ export class AdminCore {
     }
     const { failure: why, leader } = result;
     this.#lastError = `${this.#link.address}: ${why.code}: ${why.message}`;
-    if (why.code === 'NOT_CONTROLLER' && leader === null && this.#stays(link, nowMs)) {
+    if (why.code === 'NOT_CONTROLLER' && leader === null && this.#tryStay(link, nowMs)) {
       this.#putBack([command]);
     } else if (why.code === 'NOT_CONTROLLER' || why.code === 'SHUTTING_DOWN') {
       this.#leaving = { leader: leader ?? this.#leaving?.leader ?? null, untilMs: nowMs + DRAIN_MS };
@@ -232,8 +232,8 @@ export class AdminCore {
     }
   }
 
-  /** Whether to ask the node again on the same link, although it knows no active controller. */
-  #stays(link: LinkNumber, nowMs: number): boolean {
+  /** Starts a pause before asking the same node again, although it knows no active controller. Returns false if it is time to leave. */
+  #tryStay(link: LinkNumber, nowMs: number): boolean {
     if (this.#leaving !== null) return false;
     // Rejections of commands that were sent before the pause do not count again.
     if (nowMs < this.#notBeforeMs) return true;

@@ -32,7 +32,7 @@ export interface KafkaConfig extends WrittenConfig {
 
 export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaConfig {
   const { problems, warnings } = file;
-  if (!isForController(file)) {
+  if (!checkRoles(file)) {
     return { data: null, source: file.source(), problems, warnings, nodeId: null, bootstrapServers: [] };
   }
   const nodeId = readNodeId(file);
@@ -74,8 +74,8 @@ export function readClusterId(file: KafkaFile): string | null {
   return file.value(CLUSTER_ID_KEY);
 }
 
-/** Whether the file has a controller. If it has only a broker, no other problems are reported. */
-function isForController(file: KafkaFile): boolean {
+/** Reports invalid roles, and returns whether the file has a controller. If it has only a broker, no other problems are reported. */
+function checkRoles(file: KafkaFile): boolean {
   const key = 'process.roles';
   const roles = file.list(key);
   if (roles.length === 0) {

@@ -28,7 +28,7 @@ const ANONYMOUS = 'User:ANONYMOUS';
 
 /** The section `security`; null: all listeners are open. `listenerNames`: the controller's. Without a QUORATE, the first one becomes it. */
 export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly string[]): object | null {
-  const protocols = protocolsOf(file, listenerNames);
+  const protocols = readProtocols(file, listenerNames);
   refuseGuards(file, protocols);
   const byAcls = file.value(AUTHORIZER_KEY) === STANDARD_AUTHORIZER;
   if (!byAcls && [...protocols.values()].every((protocol) => protocol === 'PLAINTEXT')) return null;
@@ -89,7 +89,7 @@ function shownByTools(listener: ListenerSecurity | undefined): object {
 const MAP = 'listener.security.protocol.map';
 
 /** The protocol of each listener. */
-function protocolsOf(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
+function readProtocols(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
   const said = new Map(
     file.list(MAP).map((mapping) => {
       const [name = '', protocol = ''] = mapping.split(':').map((part) => part.trim().toUpperCase());
@@ -120,7 +120,7 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const keyOf = (key: SslKey): string => written(file, name, key);
   const clientAuthKey = keyOf('ssl.client.auth');
   const clientAuth = file.value(clientAuthKey) ?? 'none';
-  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : protocolOf(file, clientAuthKey);
+  const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : readProtocol(file, clientAuthKey);
   if (hasSasl && protocol === 'mtls')
     file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
   if (protocol === null) {
@@ -138,7 +138,7 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   return { protocol: protocol ?? 'tls', ...files, checkHostName, sasl: null };
 }
 
-function protocolOf(file: KafkaFile, key: string): 'tls' | 'mtls' | null {
+function readProtocol(file: KafkaFile, key: string): 'tls' | 'mtls' | null {
   const clientAuth = file.value(key)?.toLowerCase() ?? 'none';
   if (clientAuth === 'required') return 'mtls';
   if (clientAuth === 'none') return 'tls';

@@ -20,7 +20,7 @@ export function describeBrokers(
   const described: DescribeBrokersReply['brokers'][number][] = [];
   for (const brokerId of command.brokerIds ?? brokers.all().map((broker) => broker.brokerId)) {
     const broker = brokers.get(brokerId);
-    const problem = broker === undefined ? null : budget.refusesBroker(broker);
+    const problem = broker === undefined ? null : budget.reserveBroker(broker);
     if (problem !== null) return problem;
     if (broker !== undefined) described.push(describeBroker(context, broker));
     else described.push({ ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId });

@@ -61,7 +61,7 @@ function* describedResources(
     const configs = (names === null ? all : all.filter(({ name }) => names.includes(name))).map((config) =>
       documented ? withDocumentation(resource.resourceType, config) : config,
     );
-    const tooMuch = budget.refusesSettings(configs);
+    const tooMuch = budget.reserveConfigs(configs);
     if (tooMuch !== null) return tooMuch;
     yield { ...resource, result: problem ?? { configs } };
     if (work.spend(DESCRIBE * (1 + all.length))) yield null;

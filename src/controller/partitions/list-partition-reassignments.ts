@@ -32,8 +32,8 @@ function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignments
     let ofTopic = found.get(topic.id);
     if (ofTopic?.rows.has(row) === true) continue;
     const tooMuch =
-      (ofTopic === undefined ? budget.refusesTexts([topic.name]) : null) ??
-      budget.refusesReassignment(partitions.replicaCountOf(row));
+      (ofTopic === undefined ? budget.reserveTexts([topic.name]) : null) ??
+      budget.reserveReassignment(partitions.replicaCountOf(row));
     if (tooMuch !== null) return tooMuch;
     if (ofTopic === undefined) {
       ofTopic = { topic, rows: new Set() };

@@ -87,7 +87,7 @@ export class LogEndReports {
 
   /** Queues a request for this replica, unless its log end is known, requested, or has failed a moment ago. */
   request(topic: string, partition: PartitionRecord, broker: BrokerRegistration, nowMs: number): Readonly<Report> {
-    const { byBroker } = this.#reportsOf(partition);
+    const { byBroker } = this.#getOrCreateReports(partition);
     const { brokerId, brokerEpoch } = broker;
     let report = byBroker.get(brokerId);
     if (report?.brokerEpoch !== brokerEpoch) {
@@ -157,7 +157,7 @@ export class LogEndReports {
     this.#inFlight.clear();
   }
 
-  #reportsOf(partition: PartitionRecord): PartitionReports {
+  #getOrCreateReports(partition: PartitionRecord): PartitionReports {
     const key = keyOf(partition);
     let reports = this.#partitions.get(key);
     if (reports?.leaderEpoch !== partition.leaderEpoch) {

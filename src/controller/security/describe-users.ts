@@ -65,7 +65,7 @@ function* describedUsers(
   }
   const repeated = repeatedIn(names);
   for (const user of names) {
-    const problem = budget.refusesTexts([user]);
+    const problem = budget.reserveTexts([user]);
     if (problem !== null) return problem;
     const credentials = MECHANISMS.flatMap((mechanism) => {
       const credential = state.scramCredentials.get(credentialKey({ name: user, mechanism }));

@@ -57,7 +57,7 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
     if (work.spend(LOOK_UP)) yield null;
     const topic = each instanceof Topic ? each : findTopic(state, each);
     const problem =
-      isFailure(topic) ? budget.refusesTexts([topic.message]) : yield* refusesTopic(asked, budget, topic, work);
+      isFailure(topic) ? budget.reserveTexts([topic.message]) : yield* reserveTopic(asked, budget, topic, work);
     if (problem !== null) return problem;
     found.push(isFailure(topic) ? { ...topic, topic: each as TopicSelector } : topic);
   }
@@ -75,23 +75,23 @@ function allByName({ state, options }: Asked, work: StepWork): Generator<null, r
   return valuesInOrder(
     state.topics.all(),
     ({ name }) => name,
-    (topic) => budget.refusesTopic(topic, []) ?? true,
+    (topic) => budget.reserveTopic(topic, []) ?? true,
     work,
   );
 }
 
 /** Reserves room for a topic with its partitions, or returns why there is none. */
-function* refusesTopic(
+function* reserveTopic(
   { state }: Asked,
   budget: ResponseSizeBudget,
   topic: Topic,
   work: StepWork,
 ): Generator<null, Failure | null, void> {
-  const problem = budget.refusesTopic(topic, state.configs.configsOf('TOPIC', topic.name));
+  const problem = budget.reserveTopic(topic, state.configs.configsOf('TOPIC', topic.name));
   if (problem !== null) return problem;
   for (const { firstRow, count } of topic.extents) {
     for (let row = firstRow; row < firstRow + count; row++) {
-      const tooMuch = budget.refusesPartition(state.partitions.replicaCountOf(row));
+      const tooMuch = budget.reservePartition(state.partitions.replicaCountOf(row));
       if (tooMuch !== null) return tooMuch;
       if (work.spend(COUNT_PARTITION)) yield null;
     }

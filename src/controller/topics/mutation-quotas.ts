@@ -61,7 +61,7 @@ export class MutationQuotas {
     const quota = client === undefined || quotas.size === 0 ? null : quotaOf(quotas, client);
     if (client === undefined || quota === null) return UNLIMITED;
     const { rate, whose } = quota;
-    const bucket = this.#bucketOf(quota, nowMs);
+    const bucket = this.#refillBucket(quota, nowMs);
     const waitMs = (): number => Math.min(LONGEST_WAIT_MS, Math.max(0, Math.round((-bucket.tokens / rate) * 1000)));
     let throttleMs = 0;
     return {
@@ -85,7 +85,7 @@ export class MutationQuotas {
     };
   }
 
-  #bucketOf({ bucket: key, rate }: Quota, nowMs: number): Bucket {
+  #refillBucket({ bucket: key, rate }: Quota, nowMs: number): Bucket {
     const known = this.#buckets.get(key);
     if (known !== undefined) {
       known.rate = rate;

@@ -72,7 +72,7 @@ export class FollowStreams {
       snapshot: null,
       minSnapshotOffset: request.minSnapshotOffset ?? 0,
     };
-    if (!this.#limiter.admits(this.size)) {
+    if (!this.#limiter.tryAdmit(this.size)) {
       sink.failed(
         failure('OVERLOADED', `${this.#limiter.limit} followers are served already (limits.maxFollowStreams)`),
       );
@@ -133,7 +133,7 @@ export class FollowStreams {
     stream.reading = true;
     this.#context.log.read(position, stable, this.#messageBytes, (batches) => {
       stream.reading = false;
-      if (this.#isUnreadable(batches) || !this.#streams.has(stream)) return;
+      if (this.#stopIfUnreadable(batches) || !this.#streams.has(stream)) return;
       if (batches instanceof Error) this.#fail(stream, batches);
       else {
         const last = batches.at(-1);
@@ -144,8 +144,8 @@ export class FollowStreams {
     });
   }
 
-  /** Whether the read failed because of a bad log or disk. That is fatal for the node, not an error of the follower (W3, decision D12). */
-  #isUnreadable(result: ReadResult): boolean {
+  /** Stops the node and returns true if the read failed because of a bad log or disk (W3, decision D12). */
+  #stopIfUnreadable(result: ReadResult): boolean {
     const isFatal = result instanceof QuorateError && result.code !== 'POSITION_OUT_OF_RANGE';
     if (isFatal) this.#context.fatal(result);
     return isFatal;
@@ -189,7 +189,7 @@ export class FollowStreams {
     stream.reading = true;
     this.#context.log.read(offset(claimed.offset - 1), stable, 1, (batches) => {
       stream.reading = false;
-      if (this.#isUnreadable(batches) || !this.#streams.has(stream)) return;
+      if (this.#stopIfUnreadable(batches) || !this.#streams.has(stream)) return;
       const header = batches instanceof Error || batches[0] === undefined ? null : readBatchHeader(batches[0]);
       if (header?.epoch !== claimed.epoch) {
         sometimes('driver: follower at a place that is not in the log');

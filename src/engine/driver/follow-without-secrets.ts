@@ -34,7 +34,7 @@ class Filter implements FollowSink {
   }
 
   snapshotChunk(bytes: Uint8Array): boolean {
-    return this.#tried(() => {
+    return this.#attempt(() => {
       const whole = this.#batches.snapshotBytes(bytes);
       return whole.length === 0 || this.#sink.snapshotChunk(whole);
     });
@@ -46,7 +46,7 @@ class Filter implements FollowSink {
   }
 
   batches(batches: readonly Uint8Array[], stableEndOffset: Offset, leader: LeaderAddress | null): boolean {
-    return this.#tried(() => {
+    return this.#attempt(() => {
       const shown = batches.map((bytes) => this.#batches.batch(bytes));
       return this.#sink.batches(shown, stableEndOffset, leader);
     });
@@ -57,7 +57,7 @@ class Filter implements FollowSink {
   }
 
   /** Bytes that cannot be decoded end the stream, not the node. */
-  #tried(send: () => boolean): boolean {
+  #attempt(send: () => boolean): boolean {
     try {
       return send();
     } catch (thrown) {

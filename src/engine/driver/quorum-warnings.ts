@@ -22,12 +22,12 @@ export class QuorumWarnings {
   }
 
   refused({ replica, clusterId, why }: Extract<RaftEffect, { kind: 'refusedReplica' }>): void {
-    if (this.#isNew(`${clusterId} ${replica.id} ${replica.directoryId} ${why}`))
+    if (this.#noteIfNew(`${clusterId} ${replica.id} ${replica.directoryId} ${why}`))
       this.#report('warn', 'stranger-refused', { ...replica, clusterId, why });
   }
 
   electionStalled({ why }: Extract<RaftEffect, { kind: 'standstill' }>): void {
-    if (this.#isNew(why)) this.#report('warn', 'quorum-stands-still', { why });
+    if (this.#noteIfNew(why)) this.#report('warn', 'quorum-stands-still', { why });
   }
 
   fetchSizeReduced(
@@ -39,7 +39,7 @@ export class QuorumWarnings {
     this.#report('warn', 'fetch-size-reduced', { leaderId, cause, maxBytes, message: FETCH_SIZE_CAUSES[cause] });
   }
 
-  #isNew(what: string): boolean {
+  #noteIfNew(what: string): boolean {
     if (this.#logged.has(what) || this.#logged.size >= MAX_LOGGED) return false;
     this.#logged.add(what);
     return true;

@@ -68,7 +68,7 @@ export class RaftResponses {
     { snapshotId, position, maxBytes }: Extract<SnapshotContent, { kind: 'slice' }>,
   ): void {
     const { transport, isStopped } = this.#context;
-    if (!this.#pieces.admits(this.#piecesInUse)) {
+    if (!this.#pieces.tryAdmit(this.#piecesInUse)) {
       transport.respond(replyTo, { ...response, error: 'OVERLOADED', content: { kind: 'none' } }, []);
       return;
     }

@@ -15,14 +15,14 @@ export class RoleChangeWatch {
 
   report({ observer, clock }: DriverPorts, { from, to, epoch, leaderId, reason }: Change): void {
     const detail = { from, to, epoch, leaderId, cause: reason.cause, reason: reason.text };
-    const isNew = this.isNew(detail);
+    const isNew = this.noteIfNew(detail);
     const level = isNew ? 'info' : 'debug';
     observer.log(level, 'role-changed', detail);
     if (isNew) observer.roleChanged({ wallMs: Math.floor(clock.wallMs()), ...detail });
   }
 
-  /** Whether this is the first such change since the epoch last changed. */
-  isNew({ from, to, epoch, reason }: Pick<RoleChange, 'from' | 'to' | 'epoch' | 'reason'>): boolean {
+  /** Remembers the change. Returns true if it is the first such change since the epoch last changed. */
+  noteIfNew({ from, to, epoch, reason }: Pick<RoleChange, 'from' | 'to' | 'epoch' | 'reason'>): boolean {
     if (epoch !== this.#epoch) this.#seen.clear();
     this.#epoch = epoch;
     const what = `${from} ${to} ${reason}`;

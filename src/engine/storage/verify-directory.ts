@@ -106,7 +106,7 @@ class Inspection implements Verification {
     for (const id of listSnapshots(this.#disk)) {
       const path = snapshotPath(id);
       this.#try(path, () => {
-        if (this.#snapshot(path, id)) this.#snapshotEnd = id.offset;
+        if (this.#verifySnapshot(path, id)) this.#snapshotEnd = id.offset;
       });
     }
     this.#try(LOG_DIRECTORY, () => this.#log());
@@ -131,7 +131,7 @@ class Inspection implements Verification {
   }
 
   #bootstrap(): void {
-    if (this.#disk.size(BOOTSTRAP_CHECKPOINT) !== null) this.#snapshot(BOOTSTRAP_CHECKPOINT, null);
+    if (this.#disk.size(BOOTSTRAP_CHECKPOINT) !== null) this.#verifySnapshot(BOOTSTRAP_CHECKPOINT, null);
     else this.#damaged(BOOTSTRAP_CHECKPOINT, 'it is missing: the directory was not formatted by this program');
   }
 
@@ -143,7 +143,7 @@ class Inspection implements Verification {
   }
 
   /** Whether the snapshot is valid. */
-  #snapshot(path: string, id: OffsetAndEpoch | null): boolean {
+  #verifySnapshot(path: string, id: OffsetAndEpoch | null): boolean {
     const damage = this.damage.length;
     this.#walk('snapshot', walkSnapshot(this.#disk, path, id));
     return this.damage.length === damage;

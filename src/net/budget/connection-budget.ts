@@ -106,7 +106,7 @@ export class ConnectionBudget {
 
   /** Counts a new connection until it closes. At the limit, an idle one makes way for it. */
   open(socket: Socket): Account {
-    if (!this.#connections.admits(this.#accounts.size)) mostIdle([...this.#accounts])?.close();
+    if (!this.#connections.tryAdmit(this.#accounts.size)) mostIdle([...this.#accounts])?.close();
     // Node accepts one connection in each turn of the event loop, and more may be waiting.
     this.clientWork.postpone();
     const account = new Account(this, socket);

@@ -73,7 +73,7 @@ export class PeerLink {
   request(address: string, correlationId: CorrelationId, request: RaftRequest): void {
     if (this.#state.kind === 'closed') return;
     if (address !== this.#address) this.#move(address);
-    if (this.#limiter.admits(this.requests)) this.#deliver({ correlationId, request });
+    if (this.#limiter.tryAdmit(this.requests)) this.#deliver({ correlationId, request });
     else this.#failOne(correlationId);
   }
 

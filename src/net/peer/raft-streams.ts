@@ -104,7 +104,7 @@ export class RaftStreams {
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
     if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller does not take part in the quorum now'));
     else if (this.#isCutOff) refuse(CUT_OFF);
-    else if (!limiters.streams.admits(this.#open.size))
+    else if (!limiters.streams.tryAdmit(this.#open.size))
       refuse(failure('OVERLOADED', `${limiters.streams.limit} streams of controllers are served already`));
     else
       this.#accept({
@@ -161,7 +161,7 @@ export class RaftStreams {
     const numbered = this.#decoded(stream, bytes);
     if (numbered === null) return;
     const { correlationId, message } = numbered;
-    if (!stream.limiter.admits(requestsOf(stream))) {
+    if (!stream.limiter.tryAdmit(requestsOf(stream))) {
       this.#refuse(
         stream,
         failure('OVERLOADED', `${stream.limiter.limit} requests are unanswered on this stream already`),

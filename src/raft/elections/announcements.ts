@@ -3,13 +3,13 @@ import { sometimes } from '../../base/coverage.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { refusesVoterRequest } from '../message-checks.ts';
+import { rejectIfStaleOrMisdirected } from '../message-checks.ts';
 import type { BeginQuorumEpochRequest, EndQuorumEpochRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import { learnLeader } from '../transitions.ts';
 
 export function handleBeginQuorumEpoch(core: Core, replyTo: ReplyTo, request: BeginQuorumEpochRequest): void {
-  if (refusesVoterRequest(core, replyTo, request, request.voter)) return;
+  if (rejectIfStaleOrMisdirected(core, replyTo, request, request.voter)) return;
   const { epoch, replica, leaderEndpoints } = request;
   learnLeader(core, epoch, replica.id, leaderEndpoints, 'the leader made itself known');
   const { role } = core;
@@ -20,7 +20,7 @@ export function handleBeginQuorumEpoch(core: Core, replyTo: ReplyTo, request: Be
 }
 
 export function handleEndQuorumEpoch(core: Core, replyTo: ReplyTo, request: EndQuorumEpochRequest): void {
-  if (refusesVoterRequest(core, replyTo, request, null)) return;
+  if (rejectIfStaleOrMisdirected(core, replyTo, request, null)) return;
   const leaderId = request.replica.id;
   learnLeader(core, request.epoch, leaderId, [], 'the leader ended its epoch');
   const role = core.role;

@@ -3,7 +3,7 @@
  */
 import type { Core } from '../core.ts';
 import { committedVoters } from '../identity/formed-apart.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { FetchRequest, FetchResponse } from '../messages.ts';
 import type { Unattached } from '../roles.ts';
 
@@ -28,7 +28,7 @@ export function nextDiscoveryMs(core: Core, role: Unattached): number {
 
 /** Reads only what the answer says about the leader. Its records come again with the first real fetch. */
 export function onDiscoveryResponse(core: Core, role: Unattached, response: FetchResponse): void {
-  acceptsHead(core, response);
+  processResponseHead(core, response);
   if (core.role === role) onDiscoveryFailed(core, role);
 }
 

@@ -13,7 +13,7 @@ import { mayBegin, noteVoter } from '../identity/first-leader.ts';
 import { isForeignLeader } from '../identity/formed-apart.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
 import { beginLeadership } from '../leadership.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { VoteResponse } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Candidate, Prospective, Unattached } from '../roles.ts';
@@ -108,7 +108,7 @@ function askForVotes(core: Core, role: Prospective | Candidate): void {
 }
 
 export function onVoteResponse(core: Core, from: NodeId, response: VoteResponse): void {
-  if (!acceptsHead(core, response)) return;
+  if (!processResponseHead(core, response)) return;
   noteVoter(core, from, response);
   const role = core.role;
   if (role.kind !== 'prospective' && role.kind !== 'candidate') return;

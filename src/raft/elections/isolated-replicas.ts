@@ -37,7 +37,7 @@ export class IsolatedReplicas {
 }
 
 /** Ends this leadership to let an isolated replica return. Returns whether it ended. */
-export function letsIsolatedReturn(core: Core): boolean {
+export function maybeResignForIsolated(core: Core): boolean {
   const epoch = core.isolated.take(core.nowMs);
   if (epoch === null || epoch <= core.epoch) return false;
   sometimes('raft: leader goes beyond the epoch of a stranded replica');

@@ -13,7 +13,7 @@ import { compareOffsetAndEpoch, type NodeId } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
 import { wouldForget } from '../identity/first-leader.ts';
-import { refusesVoterRequest } from '../message-checks.ts';
+import { rejectIfStaleOrMisdirected } from '../message-checks.ts';
 import type { VoteRequest } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
@@ -25,7 +25,7 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
     core.refuse(replyTo, request, 'INVALID_REQUEST');
     return;
   }
-  if (refusesVoterRequest(core, replyTo, request, request.voter)) return;
+  if (rejectIfStaleOrMisdirected(core, replyTo, request, request.voter)) return;
   if (epoch > core.epoch) {
     sometimes('raft: epoch raised by a vote request');
     enterUnattached(

@@ -15,7 +15,7 @@ import type { Core } from '../core.ts';
 import { hasLiveLeader } from '../elections/voting.ts';
 import type { ReplyTo } from '../events.ts';
 import { isVoterIn } from '../membership/voters.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import type { ControlRecord } from '../records.ts';
 
@@ -30,7 +30,7 @@ export function isPlausibleEpoch(own: Epoch, epoch: Epoch): boolean {
 }
 
 /** Rejects a request with an impossible claim, or with a new epoch that its sender may not begin. Returns true if it was rejected and answered. */
-export function refusesClaim(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
+export function rejectIfImplausible(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
   const { epoch, replica } = request;
   const report = (why: string): void => core.reportRefused(request, why);
   if (!isPlausibleEpoch(core.epoch, epoch)) {
@@ -52,8 +52,8 @@ function raisesEpoch(core: Core, { kind, epoch }: RaftRequest): boolean {
   return epoch > core.epoch && (kind === 'Vote' || kind === 'BeginQuorumEpoch' || kind === 'EndQuorumEpoch');
 }
 
-/** Whether an answer can be true. If not, this is reported, and the caller must ignore the answer. */
-export function isPlausibleResponse(core: Core, from: NodeId, response: RaftResponse): boolean {
+/** Reports a response that cannot be true, and returns false for it. The caller must then ignore it. */
+export function validateResponse(core: Core, from: NodeId, response: RaftResponse): boolean {
   const problem = problemOfResponse(core, response);
   if (problem === null) return true;
   sometimes('raft: impossible answer ignored');
@@ -63,9 +63,9 @@ export function isPlausibleResponse(core: Core, from: NodeId, response: RaftResp
 
 /** Adopts a newer epoch from an answer whose request was cancelled or has timed out. The rest of the answer does not count. */
 export function handleLateResponse(core: Core, from: NodeId, response: RaftResponse): void {
-  if (response.epoch <= core.epoch || !isPlausibleResponse(core, from, response)) return;
+  if (response.epoch <= core.epoch || !validateResponse(core, from, response)) return;
   sometimes('raft: newer epoch in a late answer');
-  acceptsHead(core, response);
+  processResponseHead(core, response);
 }
 
 export function reportBadResponse(core: Core, from: NodeId, problem: string): void {

@@ -41,10 +41,10 @@ export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolea
 }
 
 /**
- * Whether a request comes from a cluster that was formed anew: its sender has a voter's id but another directory, and does
+ * Rejects a request from a cluster that was formed again, and returns true if it did: its sender has a voter's id but another directory, and does
  * not know the directory that votes here. Pre-votes of empty nodes are exempt; they are refused in the usual way.
  */
-export function comesFromAnotherLog(core: Core, request: RaftRequest, meant: ReplicaKey | null): boolean {
+export function rejectIfFromAnotherLog(core: Core, replyTo: ReplyTo, request: RaftRequest, meant: ReplicaKey | null): boolean {
   if (meant === null || meant.directoryId !== null || committedVoters(core).length === 0) return false;
   if (request.kind === 'Vote' && request.preVote && request.lastOffset === 0) return false;
   const { id, directoryId } = request.replica;
@@ -53,6 +53,7 @@ export function comesFromAnotherLog(core: Core, request: RaftRequest, meant: Rep
   if (known === directoryId || voterWithId(core.voters, self.id)?.directoryId !== self.directoryId) return false;
   sometimes('raft: request of a cluster that was formed anew refused');
   if (request.kind === 'BeginQuorumEpoch') core.foreignLeader = { id, epoch: request.epoch };
+  refuseAnotherLog(core, replyTo, request);
   return true;
 }
 

@@ -26,8 +26,11 @@ import type { ReplicaProgress } from '../replication/replica-progress.ts';
 const REPORT_AFTER = 2;
 const STOP_AFTER = 4;
 
-/** Whether a request to the leader comes from a second process of this replica (invariants 1 and 2). Earlier releases send no incarnation id. */
-export function isSecondProcess(
+/**
+ * Records the sender as the process that runs this replica. Returns false if another process does (invariants 1 and 2).
+ * Earlier releases send no incarnation id.
+ */
+export function claimIncarnation(
   core: Core,
   replica: ReplicaProgress,
   request: FetchRequest | FetchSnapshotRequest,
@@ -35,7 +38,7 @@ export function isSecondProcess(
   const { incarnationId } = request;
   const { nowMs } = core;
   const { fetchTimeoutMs } = core.options;
-  if (incarnationId === null) return false;
+  if (incarnationId === null) return true;
   const served = replica.incarnation;
   const isFree = served === null || nowMs - served.heardMs > fetchTimeoutMs;
   if (served?.id === incarnationId) served.heardMs = nowMs;
@@ -50,9 +53,9 @@ export function isSecondProcess(
       const why = `two processes run as node ${replica.id} with directory ${replica.directoryId}, one of them on a copy: stop it`;
       core.reportRefused(request, why);
     }
-    return true;
+    return false;
   }
-  return false;
+  return true;
 }
 
 /** Notes that the leader serves another process with this node's identity, or is that process itself (invariant 4). */

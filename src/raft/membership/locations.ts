@@ -46,7 +46,7 @@ export class Locations {
   /** The endpoints for a request that is sent now. */
   ask(id: NodeId, known: readonly Place[], nowMs: number): Place {
     const place = this.find(id, known);
-    const search = this.#searchOf(id);
+    const search = this.#getOrCreateSearch(id);
     if (search.failures.note(nowMs) < this.#timeoutMs) return place;
     this.failed(id, place, known);
     search.failures.note(nowMs);
@@ -55,14 +55,14 @@ export class Locations {
 
   /** Notes that the node answered at these endpoints. */
   responded(id: NodeId, place: Place): void {
-    const search = this.#searchOf(id);
+    const search = this.#getOrCreateSearch(id);
     search.failures.end();
     if (search.silent.length > 0) search.silent = search.silent.filter((other) => !sameEndpoints(other, place));
   }
 
   /** Notes that nobody answered there, or another node did. */
   failed(id: NodeId, place: Place, known: readonly Place[]): void {
-    const search = this.#searchOf(id);
+    const search = this.#getOrCreateSearch(id);
     search.failures.end();
     const silent = has(search.silent, place) ? search.silent : [...search.silent, place];
     const places = this.#placesOf(id, known);
@@ -80,7 +80,7 @@ export class Locations {
     return [...known, this.#configured.get(id) ?? [], this.#reported.get(id) ?? []].filter((place) => place.length > 0);
   }
 
-  #searchOf(id: NodeId): Search {
+  #getOrCreateSearch(id: NodeId): Search {
     const known = this.#searches.get(id);
     if (known !== undefined) return known;
     const fresh: Search = { silent: [], failures: new Streak(this.#longestPauseMs) };

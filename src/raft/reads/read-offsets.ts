@@ -11,7 +11,7 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
 import { beginRead } from '../leadership.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { ReadOffsetRequest, ReadOffsetResponse } from '../messages.ts';
 import { leads } from '../replication/fetch-serving.ts';
 import type { ParkedReadOffset } from '../replication/parked-requests.ts';
@@ -23,7 +23,7 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
   if (!leads(core, replyTo, request)) return;
   const { readOffsets } = core.role;
   const name = replicaName(request.replica.id, request.replica.directoryId);
-  if (!readOffsets.has(name) && !core.limiters.readOffsets.admits(readOffsets.size)) {
+  if (!readOffsets.has(name) && !core.limiters.readOffsets.tryAdmit(readOffsets.size)) {
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
@@ -61,7 +61,7 @@ export function askReadOffset(core: Core): boolean {
 }
 
 export function onReadOffsetResponse(core: Core, response: ReadOffsetResponse): void {
-  const isOfEpoch = acceptsHead(core, response);
+  const isOfEpoch = processResponseHead(core, response);
   const isKnown = isOfEpoch && response.error === 'NONE' && core.role.kind === 'follower';
   if (!isKnown) sometimes('raft: read offset not told');
   core.outbox.emit({ kind: 'readOffset', offset: isKnown ? response.readOffset : null });

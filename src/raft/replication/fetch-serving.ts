@@ -12,7 +12,7 @@ import { sometimes } from '../../base/coverage.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
 import { isUnheardOf, refuseAnotherLog } from '../identity/formed-apart.ts';
-import { isSecondProcess } from '../identity/incarnations.ts';
+import { claimIncarnation } from '../identity/incarnations.ts';
 import { advanceHighWatermark, confirmReads, maybeRecordVoter, noteVoterHeard } from '../leadership.ts';
 import { maybeAdmit } from '../membership/voter-changes.ts';
 import {
@@ -69,7 +69,7 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
-  if (isSecondProcess(core, replica, request)) {
+  if (!claimIncarnation(core, replica, request)) {
     core.refuse(replyTo, request, 'DUPLICATE_INCARNATION');
     return;
   }

@@ -18,7 +18,7 @@ import { onlyOtherCandidate } from '../elections/voting.ts';
 import { reportBadResponse } from '../identity/claims.ts';
 import { leaveForeignLeader } from '../identity/formed-apart.ts';
 import { noteServedAnother } from '../identity/incarnations.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { FetchResponse, ResponseHead, StoredBatch } from '../messages.ts';
 import { because, type RoleChangeReason } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
@@ -101,7 +101,7 @@ export function onFetchFailed(core: Core, role: Follower): void {
 }
 
 export function onFetchResponse(core: Core, role: Follower, response: FetchResponse): void {
-  const isOfEpoch = acceptsHead(core, response);
+  const isOfEpoch = processResponseHead(core, response);
   if (core.role !== role) return;
   if (!isOfEpoch || response.error !== 'NONE') {
     refusedByLeader(core, role, response);

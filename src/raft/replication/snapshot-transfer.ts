@@ -12,10 +12,10 @@ import { sometimes } from '../../base/coverage.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Core } from '../core.ts';
 import type { ReplyTo } from '../events.ts';
-import { isSecondProcess } from '../identity/incarnations.ts';
+import { claimIncarnation } from '../identity/incarnations.ts';
 import { noteVoterHeard } from '../leadership.ts';
 import type { PlacedControlRecord } from '../membership/voter-history.ts';
-import { acceptsHead } from '../message-checks.ts';
+import { processResponseHead } from '../message-checks.ts';
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from '../messages.ts';
 import type { Follower, Leader } from '../roles.ts';
 import { leads } from './fetch-serving.ts';
@@ -39,7 +39,7 @@ function serveSnapshot(core: Core, leader: Leader, replyTo: ReplyTo, request: Fe
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
-  if (isSecondProcess(core, replica, request)) {
+  if (!claimIncarnation(core, replica, request)) {
     core.refuse(replyTo, request, 'DUPLICATE_INCARNATION');
     return;
   }
@@ -80,7 +80,7 @@ export function pollReceiving(core: Core, role: Follower): void {
 }
 
 export function onFetchSnapshotResponse(core: Core, role: Follower, response: FetchSnapshotResponse): void {
-  const isOfEpoch = acceptsHead(core, response);
+  const isOfEpoch = processResponseHead(core, response);
   if (core.role !== role) return;
   const { receiving } = role;
   const { content } = response;

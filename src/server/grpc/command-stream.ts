@@ -192,7 +192,7 @@ export class CommandStream {
 
   #tooMany(): Failure | null {
     const { commands } = this.#shared;
-    if (commands.admits(this.#inFlight)) return null;
+    if (commands.tryAdmit(this.#inFlight)) return null;
     const message = `${commands.limit} commands are in flight on this stream already; wait for answers before sending more`;
     return failure('OVERLOADED', message);
   }

@@ -28,7 +28,7 @@ export class CommandStreams {
 
   /** Serves one stream of `Commands` or `Session`. If `caller` is null, everybody may do everything. */
   serve(name: CommandStreamName, call: CommandCall, caller: Caller | null, account: Account): void {
-    if (!this.#streams.admits(this.#open.size)) {
+    if (!this.#streams.tryAdmit(this.#open.size)) {
       const message = `${this.#streams.limit} command streams are served already; send commands on fewer`;
       call.emit('error', failedCall(failure('OVERLOADED', message)));
       return;

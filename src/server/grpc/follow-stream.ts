@@ -72,13 +72,13 @@ class FollowStream implements FollowSink {
   snapshotChunk(bytes: Uint8Array): boolean {
     const decoder = this.#snapshot;
     if (decoder === null) return this.#write(encodeSnapshotChunk(bytes));
-    return this.#tried(() => this.#writeAll(encodeExpandedSnapshot(decoder.push(bytes))));
+    return this.#attempt(() => this.#writeAll(encodeExpandedSnapshot(decoder.push(bytes))));
   }
 
   snapshotEnd(): boolean {
     const decoder = this.#snapshot;
     this.#snapshot = null;
-    return this.#tried(() => {
+    return this.#attempt(() => {
       decoder?.end();
       return this.#write(encodeSnapshotEnd());
     });
@@ -116,7 +116,7 @@ class FollowStream implements FollowSink {
   /** Sends frames that are made one at a time, a few in each turn. */
   #writeAll(frames: Iterator<Uint8Array, void>): boolean {
     if (this.#closed) return false;
-    return this.#tried(() => {
+    return this.#attempt(() => {
       const first = frames.next();
       if (first.done === true) return true;
       this.#frames = frames;
@@ -131,7 +131,7 @@ class FollowStream implements FollowSink {
     if (this.#closed || this.#writer.full) return;
     const frames = this.#frames;
     if (frames !== null) {
-      this.#tried(() => {
+      this.#attempt(() => {
         const next = frames.next();
         if (next.done === true) this.#frames = null;
         else if (this.#writer.write(next.value)) setImmediate(() => this.#goOn());
@@ -145,7 +145,7 @@ class FollowStream implements FollowSink {
   }
 
   /** If the stored bytes cannot be expanded, the stream ends, not the node. */
-  #tried(step: () => boolean): boolean {
+  #attempt(step: () => boolean): boolean {
     try {
       return step();
     } catch (error) {

@@ -49,7 +49,7 @@ export class Health {
   }
 
   watch(call: Watcher): void {
-    if (!this.#limiter.admits(this.#watchers.size))
+    if (!this.#limiter.tryAdmit(this.#watchers.size))
       throw new QuorateError('OVERLOADED', `${this.#limiter.limit} health watchers are served already`);
     const { length } = call.request;
     if (length > MAX_KEPT_REQUEST_BYTES)

@@ -126,7 +126,7 @@ export class UnaryMethods {
   /** Counts the call against the limit, and reports errors of `run` to the client. */
   #bounded(run: UnaryHandler): UnaryHandler {
     return (call) => {
-      if (!this.#limiter.admits(this.#inFlight))
+      if (!this.#limiter.tryAdmit(this.#inFlight))
         throw new QuorateError(
           'OVERLOADED',
           `${this.#limiter.limit} unary calls are in flight already; try again later`,

@@ -99,7 +99,7 @@ export class HttpListener {
    * everything. `login` null: there are no passwords.
    */
   take(socket: Socket, caller: Caller | null, login: Login | null = null): void {
-    if (!this.#maxConnections.admits(this.#connections.size))
+    if (!this.#maxConnections.tryAdmit(this.#connections.size))
       mostIdle([...this.#connections].map(accountOf).filter(({ isOpen }) => isOpen))?.close();
     this.#connections.add(socket);
     socket.once('close', () => this.#connections.delete(socket));
@@ -163,7 +163,7 @@ export class HttpListener {
       isKnownPath = true;
       if (route.method !== method) continue;
       const client = must(this.#clients.get(request.socket), 'every connection comes from `take`');
-      const { caller, login } = await this.#callerOf(client, request.headers.authorization);
+      const { caller, login } = await this.#authenticate(client, request.headers.authorization);
       const refused = route.role && caller?.refusalOf(`${route.method} ${route.path}`, route.role);
       if (refused) {
         const response = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
@@ -179,7 +179,7 @@ export class HttpListener {
   }
 
   /** The client of one request. A wrong password gives the same rights as none. */
-  async #callerOf(client: Client, authorization: string | undefined): Promise<Known> {
+  async #authenticate(client: Client, authorization: string | undefined): Promise<Known> {
     const { caller: peer } = client;
     const connected: Known = {
       caller: peer,
@@ -198,7 +198,7 @@ export class HttpListener {
   }
 
   async #login(login: Login, name: string, password: string): Promise<Caller | null> {
-    if (!this.#maxLogins.admits(this.#logins))
+    if (!this.#maxLogins.tryAdmit(this.#logins))
       throw new QuorateError('OVERLOADED', `${MAX_LOGINS} clients are logging in already; try again`);
     this.#logins++;
     try {
@@ -227,7 +227,7 @@ export class HttpListener {
   }
 
   #stream({ events }: HttpEvents, response: ServerResponse): void {
-    if (!this.#maxStreams.admits(this.#streams)) {
+    if (!this.#maxStreams.tryAdmit(this.#streams)) {
       send(null, response, refusal('OVERLOADED', `${MAX_EVENT_STREAMS} browsers are listening already`, 503));
       return;
     }

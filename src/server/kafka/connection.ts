@@ -23,7 +23,7 @@ export interface ConnectionOptions {
   /** Timeout for receiving a whole frame, and for the client to read an answer. */
   readonly timeoutMs: number;
   /** Whether a frame of this size is allowed; if not, the connection ends. */
-  readonly admits: (bytes: number) => boolean;
+  readonly tryAdmit: (bytes: number) => boolean;
   /** The client has timed out; `what` it has not done. */
   readonly tooSlow: (what: string) => void;
   /** The client uses gRPC from here on; false: that is not possible. Called after `closed`. */
@@ -122,7 +122,7 @@ export class KafkaConnection {
         return null;
       }
       this.#size = size.readInt32BE();
-      if (!this.#options.admits(this.#size)) {
+      if (!this.#options.tryAdmit(this.#size)) {
         this.close();
         return null;
       }

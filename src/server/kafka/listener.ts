@@ -102,7 +102,7 @@ export class KafkaListener {
     const connection = new KafkaConnection(socket, {
       timeoutMs,
       serve: (frame, respond) => handler.serve(frame, respond),
-      admits: (bytes) => handler.checkSize(bytes),
+      tryAdmit: (bytes) => handler.checkSize(bytes),
       tooSlow: (what) => log.refuse(what, `a client that has not ${what} in time`),
       leave: (left) => handler.switchToGrpc((user) => sasl?.inGrpc(left, user)),
       closed: () => {
@@ -128,7 +128,7 @@ export class KafkaListener {
 
   /** At the limit, closes an idle connection in favour of the new one. */
   #enforceConnectionLimit(log: ClientLog): void {
-    if (this.#limiter.admits(this.#connections.size)) return;
+    if (this.#limiter.tryAdmit(this.#connections.size)) return;
     log.refuse('connections', `${this.#limiter.limit} connections are served already`);
     mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
   }

@@ -79,12 +79,12 @@ export class SnapshotFeed {
     this.#work.turns.defer(() => {
       this.#working = false;
       const fetch = this.#fetch;
-      if (fetch !== null && this.#tried(fetch)) this.#goOn();
+      if (fetch !== null && this.#attempt(fetch)) this.#goOn();
     });
   }
 
   /** A file that cannot be read fails every request; the node itself takes a new snapshot. */
-  #tried(fetch: PendingFetch): boolean {
+  #attempt(fetch: PendingFetch): boolean {
     try {
       if (!this.#isBroken) return this.#step(fetch);
     } catch (thrown) {

@@ -67,7 +67,7 @@ export class ControllerPorts {
     this.#config = config;
     this.#log = log;
     try {
-      for (const port of config.ports) this.#listeners.push(listenerOf(port, config, log));
+      for (const port of config.ports) this.#listeners.push(createListener(port, config, log));
     } catch (thrown) {
       this.close();
       throw thrown;
@@ -179,7 +179,7 @@ function callerOf(arrival: Arrival, listener: Listener, authorizer: Authorizer |
   return authorizer.callerOf({ peer: clientOf(socket), certificate, certificateProblem });
 }
 
-function listenerOf(port: PortConfig, config: NodeConfig, log: Log): Listener {
+function createListener(port: PortConfig, config: NodeConfig, log: Log): Listener {
   const { protocol, sasl, ...files } = port.security;
   const mutual = protocol === 'mtls';
   const hasPasswords = sasl !== null;

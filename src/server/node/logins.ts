@@ -48,7 +48,7 @@ export class Logins {
     password: string,
     failed: (message: string) => void,
   ): Promise<Caller | null> {
-    const checked = this.#last.then(() => whyNot(login, name, password));
+    const checked = this.#last.then(() => tryLogin(login, name, password));
     this.#last = checked.catch(() => null);
     const reasons = await checked;
     if (reasons === null) return login.callerOf(name);
@@ -59,7 +59,7 @@ export class Logins {
 }
 
 /** Returns the reasons for the rejection; null: the password is right. */
-async function whyNot(login: LoginOptions, name: string, password: string): Promise<readonly string[] | null> {
+async function tryLogin(login: LoginOptions, name: string, password: string): Promise<readonly string[] | null> {
   const reasons = new Set<string>();
   for (const mechanism of login.mechanisms) {
     const exchange = login.exchange(mechanism);

@@ -9,7 +9,7 @@ const LOSES: Change = { from: 'prospective', to: 'unattached', epoch: 3 as Epoch
 
 test('treats a role change as new only once while the same cycle repeats', () => {
   const watch = new RoleChangeWatch();
-  expect([CAMPAIGNS, LOSES, CAMPAIGNS, LOSES, CAMPAIGNS].map((change) => watch.isNew(change))).toEqual([
+  expect([CAMPAIGNS, LOSES, CAMPAIGNS, LOSES, CAMPAIGNS].map((change) => watch.noteIfNew(change))).toEqual([
     true,
     true,
     false,
@@ -20,15 +20,15 @@ test('treats a role change as new only once while the same cycle repeats', () =>
 
 test('treats a role change with another reason or role as new', () => {
   const watch = new RoleChangeWatch();
-  watch.isNew(LOSES);
-  expect(watch.isNew({ ...LOSES, reason: 'no answers in time' })).toBe(true);
-  expect(watch.isNew({ ...LOSES, to: 'follower' })).toBe(true);
-  expect(watch.isNew({ ...LOSES, from: 'candidate' })).toBe(true);
+  watch.noteIfNew(LOSES);
+  expect(watch.noteIfNew({ ...LOSES, reason: 'no answers in time' })).toBe(true);
+  expect(watch.noteIfNew({ ...LOSES, to: 'follower' })).toBe(true);
+  expect(watch.noteIfNew({ ...LOSES, from: 'candidate' })).toBe(true);
 });
 
 test('treats every role change as new in a new epoch', () => {
   const watch = new RoleChangeWatch();
-  watch.isNew(CAMPAIGNS);
-  expect(watch.isNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(true);
-  expect(watch.isNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(false);
+  watch.noteIfNew(CAMPAIGNS);
+  expect(watch.noteIfNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(true);
+  expect(watch.noteIfNew({ ...CAMPAIGNS, epoch: 4 as Epoch })).toBe(false);
 });

@@ -98,7 +98,7 @@ export class StateReads {
   /** Takes a question. It is answered at once only if too many are waiting. */
   submit(command: ReadCommand, done: Done, parts: ReplyParts | null = null): void {
     const { options, now } = this.#context;
-    if (!this.#limiter.admits(this.size)) {
+    if (!this.#limiter.tryAdmit(this.size)) {
       const message = `${this.#limiter.limit} questions are waiting at this controller already; try again in a moment`;
       done(failed(failure('OVERLOADED', message)));
       return;

@@ -84,7 +84,7 @@ export function tooOldFor(context: Context, written: number): string | null {
 }
 
 /** Like {@link tooOldFor}, and logs the reason. */
-export function refusedAsTooOld(context: Context, written: number): boolean {
+export function rejectIfTooOld(context: Context, written: number): boolean {
   const why = tooOldFor(context, written);
   if (why !== null) context.refused(why);
   return why !== null;

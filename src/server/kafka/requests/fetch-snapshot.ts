@@ -3,7 +3,7 @@ import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { Handler } from '../serving.ts';
-import { refusedAsTooOld } from './feature.ts';
+import { rejectIfTooOld } from './feature.ts';
 import { leaderFor } from './fetch.ts';
 
 type ResponsePartition = ResponseFields<'FetchSnapshot'>['topics'][number]['partitions'][number];
@@ -37,7 +37,7 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, sendR
   context.follower.brokerId = body.replicaId;
   context.follower.snapshot(wanted, Math.max(0, partition.position), Math.max(1, body.maxBytes), (piece) => {
     if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
-    else if (refusedAsTooOld(context, piece.metadataVersion)) sendResponse(null);
+    else if (rejectIfTooOld(context, piece.metadataVersion)) sendResponse(null);
     else respond(ERROR_NUMBERS.NONE, { size: piece.sizeBytes, unalignedRecords: piece.bytes });
   });
 };

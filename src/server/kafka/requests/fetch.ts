@@ -16,7 +16,7 @@ import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.t
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import type { Followed } from '../broker-follower.ts';
 import { type Context, endpointOf, type Handler } from '../serving.ts';
-import { finalizedVersion, refusedAsTooOld, tooOldFor } from './feature.ts';
+import { finalizedVersion, rejectIfTooOld, tooOldFor } from './feature.ts';
 
 /** The name and id of the metadata log as a topic. */
 export const LOG_TOPIC = '__cluster_metadata';
@@ -52,7 +52,7 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
     sendResponse(null);
     return;
   }
-  if (refusedAsTooOld(context, finalizedVersion(context))) {
+  if (rejectIfTooOld(context, finalizedVersion(context))) {
     sendResponse(null);
     return;
   }
@@ -125,7 +125,7 @@ function serve(context: Context, fetch: PendingFetch): void {
 /** The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null: none. */
 function lastUnreadable(context: Context, batches: readonly KafkaBatch[]): KafkaBatch | null {
   if (tooOldFor(context, finalizedVersion(context)) !== null) return null;
-  return batches.findLast(({ metadataVersion }) => refusedAsTooOld(context, metadataVersion)) ?? null;
+  return batches.findLast(({ metadataVersion }) => rejectIfTooOld(context, metadataVersion)) ?? null;
 }
 
 /** Whether this node leads in the epoch that the broker knows. */
@@ -136,7 +136,7 @@ function leadsFor({ partition }: PendingFetch, status: NodeStatus): boolean {
 function sendRecords(context: Context, fetch: PendingFetch, batches: readonly KafkaBatch[]): void {
   // The broker would refuse records of a newer epoch than it knows.
   if (!leadsFor(fetch, context.service.status())) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
-  else if (refusedAsTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion)))) fetch.disconnect();
+  else if (rejectIfTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion)))) fetch.disconnect();
   else {
     const highWatermark = batches.at(-1)?.endOffset ?? fetch.partition.fetchOffset;
     fetch.respond(ERROR_NUMBERS.NONE, { highWatermark, records: concatenated(batches.map(({ bytes }) => bytes)) });
