@@ -1,6 +1,6 @@
 /**
- * Assertions: for bugs in this program, never for bad input. A failed assertion stops the node (decision D12: fail loudly,
- * lose nothing), because going on with broken state could lose committed data.
+ * Assertions: for bugs in this program, never for bad input. A failed assertion stops the node,
+ * because going on with broken state could lose committed data.
  */
 
 /** A broken invariant of this program. Catch it only to report it and stop, never to continue. */
@@ -8,7 +8,7 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Throws {@link InvariantError} unless `condition` holds. Cite the invariant's number in `message`. */
+/** Throws {@link InvariantError} unless `condition` holds. Cite the invariant in `message`, as in "standby invariant 1: …". */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }

@@ -1,8 +1,11 @@
 /**
  * Collects the records of one batch, and combines changes of many partitions into bulk records.
- * Invariants: (1) In a bulk record, a topic occurs once and its partitions are ascending. A change that breaks this order
- * begins another bulk record. (2) Other records keep their order relative to the changes before and after them. (3) A batch
- * never exceeds its limit of offsets. It may exceed the limit of bytes by one record.
+ *
+ * Invariants:
+ * 1. In a bulk record, a topic occurs once and its partitions are ascending. A change that breaks this order begins
+ *    another bulk record.
+ * 2. Other records keep their order relative to the changes before and after them.
+ * 3. A batch never exceeds its limit of offsets. It may exceed the limit of bytes by one record.
  */
 import { assert } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
@@ -134,7 +137,7 @@ export class BatchBuilder {
   #count(offsets: number, bytes: number): void {
     this.#offsets += offsets;
     this.#bytes += bytes;
-    assert(this.#offsets <= this.#limits.maxBatchOffsets, 'batch 3: more offsets than a batch may have');
+    assert(this.#offsets <= this.#limits.maxBatchOffsets, 'batch-builder invariant 3: more offsets than a batch may have');
   }
 }
 

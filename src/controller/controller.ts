@@ -1,10 +1,13 @@
 /**
  * The controller: commands and time in, records and replies out. It reads the newest metadata state and never changes it. Its
- * caller applies and appends the records, and sends the reply once they are stable (decision D6).
+ * caller applies and appends the records, and sends the reply once they are stable.
  *
- * It has the soft state of one active controller: sessions and timers. Invariants: (1) The same state, options, random stream
- * and calls give the same records. (2) A failed or validate-only command has no records. (3) The records of a decision are
- * valid, in their order, for the state that it was based on.
+ * It has the soft state of one active controller: sessions and timers.
+ *
+ * Invariants:
+ * 1. The same state, options, random stream and calls give the same records.
+ * 2. A failed or validate-only command has no records.
+ * 3. The records of a decision are valid, in their order, for the state that it was based on.
  */
 
 import { assertNever, must } from '../base/assert.ts';

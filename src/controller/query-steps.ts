@@ -1,5 +1,5 @@
 /**
- * Long answers are created in steps, like all long work (decision D8). Each step creates a part of the answer, so only one part
+ * Long answers are created in steps, like all long work. Each step creates a part of the answer, so only one part
  * has to be in memory at a time.
  *
  * Invariants:

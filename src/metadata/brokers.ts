@@ -1,13 +1,15 @@
 /**
  * Registered brokers by id, and the owner of each directory id. A registration is a value: changes replace it.
  *
- * Invariants: 1. A directory id belongs to at most one registration. 2. `usable` and `active` match the registrations (they
- * are cached between changes, because placement needs them for every new topic).
+ * Invariants:
+ * 1. A directory id belongs to at most one registration.
+ * 2. `usable` and `active` match the registrations (they are cached between changes, because placement needs them for
+ *    every new topic).
  */
 import type { Uuid } from '../base/uuid.ts';
 import type { RegisteredBroker } from './records.ts';
 
-/** The feature that native brokers register with. Kafka brokers do not have it (decision D14). */
+/** The feature that native brokers register with. Kafka brokers do not have it. */
 export const NATIVE_BROKER_FEATURE = 'quorate.native';
 
 /** A registered broker, as the metadata has it now. */

@@ -1,4 +1,4 @@
-/** Expands bulk records into the equivalent single records (decision D4), without other data. */
+/** Expands bulk records into the equivalent single records, without other data. */
 import { must } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
 import {

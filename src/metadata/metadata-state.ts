@@ -2,8 +2,10 @@
  * The metadata state: the result of applying the records of the log in order. The active controller, standbys, brokers'
  * clients and recovery all use it.
  *
- * Invariants: 1. Records change the state only through `apply`. 2. A rejected record has changed nothing. 3. `rollbackTo(n)`
- * restores the state after the records below n.
+ * Invariants:
+ * 1. Records change the state only through `apply`.
+ * 2. A rejected record has changed nothing.
+ * 3. `rollbackTo(n)` restores the state after the records below n.
  */
 import { assert } from '../base/assert.ts';
 import { applyRecord } from './apply/apply-record.ts';
@@ -42,7 +44,7 @@ export class MetadataState extends StateParts implements StateView {
 
   /** Skips offsets whose records are not metadata (control records). */
   advanceTo(endOffset: number): void {
-    assert(endOffset >= this.#appliedEndOffset, 'metadata-state 1: the applied offset only falls by a roll back');
+    assert(endOffset >= this.#appliedEndOffset, 'metadata-state invariant 1: the applied offset only falls by a roll back');
     this.#appliedEndOffset = endOffset;
   }
 
@@ -53,7 +55,7 @@ export class MetadataState extends StateParts implements StateView {
   applySnapshotRecord(record: MetadataRecord, endOffset: number): void {
     assert(
       this.#appliedEndOffset === 0 && !this.undo.enabled,
-      'metadata-state 1: a snapshot is loaded into an empty state',
+      'metadata-state invariant 1: a snapshot is loaded into an empty state',
     );
     applyRecord(this, record, Math.max(0, endOffset - 1));
   }
@@ -70,7 +72,7 @@ export class MetadataState extends StateParts implements StateView {
 
   /** Undoes every record at or after `endOffset`, which must be the end of a batch and not below the stable offset. */
   rollbackTo(endOffset: number): void {
-    assert(this.undo.enabled, 'metadata-state 3: without undo there is nothing to roll back with');
+    assert(this.undo.enabled, 'metadata-state invariant 3: without undo there is nothing to roll back with');
     if (endOffset >= this.#appliedEndOffset) return;
     undoFrom(this, endOffset);
     this.#changes++;
@@ -94,7 +96,7 @@ export class MetadataState extends StateParts implements StateView {
     if (freed > 0) this.pendingRemovals.splice(0, freed);
   }
 
-  /** An immutable view of the present state. Only between batches and outside of transactions (decision D9). */
+  /** An immutable view of the present state. Only between batches and outside of transactions. */
   freeze(): FrozenState {
     assert(this.openTransactionOffset === null, 'metadata-state: a snapshot is taken outside of transactions');
     const frozen = this.partitions.freeze();

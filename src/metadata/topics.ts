@@ -2,8 +2,10 @@
  * Topics by name, id and number. A topic is a value: growth replaces it, so frozen views and the undo log may keep the old
  * one. Its partitions 0 … n − 1 are in extents of rows in the partition table.
  *
- * Invariants: 1. A name, an id or a number identifies one topic. 2. A number is reused only when the removal of its topic is
- * stable. 3. Extents follow each other in partition order without gaps.
+ * Invariants:
+ * 1. A name, an id or a number identifies one topic.
+ * 2. A number is reused only when the removal of its topic is stable.
+ * 3. Extents follow each other in partition order without gaps.
  */
 import { assert, broken } from '../base/assert.ts';
 import type { Uuid } from '../base/uuid.ts';
@@ -198,14 +200,14 @@ export class TopicTable extends TopicShards {
 
   /** Frees a number. The caller ensures invariant 2. */
   releaseNumber(number: number): void {
-    assert(this.#byNumber[number] === undefined, 'topics 2: a number is released after its topic is gone');
+    assert(this.#byNumber[number] === undefined, 'topics invariant 2: a number is released after its topic is gone');
     this.#freeNumbers.push(number);
   }
 
   /** Adds a new topic. */
   add(topic: Topic): void {
     const isNew = this.#topics.set(topic.id, topic) && this.#numbersByName.set(topic.name, topic.number);
-    assert(isNew && this.#byNumber[topic.number] === undefined, 'topics 1: only a topic that is not here is added');
+    assert(isNew && this.#byNumber[topic.number] === undefined, 'topics invariant 1: only a topic that is not here is added');
     this.#byNumber[topic.number] = topic;
     this.#comings++;
     if (!canCollide(topic.name)) return;
@@ -216,7 +218,7 @@ export class TopicTable extends TopicShards {
   /** Replaces the topic with the same name, id and number. */
   replace(topic: Topic): void {
     const before = this.#byNumber[topic.number];
-    assert(before?.id === topic.id && before.name === topic.name, 'topics 1: a topic is replaced by its later self');
+    assert(before?.id === topic.id && before.name === topic.name, 'topics invariant 1: a topic is replaced by its later self');
     this.#topics.set(topic.id, topic);
     this.#byNumber[topic.number] = topic;
   }
@@ -224,7 +226,7 @@ export class TopicTable extends TopicShards {
   /** Removes a topic. Its number stays allocated until {@link releaseNumber}. */
   remove(topic: Topic): void {
     const isHere = this.#topics.delete(topic.id) && this.#numbersByName.delete(topic.name);
-    assert(isHere, 'topics 1: only a topic that is here is removed');
+    assert(isHere, 'topics invariant 1: only a topic that is here is removed');
     this.#byNumber[topic.number] = undefined;
     this.#comings++;
     if (!canCollide(topic.name)) return;

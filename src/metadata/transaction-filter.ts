@@ -1,10 +1,10 @@
 /**
  * Decides which committed batches may be applied. Outside a transaction they come out at once. Those of a transaction come
- * out together at its end, or never if it is aborted (decision D4). Standby controllers and brokers use this.
+ * out together at its end, or never if it is aborted. Standby controllers and brokers use this.
  *
- * Invariants
- *   F1  batches come out in log order, and those of a transaction all or none
- *   F2  everything below `stableEndOffset` has come out, or belongs to an aborted transaction or to consensus itself
+ * Invariants:
+ * 1. Batches come out in log order, and those of a transaction all or none.
+ * 2. Everything below `stableEndOffset` has come out, or belongs to an aborted transaction or to consensus itself.
  */
 import { assertNever } from '../base/assert.ts';
 import { type Offset, offset } from '../base/ids.ts';

@@ -148,10 +148,10 @@ export class Core {
   /** Changes the role, and the ballot if it differs. */
   changeRole(role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
     const from = this.#role;
-    assert(LEGAL_TRANSITIONS[from.kind].includes(role.kind), `roles 1: ${from.kind} to ${role.kind} (${reason.text})`);
+    assert(LEGAL_TRANSITIONS[from.kind].includes(role.kind), `roles invariant 1: ${from.kind} to ${role.kind} (${reason.text})`);
     assert(
       !VOTERS_ONLY.has(role.kind) || this.mayCampaign || from.kind === 'leader',
-      `roles 1: observer as ${role.kind}`,
+      `roles invariant 1: observer as ${role.kind}`,
     );
     this.voidRequests();
     const before = this.#quorumState;
@@ -169,13 +169,13 @@ export class Core {
   /** Writes the ballot if it changed. All later messages wait until its epoch and vote are durable. */
   changeQuorumState(next: QuorumState): void {
     const now = this.#quorumState;
-    assert(next.leaderEpoch >= now.leaderEpoch, `core 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`);
+    assert(next.leaderEpoch >= now.leaderEpoch, `core invariant 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`);
     if (next.leaderEpoch === now.leaderEpoch) {
       const leaderKept = now.leaderId === null || now.leaderId === next.leaderId;
       const { votedId, votedDirectoryId: directory } = now;
       const voteKept = votedId === null || (votedId === next.votedId && directory === next.votedDirectoryId);
-      assert(leaderKept, `core 1: leaders ${now.leaderId} and ${next.leaderId} in epoch ${now.leaderEpoch}`);
-      assert(voteKept, `core 1: votes for ${now.votedId} and ${next.votedId} in epoch ${now.leaderEpoch}`);
+      assert(leaderKept, `core invariant 1: leaders ${now.leaderId} and ${next.leaderId} in epoch ${now.leaderEpoch}`);
+      assert(voteKept, `core invariant 1: votes for ${now.votedId} and ${next.votedId} in epoch ${now.leaderEpoch}`);
       if (now.leaderId === next.leaderId && votedId === next.votedId) return;
     }
     if (next.leaderEpoch > now.leaderEpoch) this.backoff.noteEpoch();
@@ -186,7 +186,7 @@ export class Core {
   /** Notes that everything before `offset` is committed. */
   raiseHighWatermark(offset: Offset): void {
     if (this.#highWatermark !== null && offset <= this.#highWatermark) return;
-    if (offset > this.log.end) broken(`core 2: high watermark ${offset} past the log end ${this.log.end}`);
+    if (offset > this.log.end) broken(`core invariant 2: high watermark ${offset} past the log end ${this.log.end}`);
     this.#highWatermark = offset;
     this.outbox.emit({ kind: 'highWatermark', offset });
   }

@@ -38,7 +38,7 @@ export type RaftEvent =
   | { readonly kind: 'connectionLost'; readonly to: NodeId }
   /** The state of `persistState` with this version is durable. */
   | { readonly kind: 'statePersisted'; readonly version: number }
-  /** All appended batches below `endOffset` are durable. Ignored if `generation` is not the current one (D5). */
+  /** All appended batches below `endOffset` are durable. Ignored if `generation` is not the current one. */
   | { readonly kind: 'persisted'; readonly generation: number; readonly endOffset: Offset }
   /** The driver's turn ends: answer parked fetches with what was appended during the turn. */
   | { readonly kind: 'turnEnd' }

@@ -50,7 +50,7 @@ export class LogView {
 
   constructor(restored: RestoredLog) {
     const { logStartOffset: start, logEndOffset: end, latestSnapshotId: snapshot, epochs } = restored;
-    assert(start <= end, `log 1: the log starts at ${start} and ends at ${end}`);
+    assert(start <= end, `log-view invariant 1: the log starts at ${start} and ends at ${end}`);
     this.#start = start;
     this.#end = end;
     this.#durableEnd = end;
@@ -95,7 +95,7 @@ export class LogView {
 
   /**
    * Everything before this offset is committed, as the log itself shows: a leader appends nothing after its first records
-   * until they are committed (leadership 4). For nodes that do not know the high watermark yet.
+   * until they are committed (invariant 4 of `leadership.ts`). For nodes that do not know the high watermark yet.
    */
   get leastCommitted(): Offset {
     const start = this.#epochs.startOfLonger(MAX_FIRST_RECORDS, this.#end);
@@ -119,14 +119,14 @@ export class LogView {
     this.#end = batch.endOffset;
   }
 
-  /** Notes a finished flush. Returns false if it says nothing new or is of an older generation (log 2). */
+  /** Notes a finished flush. Returns false if it says nothing new or is of an older generation (invariant 2). */
   notePersisted(generation: number, endOffset: Offset): boolean {
     if (generation !== this.#generation) {
       sometimes('raft: flush voided by a cut');
       return false;
     }
     if (endOffset <= this.#durableEnd) return false;
-    if (endOffset > this.#end) broken(`log 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
+    if (endOffset > this.#end) broken(`log-view invariant 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
     this.#durableEnd = endOffset;
     return true;
   }
@@ -134,7 +134,7 @@ export class LogView {
   truncate(endOffset: Offset): void {
     assert(
       endOffset >= this.#start && endOffset < this.#end,
-      `log 1: cannot cut ${this.#start}..${this.#end} to ${endOffset}`,
+      `log-view invariant 1: cannot cut ${this.#start}..${this.#end} to ${endOffset}`,
     );
     this.#epochs.truncate(endOffset);
     this.history.truncate(endOffset);

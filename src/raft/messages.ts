@@ -147,7 +147,7 @@ export interface FetchResponse extends ResponseHead {
   /** null: not known yet in this epoch. */
   readonly highWatermark: Offset | null;
   readonly logStartOffset: Offset;
-  /** The leader's newest round of reads; 0: none. The follower sends it back in its next fetch (decision D11). */
+  /** The leader's newest round of reads; 0: none. The follower sends it back in its next fetch. */
   readonly readRound: number;
   readonly content: FetchContent;
 }

@@ -87,7 +87,7 @@ class Harness {
     }
     if (effect.kind === 'send') this.sent.push(effect.number);
     if (effect.kind === 'settle') {
-      expect(this.settled.has(effect.number), 'A1: settled once').toBe(false);
+      expect(this.settled.has(effect.number), 'invariant 1: settled once').toBe(false);
       this.settled.set(effect.number, isFailure(effect.result) ? effect.result.code : 'ok');
     }
   }

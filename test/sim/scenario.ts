@@ -37,7 +37,7 @@ const configSchema = z.strictObject({
   brokers: whole.max(99).default(2),
   /** The first broker has id 0 instead. Faults with this id still affect the leader of the quorum. */
   zeroBroker: z.boolean().default(false),
-  /** Whether voters are formatted with each other's directory ids (D15). */
+  /** Whether voters are formatted with each other's directory ids. */
   knownDirectories: z.boolean().default(true),
   /** The cluster is formatted with eligible leader replicas. */
   elr: z.boolean().default(false),

@@ -133,7 +133,7 @@ function readVoters(
     if (formerVoters === null) throw unknownVoters(node.file, other);
     return formerVoters;
   }
-  // Machines can be formatted independently: the first leader records the directory id of each voter when it connects (D15).
+  // Machines can be formatted independently: the first leader records the directory id of each voter when it connects.
   return node.controllers.map((each) => ({ id: each.id, directoryId: null, endpoints: each.endpoints, kraftVersion }));
 }
 

@@ -3,13 +3,13 @@
  * controller refuses is sent to the one that the refusal names. A command that may have been applied is sent again only if that is harmless.
  *
  * Invariants:
- *  A1 Every command is settled exactly once, at the latest at its deadline.
- *  A2 A command that may have been applied and is not idempotent is never sent again: it ends with OUTCOME_UNKNOWN.
- *  A3 Until the active controller has answered on a link, at most one command is in flight on it, so that a standby refuses
- *     one command, not a thousand. Once one read was answered, reads are not limited: followers answer them too.
- *  A4 Commands are sent on a link in the order in which they were submitted.
- *  A5 A command that may have been applied never ends with an error that denies it, neither after a timeout nor after a
- *     later attempt was refused.
+ * 1. Every command is settled exactly once, at the latest at its deadline.
+ * 2. A command that may have been applied and is not idempotent is never sent again: it ends with OUTCOME_UNKNOWN.
+ * 3. Until the active controller has answered on a link, at most one command is in flight on it, so that a standby
+ *    refuses one command, not a thousand. Once one read was answered, reads are not limited: followers answer them too.
+ * 4. Commands are sent on a link in the order in which they were submitted.
+ * 5. A command that may have been applied never ends with an error that denies it, neither after a timeout nor after a
+ *    later attempt was refused.
  */
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -109,7 +109,7 @@ export class AdminCore {
     return this.#outstanding.size - this.#waiting.size;
   }
 
-  /** Whether one more command may be in flight on the link (A3). */
+  /** Whether one more command may be in flight on the link (invariant 3). */
   #mayGo(request: AdminRequest): boolean {
     if (this.#leaving !== null) return false;
     const isFree = this.#link.confirmed !== null || (this.#servesQueries && isQuery(request));
@@ -277,7 +277,7 @@ export class AdminCore {
     this.#rest(out);
   }
 
-  /** The commands in flight on the link may have been applied (A2). */
+  /** The commands in flight on the link may have been applied (invariant 2). */
   #linkGone(reason: string, out: AdminEffect[]): void {
     this.#leaving = null;
     this.#connected = false;
@@ -293,7 +293,7 @@ export class AdminCore {
     this.#putBack(again);
   }
 
-  /** Lets commands wait again, in the order in which they were submitted (A4). */
+  /** Lets commands wait again, in the order in which they were submitted (invariant 4). */
   #putBack(commands: readonly Outstanding[]): void {
     if (commands.length === 0) return;
     for (const command of commands) command.sent = false;
@@ -363,7 +363,7 @@ export class AdminCore {
     return failure('UNREACHABLE', `no controller answers at ${tried}${last}; is the cluster running there?`);
   }
 
-  /** Ends a command with `why`, unless it may have been applied (A5). */
+  /** Ends a command with `why`, unless it may have been applied (invariant 5). */
   #fail(command: Outstanding, why: Failure, out: AdminEffect[]): void {
     this.#settle(command, mayBeApplied(command) ? unknownOutcome(command.request, why.message) : why, out);
   }

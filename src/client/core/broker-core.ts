@@ -6,9 +6,9 @@
  * again on the next link, each by its own rules for requests that may have been applied.
  *
  * Invariants:
- *  C1 A request is sent only on the open link, and its response counts only while that link is open.
- *  C2 Metadata is followed, and ISR changes are sent, only on a link that the active controller has answered on.
- *  C3 After `stopped` or `fatal` nothing more is sent, and every ISR change has been answered.
+ * 1. A request is sent only on the open link, and its response counts only while that link is open.
+ * 2. Metadata is followed, and ISR changes are sent, only on a link that the active controller has answered on.
+ * 3. After `stopped` or `fatal` nothing more is sent, and every ISR change has been answered.
  */
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';

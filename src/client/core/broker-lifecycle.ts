@@ -1,12 +1,12 @@
 /**
  * The lifecycle of a broker at the controller: register, catch up, ask to be unfenced, send heartbeats, shut down in
- * order. Modelled on Kafka's BrokerLifecycleManager. A lost registration is never replaced silently (decision D13): the
+ * order. Modelled on Kafka's BrokerLifecycleManager. A lost registration is never replaced silently: the
  * process must restart as a new incarnation, because the state of its replicas depends on the old one.
  *
  * Owns: the phase, the broker epoch, the heartbeat interval, when the next request is due.
  * Invariants:
- *  B1 One request at a time; a heartbeat carries the epoch that this incarnation was given.
- *  B2 wantFence is cleared only when the user is ready and the broker has seen its own registration.
+ * 1. One request at a time; a heartbeat carries the epoch that this incarnation was given.
+ * 2. wantFence is cleared only when the user is ready and the broker has seen its own registration.
  */
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
@@ -136,7 +136,7 @@ export class BrokerLifecycle {
 
   /** The request to send now. */
   takeRequest(metadataEndOffset: number): RegisterBrokerCommand | BrokerHeartbeatCommand {
-    assert(!this.#inFlight, 'B1: one request at a time');
+    assert(!this.#inFlight, 'broker-lifecycle invariant 1: one request at a time');
     this.#inFlight = true;
     const { brokerId, clusterId, incarnationId, listeners, features, rack, logDirs, previousBrokerEpoch } =
       this.#options;

@@ -4,12 +4,12 @@
  *
  * Owns: the known addresses, the newest hint, the backoff, the number of the open link.
  * Invariants:
- *  K1 At most one link is open, and its number was never used before.
- *  K2 An address is tried at once only after a new hint, at most twice in a row. All other attempts wait a random time that
- *     doubles with every round over the known addresses, so that a client without a controller does not cause load.
- *  K3 A hint from an older epoch than one already seen is ignored: a former leader may still claim to lead.
- *  K4 A node that knows no active controller is asked a few more times before the link is closed: it will probably know
- *     one soon, and new connections of all clients would only slow the election down.
+ * 1. At most one link is open, and its number was never used before.
+ * 2. An address is tried at once only after a new hint, at most twice in a row. All other attempts wait a random time
+ *    that doubles with every round over the known addresses, so that a client without a controller does not cause load.
+ * 3. A hint from an older epoch than one already seen is ignored: a former leader may still claim to lead.
+ * 4. A node that knows no active controller is asked a few more times before the link is closed: it will probably know
+ *    one soon, and new connections of all clients would only slow the election down.
  */
 import { assert } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
@@ -71,9 +71,9 @@ type LinkState =
   | { readonly kind: 'waiting'; readonly address: string; readonly atMs: number }
   | { readonly kind: 'open'; readonly link: LinkNumber; readonly address: string; readonly confirmed: boolean };
 
-/** Number of hints that are followed at once before the backoff applies to them too (K2). */
+/** Number of hints that are followed at once before the backoff applies to them too (invariant 2). */
 const QUICK_HINTS = 2;
-/** How often a node that knows no controller is asked again on the same link (K4). */
+/** How often a node that knows no controller is asked again on the same link (invariant 4). */
 const STAYS = 4;
 /** Number of addresses that are kept from hints, in addition to the configured ones. */
 const MAX_LEARNED = 32;
@@ -243,7 +243,7 @@ export class ControllerLink {
     const choices = others.length > 0 ? others : this.addresses.filter((address) => address !== failed);
     const address = choices[this.#random.nextInt(Math.max(choices.length, 1))] ?? failed ?? '';
     this.#round = this.#round.filter((other) => other !== address && other !== failed);
-    assert(address !== '', 'K1: there is always an address to try');
+    assert(address !== '', 'controller-link invariant 1: there is always an address to try');
     return address;
   }
 }

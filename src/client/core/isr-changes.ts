@@ -5,9 +5,10 @@
  *
  * Owns: the requested changes, and the acknowledged ones that the metadata does not show yet.
  * Invariants:
- *  I1 At most one request is in flight; a change is in the queue, in the request, or in neither.
- *  I2 A change is sent with the epochs under which it was made. If they are outdated it is settled, never adapted and sent.
- *  I3 Each change is answered exactly once.
+ * 1. At most one request is in flight; a change is in the queue, in the request, or in neither.
+ * 2. A change is sent with the epochs under which it was made. If they are outdated it is settled, never adapted and
+ *    sent.
+ * 3. Each change is answered exactly once.
  */
 import { assert, must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
@@ -148,12 +149,12 @@ export class IsrChanges {
 
   /** The next request, or null if nothing is waiting. */
   takeRequest(brokerEpoch: number): AlterPartitionCommand | null {
-    assert(this.#request === null, 'I1: one request at a time');
+    assert(this.#request === null, 'isr-changes invariant 1: one request at a time');
     const keys: PartitionKey[] = [];
     const byTopic = new Map<Uuid, AlterPartitionCommand['topics'][number]['partitions'][number][]>();
     for (const key of this.#queue) {
       if (keys.length >= this.#limits.maxIsrChangesPerRequest) break;
-      const entry = must(this.#entries.get(key), 'I1: every queued change has an entry');
+      const entry = must(this.#entries.get(key), 'isr-changes invariant 1: every queued change has an entry');
       const { request, topicId, partition } = entry;
       const partitions = byTopic.get(topicId) ?? [];
       byTopic.set(topicId, partitions);
@@ -305,7 +306,7 @@ export class IsrChanges {
     }
   }
 
-  /** Settles a change whose epochs are outdated (I2). One that may have been applied has succeeded if the metadata shows it. */
+  /** Settles a change whose epochs are outdated (invariant 2). One that may have been applied has succeeded if the metadata shows it. */
   #settleByMetadata(key: PartitionKey, entry: Entry, state: PartitionState | null, out: BrokerEffect[]): void {
     const { request } = entry;
     if (state === null) {

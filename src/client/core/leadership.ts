@@ -3,9 +3,9 @@
  * it are compared before and after. Whole images are compared only after a snapshot.
  *
  * Invariants:
- *  L1 becomeLeader and becomeFollower come once for each leader epoch of a partition with a replica on the broker; as
- *     long as the replica exists, the reported epochs increase.
- *  L2 stopReplica comes once for each reported replica that no longer exists.
+ * 1. becomeLeader and becomeFollower come once for each leader epoch of a partition with a replica on the broker; as
+ *    long as the replica exists, the reported epochs increase.
+ * 2. stopReplica comes once for each reported replica that no longer exists.
  */
 import type { Uuid } from '../../base/uuid.ts';
 import type { MetadataRecord, PartitionChangesRecord } from '../../metadata/records.ts';

@@ -5,9 +5,9 @@
  *
  * Owns: the images, the position, the open transaction, the number of the follow stream.
  * Invariants:
- *  M1 Batches are contiguous: each begins at the position. Any other batch makes the position invalid, never the image.
- *  M2 The user's image only advances, by whole transactions.
- *  M3 Only messages of the newest stream count.
+ * 1. Batches are contiguous: each begins at the position. Any other batch makes the position invalid, never the image.
+ * 2. The user's image only advances, by whole transactions.
+ * 3. Only messages of the newest stream count.
  */
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -72,7 +72,7 @@ export class MetadataFollower {
 
   /** Begins a stream; position null: from the beginning. */
   begin(): { readonly stream: StreamNumber; readonly position: OffsetAndEpoch | null } {
-    assert(this.#stream === null, 'M3: one stream at a time');
+    assert(this.#stream === null, 'metadata-follower invariant 3: one stream at a time');
     this.#stream = ++this.#lastStream as StreamNumber;
     return { stream: this.#stream, position: this.#position };
   }
@@ -147,7 +147,7 @@ export class MetadataFollower {
       this.#position = { offset: batch.endOffset, epoch: epoch(batch.epoch) };
     }
     const state = this.#loading ?? this.#published;
-    assert(state !== null, 'M2: there is always an image to apply to');
+    assert(state !== null, 'metadata-follower invariant 2: there is always an image to apply to');
     state.advanceTo(this.#filter.stableEndOffset);
     state.releaseStable(this.#filter.stableEndOffset);
     if (this.#loading === null) return { changed: state.appliedEndOffset > endBefore, replaced: false, failed: null };
@@ -190,7 +190,7 @@ export class MetadataFollower {
     return { changed: true, replaced: true, failed: null };
   }
 
-  /** The sender violates M1: everything from it is dropped. */
+  /** The sender violates invariant 1: everything from it is dropped. */
   #broken(what: string): Followed {
     this.#startOver();
     this.streamGone();

@@ -2,8 +2,9 @@
  * What the active controller knows from brokers' heartbeats: contact times, and the progress of controlled shutdowns. This is
  * soft state: it is never in the log, and each active controller starts with none.
  *
- * Invariants: (1) The map is in the order of contact times, oldest first. (2) A session does not say whether its broker is
- * registered or fenced; the metadata does.
+ * Invariants:
+ * 1. The map is in the order of contact times, oldest first.
+ * 2. A session does not say whether its broker is registered or fenced; the metadata does.
  */
 import type { CrashCause } from './crash-detector.ts';
 

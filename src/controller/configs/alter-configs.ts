@@ -2,9 +2,12 @@
  * AlterConfigs and IncrementalAlterConfigs: settings of topics, brokers, groups and client metrics. The first replaces all
  * settings of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing to it.
  *
- * Invariants: (1) Every stored value was checked. (2) Values that are already stored are not checked again, so that a setting
- * from an earlier release never prevents another change. (3) While ELR is on, partitions whose ISR is large enough for the
- * new min.insync.replicas lose their ELR in the same unit.
+ * Invariants:
+ * 1. Every stored value was checked.
+ * 2. Values that are already stored are not checked again, so that a setting from an earlier release never prevents
+ *    another change.
+ * 3. While ELR is on, partitions whose ISR is large enough for the new min.insync.replicas lose their ELR in the same
+ *    unit.
  */
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';

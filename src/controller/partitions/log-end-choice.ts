@@ -1,9 +1,10 @@
 /**
  * Chooses the leader of a partition whose in-sync replicas are gone or not known, by the log ends of its replicas.
  *
- * Invariant: without an operator, a restored partition gets a leader only when every broker that may have its newest
- * messages has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
- * returns only when no member of the old ISR has seen newer metadata.
+ * Invariants:
+ * 1. Without an operator, a restored partition gets a leader only when every broker that may have its newest messages
+ *    has reported, and that leader's log is the most complete one. If the brokers cannot be asked, the old leader
+ *    returns only when no member of the old ISR has seen newer metadata.
  */
 import { bestCandidate, mostComplete, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';

@@ -2,10 +2,13 @@
  * Computes the change record for a partition when its ISR, its replicas or the usable brokers change. Pure functions over values;
  * {@link ./row-elections.ts} has the same rules in columns, for many partitions.
  *
- * Invariants: (1) The leader is −1 or in the ISR. (2) Without ELR, the ISR never becomes empty: the last member stays, with leader −1.
- * (3) If nothing changes, there is no record. (4) Only an unclean election leads to RECOVERING, with the leader alone in the ISR. (5)
- * ISR and ELR are disjoint. An ISR of the minimum size empties the ELR. (6) A restored partition has an empty ISR, also
- * without ELR, and only a DESIGNATED election gives it a leader.
+ * Invariants:
+ * 1. The leader is −1 or in the ISR.
+ * 2. Without ELR, the ISR never becomes empty: the last member stays, with leader −1.
+ * 3. If nothing changes, there is no record.
+ * 4. Only an unclean election leads to RECOVERING, with the leader alone in the ISR.
+ * 5. ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
+ * 6. A restored partition has an empty ISR, also without ELR, and only a DESIGNATED election gives it a leader.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this never happens.
  */

@@ -1,4 +1,4 @@
-/** Visits rows of the partition table in steps, so that batches and steps stay within their limits (decision D8). */
+/** Visits rows of the partition table in steps, so that batches and steps stay within their limits. */
 
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { ScanStep } from '../../metadata/partitions/partition-rows.ts';

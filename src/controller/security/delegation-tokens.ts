@@ -1,7 +1,9 @@
 /**
  * Delegation tokens, by Kafka's rules. Users create them for themselves, or for others if allowed. Owner and renewers can renew and expire them.
  *
- * Invariants: 1. No token expires later than its maximum. 2. An expired token cannot be renewed.
+ * Invariants:
+ * 1. No token expires later than its maximum.
+ * 2. An expired token cannot be renewed.
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';

@@ -1,7 +1,8 @@
 /**
  * Finds tokens by their secrets, which no record contains. Each token is signed once, and its secret is cached while the token exists.
  *
- * Invariant: the number of tokens signed between two pauses is limited.
+ * Invariants:
+ * 1. The number of tokens signed between two pauses is limited.
  */
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 

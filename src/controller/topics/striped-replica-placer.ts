@@ -1,7 +1,11 @@
 /**
  * Kafka's striped replica placement. An object places the partitions of one topic, one after the other, straight into columns.
- * Invariants: (1) The replicas of a partition are distinct. (2) The first, the preferred leader, is unfenced. (3) A rack gets a second
- * replica only when each rack with remaining brokers has one. (4) Within a rack, fenced brokers come after all unfenced ones.
+ *
+ * Invariants:
+ * 1. The replicas of a partition are distinct.
+ * 2. The first, the preferred leader, is unfenced.
+ * 3. A rack gets a second replica only when each rack with remaining brokers has one.
+ * 4. Within a rack, fenced brokers come after all unfenced ones.
  */
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -76,7 +80,7 @@ export class StripedReplicaPlacer {
   #round = 0;
 
   constructor(layout: BrokerLayout, random: Random) {
-    assert(layout.unfencedCount > 0, 'placement 2: no unfenced broker');
+    assert(layout.unfencedCount > 0, 'striped-replica-placer invariant 2: no unfenced broker');
     this.#random = random;
     this.#racks = layout.racks.map((rack) => new Rack(rack.unfenced, rack.fenced, random));
     this.#order = this.#racks.map((_, index) => index);

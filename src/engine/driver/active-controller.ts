@@ -2,10 +2,10 @@
  * The leader's half of a node: takes commands, lets the controller decide them, applies the records, appends them, and
  * sends the reply once they are stable.
  *
- * Invariants
- *   A1  records are applied and encoded before they are appended; if that fails, nothing is appended and the node resigns
- *   A2  no other records are written between those of a transaction
- *   A3  `stableOffset` never goes back while active; the state can always be rolled back to it
+ * Invariants:
+ * 1. Records are applied and encoded before they are appended; if that fails, nothing is appended and the node resigns.
+ * 2. No other records are written between those of a transaction.
+ * 3. `stableOffset` never goes back while active; the state can always be rolled back to it.
  */
 
 import { assert, assertNever } from '../../base/assert.ts';
@@ -464,7 +464,7 @@ export class ActiveController {
     this.#context.resign(because('not-writable', reason));
   }
 
-  /** A1: applies and encodes, then appends; all of the records or none. Returns why they were refused; null: they were written. */
+  /** Invariant 1: applies and encodes, then appends; all of the records or none. Returns why they were refused; null: they were written. */
   #write(records: readonly MetadataRecord[], transactional: boolean): Failure | null {
     const baseOffset = this.#context.raft.logEndOffset;
     if (records.length === 0) return null;

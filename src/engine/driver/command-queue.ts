@@ -1,4 +1,4 @@
-/** Commands that wait to be executed, limited in number (decision D17), each with a deadline. */
+/** Commands that wait to be executed, limited in number, each with a deadline. */
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
 import { Queue } from '../../base/queue.ts';

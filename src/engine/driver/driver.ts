@@ -6,10 +6,10 @@
  * committed batches, runs commands, answers parked fetches with everything that was appended, starts one flush for it,
  * and sends replies. So commands that arrive together share one flush and one answer to each follower.
  *
- * Invariants
- *   V1  effects are carried out in the order that raft gave them, before the next event is posted
- *   V2  a turn works for at most about STEP_MS, then other work gets its turn
- *   V3  after `fatal` nothing is sent any more
+ * Invariants:
+ * 1. Effects are carried out in the order that raft gave them, before the next event is posted.
+ * 2. A turn works for at most about STEP_MS, then other work gets its turn.
+ * 3. After `fatal` nothing is sent any more.
  */
 
 import { assertNever } from '../../base/assert.ts';

@@ -2,11 +2,11 @@
  * Sends the stable log to its followers: brokers, tools, Kafka listeners. Stored batches are sent as they are, and are read once from
  * the log's cache for all followers at the same position. A follower that does not read costs only the memory of its position.
  *
- * Invariants
- *   W1  a follower gets contiguous batches, each once, and nothing at or above the stable offset; the first batch
- *       begins at its position or contains it
- *   W2  at most one read is in progress for each stream, and none while its sink is full
- *   W3  bytes with a wrong checksum are sent to nobody: the node stops
+ * Invariants:
+ * 1. A follower gets contiguous batches, each once, and nothing at or above the stable offset; the first batch begins
+ *    at its position or contains it.
+ * 2. At most one read is in progress for each stream, and none while its sink is full.
+ * 3. Bytes with a wrong checksum are sent to nobody: the node stops.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -144,7 +144,7 @@ export class FollowStreams {
     });
   }
 
-  /** Stops the node and returns true if the read failed because of a bad log or disk (W3, decision D12). */
+  /** Stops the node and returns true if the read failed because of a bad log or disk (invariant 3). */
   #stopIfUnreadable(result: ReadResult): boolean {
     const isFatal = result instanceof QuorateError && result.code !== 'POSITION_OUT_OF_RANGE';
     if (isFatal) this.#context.fatal(result);

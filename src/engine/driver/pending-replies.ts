@@ -1,10 +1,10 @@
 /**
- * Replies that wait until everything in the log at the time of the decision is stable (decision D6). Errors and answers
+ * Replies that wait until everything in the log at the time of the decision is stable. Errors and answers
  * that wrote nothing wait as well: they may be based on a record that is lost.
  *
- * Invariants
- *   P1  offsets in the queue never decrease, so replies are sent in the order of their commands
- *   P2  each reply is sent exactly once: as it is, or as an error
+ * Invariants:
+ * 1. Offsets in the queue never decrease, so replies are sent in the order of their commands.
+ * 2. Each reply is sent exactly once: as it is, or as an error.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -60,7 +60,7 @@ export class PendingReplies {
     const { last } = this.#waiting;
     assert(
       last === undefined || last.endOffset <= endOffset,
-      'P1: a reply was decided at an earlier log end than the one before',
+      'pending-replies invariant 1: a reply was decided at an earlier log end than the one before',
     );
     this.#waiting.push({ endOffset, readRound, wrote, deadlineMs, result, done });
   }

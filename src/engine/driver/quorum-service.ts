@@ -2,10 +2,11 @@
  * Describes and changes the quorum for operators. Changes of the voters and of the leader are passed to consensus, and
  * answered when they are committed, or when it can no longer be known whether they will be.
  *
- * Invariants
- *   Q1  each request is answered once, never from within the call
- *   Q2  success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the log
- *   Q3  a description, a dry run's result and a rejection are confirmed like reads, unless the client asks for `local`
+ * Invariants:
+ * 1. Each request is answered once, never from within the call.
+ * 2. Success: committed. OUTCOME_UNKNOWN: in the log of a former leader, or timed out. Any other error: never in the
+ *    log.
+ * 3. A description, a dry run's result and a rejection are confirmed like reads, unless the client asks for `local`.
  */
 
 import { type ErrorCode, type Failure, failure } from '../../base/error.ts';
@@ -136,7 +137,7 @@ export class QuorumService {
     };
   }
 
-  /** Calls back with `rejection` (null: none) once it is confirmed, or with the reason why it cannot be (Q3). */
+  /** Calls back with `rejection` (null: none) once it is confirmed, or with the reason why it cannot be (invariant 3). */
   #confirm(rejection: Failure | null, respond: (problem: Failure | null) => void): void {
     if (rejection !== null && RETRIABLE.has(rejection.code)) respond(rejection);
     else this.#reads.add((problem) => respond(problem ?? rejection));

@@ -2,9 +2,9 @@
  * Applies the committed log to this node's state while it is not the active controller: reads committed batches, holds
  * back those of an open transaction, and applies the others in steps.
  *
- * Invariants
- *   S1  only committed batches are read, each once, in order
- *   S2  the state is exactly the result of applying the log below `appliedOffset`, without aborted transactions
+ * Invariants:
+ * 1. Only committed batches are read, each once, in order.
+ * 2. The state is exactly the result of applying the log below `appliedOffset`, without aborted transactions.
  */
 
 import { assert, broken } from '../../base/assert.ts';
@@ -94,7 +94,7 @@ export class Standby {
   }
 
   committedTo(highWatermark: Offset): void {
-    assert(highWatermark >= this.#highWatermark, 'S1: the high watermark went back');
+    assert(highWatermark >= this.#highWatermark, 'standby invariant 1: the high watermark went back');
     this.#highWatermark = highWatermark;
     this.#read();
   }
@@ -104,7 +104,7 @@ export class Standby {
     const state = this.#state;
     while (this.#ready.size > 0) {
       const bytes = this.#ready.shift();
-      assert(bytes !== undefined, 'S1: a hole in the queue');
+      assert(bytes !== undefined, 'standby invariant 1: a hole in the queue');
       const batch = decodeBatch(bytes);
       if (batch.kind === 'records') this.#apply(batch.batch);
       if (this.#context.clock.monotonicMs() >= untilMs) break;
@@ -150,7 +150,7 @@ export class Standby {
 
   #take(bytes: Uint8Array): void {
     const header = readBatchHeader(bytes);
-    if (header.baseOffset !== this.#scanned) broken(`S1: read ${header.baseOffset}, expected ${this.#scanned}`);
+    if (header.baseOffset !== this.#scanned) broken(`standby invariant 1: read ${header.baseOffset}, expected ${this.#scanned}`);
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);

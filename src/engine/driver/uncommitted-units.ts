@@ -1,9 +1,9 @@
 /**
  * Computes which part of the leader's own log is stable: committed, and not inside a transaction with an uncommitted end.
  *
- * Invariants
- *   U1  transactions do not overlap and are in log order
- *   U2  the stable offset is never inside a transaction
+ * Invariants:
+ * 1. Transactions do not overlap and are in log order.
+ * 2. The stable offset is never inside a transaction.
  */
 import { assert } from '../../base/assert.ts';
 import { type Offset, offset } from '../../base/ids.ts';
@@ -23,7 +23,7 @@ export class UncommittedUnits {
   note(mark: TransactionMark, baseOffset: Offset, endOffset: Offset): void {
     const open = this.#spans.at(-1);
     if (mark === 'begin') {
-      assert(open === undefined || open.endOffset <= baseOffset, 'U1: a transaction begins inside another');
+      assert(open === undefined || open.endOffset <= baseOffset, 'uncommitted-units invariant 1: a transaction begins inside another');
       this.#spans.push({ startOffset: baseOffset, endOffset: Number.POSITIVE_INFINITY });
     } else if ((mark === 'end' || mark === 'abort') && open?.endOffset === Number.POSITIVE_INFINITY) {
       open.endOffset = endOffset;

@@ -1,5 +1,5 @@
 /**
- * Base snapshots (decision D13): one snapshot with which a quorum starts again, after a recovery or from a saved file.
+ * Base snapshots: one snapshot with which a quorum starts again, after a recovery or from a saved file.
  * Its id is above every offset and epoch that the old quorum can have used, so that no position in the old log is valid
  * in the new one.
  */

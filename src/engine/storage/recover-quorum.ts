@@ -1,5 +1,5 @@
 /**
- * Recovers a quorum that has lost its majority for good (decision D13). The metadata of one surviving directory becomes a
+ * Recovers a quorum that has lost its majority for good. The metadata of one surviving directory becomes a
  * base snapshot, with that node as the only voter. Records that only the other nodes had are lost, even committed ones.
  *
  * Invariants:

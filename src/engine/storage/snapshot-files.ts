@@ -232,7 +232,7 @@ class PartFile {
   #error: DiskError | null = null;
 
   constructor(disk: Disk, id: OffsetAndEpoch) {
-    assert(id.offset > 0, 'snapshot-files 2: the bootstrap snapshot is written by format only');
+    assert(id.offset > 0, 'snapshot-files invariant 2: the bootstrap snapshot is written by format only');
     this.#disk = disk;
     this.id = id;
     this.#path = `${snapshotPath(id)}${PART_SUFFIX}`;

@@ -1,8 +1,10 @@
 /**
  * The data to undo records, newest first. `undo.ts` knows how to reverse an entry.
  *
- * Invariants: 1. The offsets of entries never decrease. 2. Entries are kept while recording is on, and during a transaction,
- * because every node must be able to undo an aborted one.
+ * Invariants:
+ * 1. The offsets of entries never decrease.
+ * 2. Entries are kept while recording is on, and during a transaction, because every node must be able to undo an
+ *    aborted one.
  */
 import type { PartitionValue, SavedColumns } from '../partitions/partition-table.ts';
 import type { Topic } from '../topics.ts';

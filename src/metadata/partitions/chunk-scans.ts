@@ -6,7 +6,7 @@ import { INLINE_REPLICAS, type PartitionChunk, ROW_LIVE } from './partition-chun
 export type ChunkScan = (chunk: PartitionChunk, from: number, to: number, base: number, found: number) => number;
 
 /**
- * The fast loop of decision D7: 2 to 3 ns per row. Free rows have an empty ISR, but rows of removed topics do not, so the
+ * The fast loop that makes an index unnecessary: 2 to 3 ns per row. Free rows have an empty ISR, but rows of removed topics do not, so the
  * flag is checked too. Rows that do not match are skipped without reading their ISR, to save memory traffic.
  */
 export function scanIsr(

@@ -2,7 +2,8 @@
  * Reuses the memory for the columns of bulk records. Otherwise, writing a large state as a snapshot would create tens of
  * megabytes of short-lived arrays, and garbage collection would pause the process.
  *
- * Invariant: arrays that were handed out since the last reset do not overlap. They are not zeroed.
+ * Invariants:
+ * 1. Arrays that were handed out since the last reset do not overlap. They are not zeroed.
  */
 
 const FIRST_BYTES = 256 * 1024;

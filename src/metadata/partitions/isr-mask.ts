@@ -53,7 +53,7 @@ export interface ReplicaSets {
   readonly elr: number;
 }
 
-/** Changes the replica list and converts both masks (decision D7). Members that are no longer replicas are dropped. */
+/** Changes the replica list and converts both masks. Members that are no longer replicas are dropped. */
 export function withReplicas(sets: ReplicaSets, replicas: readonly number[]): ReplicaSets {
   return {
     replicas,

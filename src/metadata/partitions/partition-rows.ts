@@ -1,6 +1,6 @@
 /**
  * Reads the partition table, live or frozen: one partition by its row, or scans over all rows. A scan can continue where it
- * stopped, so that callers can keep their steps short (decision D8).
+ * stopped, so that callers can keep their steps short.
  */
 import { assert } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';

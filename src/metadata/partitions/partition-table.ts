@@ -1,10 +1,12 @@
 /**
- * The partition table (decision D7): every partition of the cluster is a row of columns. Rows are written only here. Callers
+ * The partition table: every partition of the cluster is a row of columns. Rows are written only here. Callers
  * validate first; the table updates its counts with each write.
  *
- * Invariants: 1. A chunk that a frozen view holds is never written. The first write after a freeze copies it. 2. `leads`,
- * `inIsr`, `leaderless` and `liveRows` are correct for the live rows. 3. The columns of a free row are not read. A killed row
- * keeps its columns until it is released, so that it can be revived.
+ * Invariants:
+ * 1. A chunk that a frozen view holds is never written. The first write after a freeze copies it.
+ * 2. `leads`, `inIsr`, `leaderless` and `liveRows` are correct for the live rows.
+ * 3. The columns of a free row are not read. A killed row keeps its columns until it is released, so that it can be
+ *    revived.
  */
 import { assert } from '../../base/assert.ts';
 import { NO_LEADER_CHANGE, type PartitionsRecord } from '../records.ts';
@@ -339,7 +341,7 @@ export class PartitionTable extends PartitionRows {
         const flags = chunk.flags[i] as number;
         assert(
           ((flags & ROW_LIVE) !== 0) !== live,
-          'partition-table 3: only live rows are killed, only killed ones revived',
+          'partition-table invariant 3: only live rows are killed, only killed ones revived',
         );
         chunk.flags[i] = flags ^ ROW_LIVE;
       }

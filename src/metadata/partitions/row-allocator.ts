@@ -2,7 +2,9 @@
  * Keeps track of the free rows in the partition table. Adjacent free runs are merged at once (both ends of each run are
  * indexed), and runs are grouped by size class. So the cost of allocating and freeing does not depend on the number of runs.
  *
- * Invariants: 1. Free runs do not overlap or touch, and none touches the end. 2. A run of n rows is in class floor(log2 n).
+ * Invariants:
+ * 1. Free runs do not overlap or touch, and none touches the end.
+ * 2. A run of n rows is in class floor(log2 n).
  */
 import { assert } from '../../base/assert.ts';
 
@@ -36,7 +38,7 @@ export class RowAllocator {
       return start;
     }
     const available = this.#byStart.get(start);
-    assert(available !== undefined && available >= count, 'row-allocator 1: the run found is free and long enough');
+    assert(available !== undefined && available >= count, 'row-allocator invariant 1: the run found is free and long enough');
     this.#drop(start, available);
     if (available > count) this.#add(start + count, available - count);
     return start;

@@ -1,7 +1,9 @@
 /**
  * ACLs by id, and by principal and resource.
  *
- * Invariants: 1. No two ACLs have the same content. 2. The index contains exactly the ACLs in the map.
+ * Invariants:
+ * 1. No two ACLs have the same content.
+ * 2. The index contains exactly the ACLs in the map.
  */
 import type { Uuid } from '../../base/uuid.ts';
 import { CowMap } from '../cow-map.ts';

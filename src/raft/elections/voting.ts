@@ -2,7 +2,7 @@
  * Grants votes.
  *
  * Invariants:
- * 1. A node grants at most one vote per epoch, after writing it down (outbox 1). No other process of the same replica gets that vote.
+ * 1. A node grants at most one vote per epoch, after writing it down (invariant 1 of `outbox.ts`). No other process of the same replica gets that vote.
  * 2. It does not vote for a node whose log is behind its own.
  * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no ballot, except that a higher epoch is adopted.
  *    Another process of the living leader is told that it is one.

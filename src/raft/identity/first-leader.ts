@@ -1,5 +1,5 @@
 /**
- * Elects the first leader of a cluster (D15). An empty voter cannot tell a new cluster from a lost disk that was formatted again, and a
+ * Elects the first leader of a cluster. An empty voter cannot tell a new cluster from a lost disk that was formatted again, and a
  * majority of empty voters would form the cluster anew. So an empty voter asks the others first.
  *
  * Invariants:

@@ -1,5 +1,5 @@
 /**
- * Reads at followers (decision D11). A follower asks its leader, once for all waiting reads, up to which offset it must have
+ * Reads at followers. A follower asks its leader, once for all waiting reads, up to which offset it must have
  * applied the log before it may answer them. The leader confirms its answer like its own reads.
  *
  * Invariants:

@@ -1,5 +1,5 @@
 /**
- * Rounds that confirm reads (decision D11). The leader names the newest round in its answers to fetches, and each voter sends
+ * Rounds that confirm reads. The leader names the newest round in its answers to fetches, and each voter sends
  * it back in its next fetch. When a majority has done so, no other node can have led before the round began.
  *
  * Invariants:

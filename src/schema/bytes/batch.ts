@@ -96,9 +96,9 @@ export type DecodedBatch =
 export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
   assert(
     batch.recordCount >= 1 && batch.offsetSpan >= batch.recordCount,
-    'batch 2: a record takes at least one offset',
+    'batch invariant 2: a record takes at least one offset',
   );
-  assert(batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32, 'batch 2: span and epoch fit their fields');
+  assert(batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32, 'batch invariant 2: span and epoch fit their fields');
   const length = BATCH_HEADER_BYTES + batch.payload.length;
   const bytes = pool?.bytes(length) ?? new Uint8Array(length);
   assert(bytes.length <= MAX_STORED_BATCH_BYTES, 'a batch is not larger than any reader accepts');
@@ -274,7 +274,7 @@ function malformed(what: string, at: number, bytes: Uint8Array): QuorateError {
 }
 
 function setSafe(bytes: Uint8Array, at: number, value: number): void {
-  if (!Number.isSafeInteger(value) || value < 0) broken(`batch 2: not a number the log can hold: ${value}`);
+  if (!Number.isSafeInteger(value) || value < 0) broken(`batch invariant 2: not a number the log can hold: ${value}`);
   setUint32(bytes, at, value >>> 0);
   setUint32(bytes, at + 4, Math.floor(value / 0x1_0000_0000));
 }

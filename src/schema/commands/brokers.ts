@@ -24,7 +24,7 @@ import { change, done, ofBroker, query } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
-/** The protocol of a broker. The first registration decides for the cluster (decision D14). */
+/** The protocol of a broker. The first registration decides for the cluster. */
 export type BrokerKind = 'native' | 'kafka';
 
 const listener = message<BrokerListener>({

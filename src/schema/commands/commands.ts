@@ -1,7 +1,7 @@
 /**
  * All commands. Each is declared in the file of its subject. Everything that depends on the kind of a
  * command is looked up in {@link COMMANDS}. A command that writes becomes records and a reply. The reply is sent once
- * the log that the command was checked against is stable (decision D6).
+ * the log that the command was checked against is stable.
  */
 import {
   type CreateAclsCommand,

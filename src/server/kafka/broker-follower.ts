@@ -2,11 +2,12 @@
  * The position of one Kafka broker in the log, and what it is sent next. A broker keeps sending Fetch requests. They
  * are answered from one stream of stable records, which is paused after each message.
  *
- * Invariants
- *   F1  a broker gets whole, stable batches without a gap, so it never has to truncate its log
- *   F2  a transaction is sent as a whole, or, if it was aborted, as records without effect
- *   F3  a snapshot for a broker ends after the broker's own log: with one that ends at the same offset it could not continue
- *   F4  one message of the stream is processed at a time; what does not fit into an answer waits for the next request
+ * Invariants:
+ * 1. A broker gets whole, stable batches without a gap, so it never has to truncate its log.
+ * 2. A transaction is sent as a whole, or, if it was aborted, as records without effect.
+ * 3. A snapshot for a broker ends after the broker's own log: with one that ends at the same offset it could not
+ *    continue.
+ * 4. One message of the stream is processed at a time; what does not fit into an answer waits for the next request.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
@@ -139,7 +140,7 @@ class FollowedStream implements FollowSink {
   next: Offset;
   readonly #brokerId: number;
   readonly #beyond: Offset | null;
-  /** The end of the broker's log (F3). */
+  /** The end of the broker's log (invariant 3). */
   readonly #has: Offset;
 
   /** `beyond`: only a snapshot that ends after this offset is accepted; null: anything is. */

@@ -1,6 +1,6 @@
 /**
  * Damage at rest, case by case: bits flipped in every field of every batch and file, files cut at every byte, pages zeroed,
- * segments swapped, missing or in another's place. What was known durable is never lost or altered in silence (D12).
+ * segments swapped, missing or in another's place. What was known durable is never lost or altered in silence.
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import {

@@ -3,14 +3,14 @@
  * remembers what was acknowledged, read and answered.
  *
  * Invariants:
- *  W1 A message acknowledged with acks=all stays at its offset in the log of every later leader.
- *  W2 What a consumer could read at an offset never changes, and every later leader has it.
- *  W3 The high watermark of any leader is at most the flushed end of each member of the current ISR. Each member
- *     has flushed all that was ever committed, because it may be elected at any time.
- *  W4 The high watermark never falls while one process leads in one epoch.
- *  W5 Two logs that have the same epoch at the same offset are equal up to there.
- *  W6 No log has a lower epoch after a higher one. Each epoch was written by one run of one broker.
- *  W7 Each produce request is answered at most once. A message that failed as "not appended" is in no log.
+ * 1. A message acknowledged with acks=all stays at its offset in the log of every later leader.
+ * 2. What a consumer could read at an offset never changes, and every later leader has it.
+ * 3. The high watermark of any leader is at most the flushed end of each member of the current ISR. Each member has
+ *    flushed all that was ever committed, because it may be elected at any time.
+ * 4. The high watermark never falls while one process leads in one epoch.
+ * 5. Two logs that have the same epoch at the same offset are equal up to there.
+ * 6. No log has a lower epoch after a higher one. Each epoch was written by one run of one broker.
+ * 7. Each produce request is answered at most once. A message that failed as "not appended" is in no log.
  */
 import type { Leader } from '../../../examples/log-broker/src/core/leader.ts';
 import type { Entry } from '../../../examples/log-broker/src/log/entry.ts';
@@ -49,7 +49,7 @@ export class InvariantChecks {
         const log = this.#cluster.machine(id).logs[partition];
         const texts = log?.entries.slice(0, log.flushedEndOffset).map(textOf) ?? [];
         seen.forEach((text, offset) => {
-          demand(texts[offset] === text, `W3: ISR member ${id} of t-${partition} has not flushed ${text} at ${offset}`);
+          demand(texts[offset] === text, `invariant 3: ISR member ${id} of t-${partition} has not flushed ${text} at ${offset}`);
         });
       }
       for (const { machine, leader } of leaders) {
@@ -75,7 +75,7 @@ export class InvariantChecks {
     }
     for (const { responses, to, texts } of this.#cluster.orders) {
       const runs = to !== null && [...this.#cluster.machines.values()].some(({ process }) => process === to);
-      demand(!runs || responses.length === 1, `W7: the order ${texts} was answered ${responses.length} times`);
+      demand(!runs || responses.length === 1, `invariant 7: the order ${texts} was answered ${responses.length} times`);
     }
   }
 
@@ -89,20 +89,20 @@ export class InvariantChecks {
   #checkLeader({ machine, leader }: LeaderAt, partition: number, seen: string[]): void {
     const who = `broker ${machine.brokerId}, leader of t-${partition} in epoch ${leader.leaderEpoch}`;
     const key = `${partition}/${leader.leaderEpoch}`;
-    demand((this.#leaders.get(key) ?? leader) === leader, `W6: ${who}: another one has led in this epoch`);
+    demand((this.#leaders.get(key) ?? leader) === leader, `invariant 6: ${who}: another one has led in this epoch`);
     this.#leaders.set(key, leader);
     const { highWatermark } = leader;
     const before = this.#highWatermarks.get(leader) ?? 0;
-    demand(before <= highWatermark, `W4: ${who}: the high watermark fell from ${before} to ${highWatermark}`);
+    demand(before <= highWatermark, `invariant 4: ${who}: the high watermark fell from ${before} to ${highWatermark}`);
     this.#highWatermarks.set(leader, highWatermark);
     for (const id of this.#cluster.controlPlane.partition(partition).isr) {
       const end = this.#cluster.machine(id).logs[partition]?.flushedEndOffset ?? 0;
-      demand(highWatermark <= end, `W3: ${who}: the high watermark is ${highWatermark}, ISR member ${id} has ${end}`);
+      demand(highWatermark <= end, `invariant 3: ${who}: the high watermark is ${highWatermark}, ISR member ${id} has ${end}`);
     }
     const visible = this.#cluster.consume(machine.brokerId, partition, 0);
     if (typeof visible === 'string') return;
     visible.map(textOf).forEach((text, offset) => {
-      demand((seen[offset] ?? text) === text, `W2: ${who}: shows ${text} at ${offset}, it was ${seen[offset]}`);
+      demand((seen[offset] ?? text) === text, `invariant 2: ${who}: shows ${text} at ${offset}, it was ${seen[offset]}`);
       seen[offset] = text;
     });
   }
@@ -110,14 +110,14 @@ export class InvariantChecks {
   #checkKept(entries: readonly Entry[], seen: readonly string[], partition: number): void {
     const texts = entries.map(textOf);
     seen.forEach((text, offset) => {
-      demand(texts[offset] === text, `W2: the leader of t-${partition} has ${texts[offset]} at ${offset}, not ${text}`);
+      demand(texts[offset] === text, `invariant 2: the leader of t-${partition} has ${texts[offset]} at ${offset}, not ${text}`);
     });
     for (const { partition: own, acks, responses, texts: sent } of this.#cluster.orders) {
       const [response] = responses;
       if (own !== partition || acks !== -1 || response === undefined || 'code' in response) continue;
       sent.forEach((text, index) => {
         const offset = response.baseOffset + index;
-        demand(texts[offset] === text, `W1: ${text} was acknowledged at ${offset}, the leader has ${texts[offset]}`);
+        demand(texts[offset] === text, `invariant 1: ${text} was acknowledged at ${offset}, the leader has ${texts[offset]}`);
       });
     }
   }
@@ -125,10 +125,10 @@ export class InvariantChecks {
   #checkOrders(partition: number, inLogs: ReadonlySet<string>): void {
     for (const order of this.#cluster.orders) {
       if (order.partition !== partition) continue;
-      demand(order.responses.length <= 1, `W7: the order ${order.texts} was answered ${order.responses.length} times`);
+      demand(order.responses.length <= 1, `invariant 7: the order ${order.texts} was answered ${order.responses.length} times`);
       const [response] = order.responses;
       if (response === undefined || !('code' in response) || response.maybeAppended) continue;
-      for (const text of order.texts) demand(!inLogs.has(text), `W7: ${text} is in a log: ${response.code}`);
+      for (const text of order.texts) demand(!inLogs.has(text), `invariant 7: ${text} is in a log: ${response.code}`);
     }
   }
 }
@@ -136,8 +136,8 @@ export class InvariantChecks {
 function checkEpochs(log: readonly Entry[]): void {
   log.forEach(({ leaderEpoch, offset }, index) => {
     const before = log[index - 1]?.leaderEpoch ?? 0;
-    demand(before <= leaderEpoch, `W6: epoch ${leaderEpoch} at ${offset} comes after epoch ${before}`);
-    demand(offset === index, `W6: the log has offset ${offset} at ${index}`);
+    demand(before <= leaderEpoch, `invariant 6: epoch ${leaderEpoch} at ${offset} comes after epoch ${before}`);
+    demand(offset === index, `invariant 6: the log has offset ${offset} at ${index}`);
   });
 }
 
@@ -147,7 +147,7 @@ function checkMatch(one: readonly Entry[], other: readonly Entry[]): void {
   for (let at = 0; at <= same; at++) {
     const [a, b] = [one[at], other[at]];
     const isEqual = a !== undefined && b !== undefined && a.leaderEpoch === b.leaderEpoch && textOf(a) === textOf(b);
-    demand(isEqual, `W5: two logs agree at offset ${same} and differ at ${at}`);
+    demand(isEqual, `invariant 5: two logs agree at offset ${same} and differ at ${at}`);
   }
 }
 

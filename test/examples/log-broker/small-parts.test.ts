@@ -61,9 +61,9 @@ test('EpochIndex rejects an older epoch after a newer one', () => {
   const index = new EpochIndex();
   index.append(3, 0);
   index.append(3, 1);
-  expect(() => index.append(2, 2)).toThrow('E1: epoch 2 at offset 2 after epoch 3 at 0');
+  expect(() => index.append(2, 2)).toThrow('invariant 1: epoch 2 at offset 2 after epoch 3 at 0');
   index.append(4, 2);
-  expect(() => index.append(5, 2)).toThrow('E1');
+  expect(() => index.append(5, 2)).toThrow('invariant 1');
 });
 
 test('replicatedEnd is the highest offset that all replicas have', () => {

@@ -14,7 +14,7 @@ import { type CompletedCommand, type NodeView, Oracle, RecordOracle } from './or
 export type Expectations = ReturnType<ClientLedger['expectations']>;
 
 /**
- * Applies only if reads are confirmed by a round of the quorum (D11). Otherwise, a replaced leader that does not know it yet would answer
+ * Applies only if reads are confirmed by a round of the quorum. Otherwise, a replaced leader that does not know it yet would answer
  * from its old state, and also reject writes based on it.
  */
 export class StrongReads extends Oracle<{ readonly ledger: ClientLedger; readonly readsAreProven: boolean }> {

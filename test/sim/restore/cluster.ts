@@ -1,7 +1,8 @@
 /**
  * Controllers, model brokers and a producer.
  *
- * Invariant: the log of a partition's leader has every acknowledged message.
+ * Invariants:
+ * 1. The log of a partition's leader has every acknowledged message.
  */
 import { heartbeat, named, newIsr, registration } from '../../controller/requests.ts';
 import { Broker } from './broker.ts';

@@ -3,7 +3,7 @@
  * entry carries its leader epoch, so the index is rebuilt from the log when it is opened and cannot contradict it.
  *
  * Invariants:
- *  E1 Epochs and start offsets rise strictly.
+ * 1. Epochs and start offsets rise strictly.
  */
 import type { EpochEnd } from './replica-log.ts';
 
@@ -25,7 +25,7 @@ export class EpochIndex {
     const last = this.#starts.at(-1);
     if (last?.epoch === epoch) return;
     if (last !== undefined && (epoch < last.epoch || offset <= last.startOffset)) {
-      throw new Error(`E1: epoch ${epoch} at offset ${offset} after epoch ${last.epoch} at ${last.startOffset}`);
+      throw new Error(`invariant 1: epoch ${epoch} at offset ${offset} after epoch ${last.epoch} at ${last.startOffset}`);
     }
     this.#starts.push({ epoch, startOffset: offset });
   }

@@ -2,8 +2,8 @@
  * Follows one partition in one leader epoch: decides what to pull from the leader, and handles the response.
  *
  * Invariants:
- *  F1 It pulls from the end of what it has flushed, so that each pull acknowledges everything before its offset.
- *  F2 It truncates its log only where the leader says that the two logs diverge.
+ * 1. It pulls from the end of what it has flushed, so that each pull acknowledges everything before its offset.
+ * 2. It truncates its log only where the leader says that the two logs diverge.
  */
 import type { EpochEnd, ReplicaLog } from './replica-log.ts';
 
@@ -26,7 +26,7 @@ export class Follower {
     return this.#highWatermark;
   }
 
-  /** The position for the next pull; null: the last response is still being flushed (F1). */
+  /** The position for the next pull; null: the last response is still being flushed (invariant 1). */
   get position(): { readonly offset: number; readonly lastEpoch: number | null } | null {
     const { endOffset, flushedEndOffset } = this.#log;
     return flushedEndOffset < endOffset ? null : { offset: endOffset, lastEpoch: this.#log.epochBefore(endOffset) };
@@ -39,7 +39,7 @@ export class Follower {
   }
 
   /**
-   * Truncates a diverging log to what both logs can have in common (F2). The next response shows whether that was
+   * Truncates a diverging log to what both logs can have in common (invariant 2). The next response shows whether that was
    * enough. Returns the new end, and whether committed entries were removed, which happens only after an unclean
    * election.
    */

@@ -4,13 +4,12 @@
  *
  * Owns: the followers' progress, the waiting produce requests, the pending ISR change.
  * Invariants:
- *  P1 With acks=all, a message is acknowledged only below the high watermark. That is at or below the end of every
- *     member of both the controller's ISR and the requested one, which may already be in effect.
- *  P2 The high watermark never falls.
- *  P3 There is one ISR change at a time. A follower is added only if it has everything below the high watermark and
- *     everything from earlier leader epochs, and keeps up. Otherwise the next check would remove it again.
- *  P4 Each produce request is answered exactly once. Once its messages are in the log, it never fails as "not
- *     appended".
+ * 1. With acks=all, a message is acknowledged only below the high watermark. That is at or below the end of every
+ *    member of both the controller's ISR and the requested one, which may already be in effect.
+ * 2. The high watermark never falls.
+ * 3. There is one ISR change at a time. A follower is added only if it has everything below the high watermark and
+ *    everything from earlier leader epochs, and keeps up. Otherwise the next check would remove it again.
+ * 4. Each produce request is answered exactly once. Once its messages are in the log, it never fails as "not appended".
  */
 import { FollowerProgress } from './follower-progress.ts';
 import { replicatedEnd } from './high-watermark.ts';
@@ -269,7 +268,7 @@ export class Leader {
     for (const id of this.#followers.keys()) if (!replicas.includes(id)) this.#followers.delete(id);
   }
 
-  /** Either the known or the requested ISR may be in effect, so a member of either counts (P1). */
+  /** Either the known or the requested ISR may be in effect, so a member of either counts (invariant 1). */
   #mayBeInIsr(brokerId: number): boolean {
     return this.#isr.includes(brokerId) || (this.#wanted?.includes(brokerId) ?? false);
   }
@@ -294,7 +293,7 @@ export class Leader {
     this.#waiting.acknowledge({ flushedEndOffset, highWatermark: this.#highWatermark, isr: this.#isr });
   }
 
-  /** Adds followers that have caught up to the ISR (P3). */
+  /** Adds followers that have caught up to the ISR (invariant 3). */
   #expandIsr(brokerId: number, follower: FollowerProgress, nowMs: number): void {
     const { endOffset, brokerEpoch } = follower;
     if (this.#wanted !== null || this.#isr.includes(brokerId) || nowMs < this.#nextIsrCheckMs) return;

@@ -3,8 +3,8 @@
  * each request, and carries its state over when the role changes.
  *
  * Invariants:
- *  R1 Leader epochs only rise; the controller gives each to one leader.
- *  R2 A request of another leader epoch changes nothing.
+ * 1. Leader epochs only rise; the controller gives each to one leader.
+ * 2. A request of another leader epoch changes nothing.
  */
 import { Follower } from './follower.ts';
 import {
@@ -120,7 +120,7 @@ export class Replica {
     this.#role = { kind: 'none' };
   }
 
-  /** The leader, if this broker leads in the request's leader epoch; otherwise a failure (R2). */
+  /** The leader, if this broker leads in the request's leader epoch; otherwise a failure (invariant 2). */
   #leaderFor({ leaderEpoch }: Pull): Leader | LogFailure {
     if (leaderEpoch > this.leaderEpoch) {
       const text = `broker ${this.#ports.brokerId} has not heard of leader epoch ${leaderEpoch} of ${this.name} yet`;

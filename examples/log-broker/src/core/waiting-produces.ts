@@ -2,9 +2,8 @@
  * Produce requests whose messages are in the log and whose acknowledgement is not due yet.
  *
  * Invariants:
- *  Q1 Each is answered exactly once. It is removed before it is answered, so that its callback sees a consistent
- *     list.
- *  Q2 The messages are in the log, so they may become visible even if the request fails here.
+ * 1. Each is answered exactly once. It is removed before it is answered, so that its callback sees a consistent list.
+ * 2. The messages are in the log, so they may become visible even if the request fails here.
  */
 import { type LogFailure, logFailure } from './log-error.ts';
 

@@ -3,10 +3,10 @@
  * flushes, they run in the background, one at a time, and each covers all that was written before it.
  *
  * Invariants:
- *  D1 `flushedEndOffset` never passes the end at which a finished flush began. A flush that began before a
- *     truncation does not count, because the file may have other bytes there now.
- *  D2 After a failed write or flush the file is not used again, because the page cache cannot be trusted. After a
- *     failed flush it is truncated to the flushed end, or the next start would read the rest from the cache as durable.
+ * 1. `flushedEndOffset` never passes the end at which a finished flush began. A flush that began before a truncation
+ *    does not count, because the file may have other bytes there now.
+ * 2. After a failed write or flush the file is not used again, because the page cache cannot be trusted. After a failed
+ *    flush it is truncated to the flushed end, or the next start would read the rest from the cache as durable.
  */
 import { closeSync, fdatasync, fsyncSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -30,7 +30,7 @@ export interface DiskLogOptions {
   readonly flush: FlushPolicy;
   /** Called when more has been flushed, but never from within a method of the log. */
   readonly onFlushed: () => void;
-  /** A write or a flush has failed (D2). */
+  /** A write or a flush has failed (invariant 2). */
   readonly onFailed: (error: Error) => void;
 }
 
@@ -179,7 +179,7 @@ export class DiskLog implements ReplicaLog {
     });
   }
 
-  /** Removes the unflushed entries, which were never acknowledged (D2). */
+  /** Removes the unflushed entries, which were never acknowledged (invariant 2). */
   #forgetUnflushed(): void {
     try {
       ftruncateSync(this.#fd, this.#positionOf(this.#flushedEndOffset));
@@ -188,7 +188,7 @@ export class DiskLog implements ReplicaLog {
     }
   }
 
-  /** Runs file operations, and stops using the file if one fails (D2). */
+  /** Runs file operations, and stops using the file if one fails (invariant 2). */
   #guard(work: () => void): void {
     try {
       work();

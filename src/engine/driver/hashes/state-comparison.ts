@@ -6,10 +6,10 @@
  * All of this is in the leader's memory. A new leader finds a difference again from the hashes that the controllers
  * send; what only a stopped controller knew is lost.
  *
- * Invariants
- *   C1  a controller's hash for an offset is kept until the same controller sends another one
- *   C2  a difference ends only when each suspect that is still a member has the right state at a later offset (or, with
- *       another disk, at the same one), never because a suspect is silent
+ * Invariants:
+ * 1. A controller's hash for an offset is kept until the same controller sends another one.
+ * 2. A difference ends only when each suspect that is still a member has the right state at a later offset (or, with
+ *    another disk, at the same one), never because a suspect is silent.
  */
 import type { NodeId, Offset } from '../../../base/ids.ts';
 import type { Uuid } from '../../../base/uuid.ts';

@@ -2,10 +2,11 @@
  * This node's own state hashes. At common offsets (the end of the unit that crosses a multiple of the interval) the
  * state is frozen and hashed in slices between other work. The hash is kept once that offset is stable.
  *
- * Invariants
- *   H1  a hash is taken at the end of a batch of metadata records, outside of a transaction; the place depends only on the log
- *   H2  a hash is sent to others only when its offset is stable: a state that is rolled back leaves none
- *   H3  one hash is taken at a time: points that are reached meanwhile are skipped, as by a node that is down at the time
+ * Invariants:
+ * 1. A hash is taken at the end of a batch of metadata records, outside of a transaction; the place depends only on the
+ *    log.
+ * 2. A hash is sent to others only when its offset is stable: a state that is rolled back leaves none.
+ * 3. One hash is taken at a time: points that are reached meanwhile are skipped, as by a node that is down at the time.
  */
 import type { Clock } from '../../../base/clock.ts';
 import { type Offset, offset } from '../../../base/ids.ts';

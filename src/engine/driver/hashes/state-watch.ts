@@ -2,9 +2,9 @@
  * Detects controllers with different states: each sends the leader, with a fetch, the hashes of its state at common
  * offsets. The leader compares them, and raises an alarm that stays until they agree again.
  *
- * Invariants
- *   W1  a follower sends each leader all its hashes once, and again until such a fetch was answered
- *   W2  the leader counts only hashes from members of its own quorum, in its own epoch
+ * Invariants:
+ * 1. A follower sends each leader all its hashes once, and again until such a fetch was answered.
+ * 2. The leader counts only hashes from members of its own quorum, in its own epoch.
  */
 
 import type { Offset } from '../../../base/ids.ts';

@@ -1,13 +1,13 @@
 /**
  * Answers questions from this node's own state: those with consistency `local` at once, in any role; the others as a
- * follower, once it has applied as much as the leader requires (decision D11).
+ * follower, once it has applied as much as the leader requires.
  *
- * Invariants
- *   Q1  an answer shows committed records only: an answer that the active controller made from newer ones waits for
- *       their commit, and is made again if they are undone
- *   Q2  an answer shows transactions as a whole or not at all
- *   Q3  each question is answered exactly once
- *   Q4  the leader is asked after the question has arrived: a question does not join a request that is already under way
+ * Invariants:
+ * 1. An answer shows committed records only: an answer that the active controller made from newer ones waits for their
+ *    commit, and is made again if they are undone.
+ * 2. An answer shows transactions as a whole or not at all.
+ * 3. Each question is answered exactly once.
+ * 4. The leader is asked after the question has arrived: a question does not join a request that is already under way.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -175,7 +175,7 @@ export class StateReads {
     if (this.#long !== null && !this.#waiting.includes(this.#long.read)) this.#endLong();
   }
 
-  /** The state was rolled back or replaced: answers from records that are gone are void (Q1). */
+  /** The state was rolled back or replaced: answers from records that are gone are void (invariant 1). */
   rolledBack(): void {
     this.#endLong();
     for (const read of this.#waiting) {
@@ -190,7 +190,7 @@ export class StateReads {
     for (const read of this.#waiting.splice(0)) read.done(result);
   }
 
-  /** Asks the leader once for all waiting questions (Q4). */
+  /** Asks the leader once for all waiting questions (invariant 4). */
   #ask(): void {
     if (this.#isAsking || !this.#waiting.some(({ from }) => from === 'unknown')) return;
     const { raft, clock, runEffects, leader } = this.#context;

@@ -1,15 +1,16 @@
 /**
  * Takes snapshots of this node's state when the log has grown or aged since the last one, and when a new follower needs
- * one to start from (decision D9). Freezes the state at the end of a batch, writes it in slices between other work, and
+ * one to start from. Freezes the state at the end of a batch, writes it in slices between other work, and
  * names the file once that offset is stable.
  *
- * Invariants
- *   T1  a snapshot ends at the end of a batch, outside of a transaction, and holds the voters in force there
- *   T2  it gets its name only when its end is stable, and its bytes and this node's own log up to there are durable (a
- *       snapshot past the end of a recovered log would replace the log); if the state is rolled back, it is dropped
- *   T3  one snapshot is taken at a time
- *   T4  a new replica gets no snapshot that ends within a log that other controllers began: brokers may have partitions that are only in
- *       the rest of that log, and would delete them. The replica waits for a snapshot of an epoch that began here
+ * Invariants:
+ * 1. A snapshot ends at the end of a batch, outside of a transaction, and holds the voters in force there.
+ * 2. It gets its name only when its end is stable, and its bytes and this node's own log up to there are durable (a
+ *    snapshot past the end of a recovered log would replace the log); if the state is rolled back, it is dropped.
+ * 3. One snapshot is taken at a time.
+ * 4. A new replica gets no snapshot that ends within a log that other controllers began: brokers may have partitions
+ *    that are only in the rest of that log, and would delete them. The replica waits for a snapshot of an epoch that
+ *    began here.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -77,7 +78,7 @@ export class SnapshotGenerator {
     }
   }
 
-  /** Whether the newest snapshot ends within a log that other controllers began (T4). */
+  /** Whether the newest snapshot ends within a log that other controllers began (invariant 4). */
   #isWithinAdopted(): boolean {
     const { adoptedEpoch } = this.#context;
     return adoptedEpoch > 0 && (this.#store.latest?.id.epoch ?? 0) <= adoptedEpoch;
@@ -136,7 +137,7 @@ export class SnapshotGenerator {
     const { state } = machine();
     const end = offset(state.appliedEndOffset);
     const { voters, removedVoters, votersOffset, kraftVersion, epoch: currentEpoch } = raft.status();
-    // T1: the voters may be newer than the end of the snapshot. The state will soon be past them.
+    // Invariant 1: the voters may be newer than the end of the snapshot. The state will soon be past them.
     if (end === 0 || (votersOffset ?? -1) >= end) return;
     const last = log.readCached(offset(end - 1), end, 1)?.[0];
     if (last === undefined) return;

@@ -1,11 +1,12 @@
 /**
  * Receives the snapshot that the leader has named: piece by piece into a file, checked on the way. If the transfer is requested
- * again, it continues where it was, even with another leader: snapshots with equal ids have equal bytes (decision D9).
+ * again, it continues where it was, even with another leader: snapshots with equal ids have equal bytes.
  *
- * Invariants
- *   N1  the file has bytes of one snapshot only; if a piece does not fit, the file is dropped and the transfer starts again
- *   N2  no more is requested while too many bytes wait for the disk
- *   N3  a snapshot is reported once it is complete, valid, and durable under its name
+ * Invariants:
+ * 1. The file has bytes of one snapshot only; if a piece does not fit, the file is dropped and the transfer starts
+ *    again.
+ * 2. No more is requested while too many bytes wait for the disk.
+ * 3. A snapshot is reported once it is complete, valid, and durable under its name.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -23,7 +24,7 @@ export interface SnapshotReceivingDependencies extends Pick<DriverContext, 'cloc
 /** How long to wait after a failed transfer. */
 const RETRY_MS = 1000;
 
-/** Called for a snapshot that is complete (N3). */
+/** Called for a snapshot that is complete (invariant 3). */
 type Received = (id: OffsetAndEpoch, head: SnapshotHead, sizeBytes: number) => void;
 
 interface Transfer {
@@ -135,7 +136,7 @@ export class SnapshotReceiving {
     });
   }
 
-  /** Drops the whole transfer (N1). */
+  /** Drops the whole transfer (invariant 1). */
   #drop(transfer: Transfer, reason: string): void {
     sometimes('driver: snapshot transfer dropped');
     const { clock, report } = this.#context;

@@ -2,13 +2,13 @@
  * The complete snapshots on this node's disk: lists them, reads them for others, and removes old ones together with the
  * log before them.
  *
- * Invariants
- *   P1  the newest snapshot stays, and the log from its end on
- *   P2  while a snapshot is being sent, and for a while after, it stays, and the log from its end on: the receiver
- *       needs the log that follows
- *   P3  only what is in a durable snapshot is removed from the log
- *   P4  what this node's own state has yet to read stays: the log from there on, and the snapshot that ends there,
- *       which may be being loaded. A snapshot from the leader may be far ahead of the state
+ * Invariants:
+ * 1. The newest snapshot stays, and the log from its end on.
+ * 2. While a snapshot is being sent, and for a while after, it stays, and the log from its end on: the receiver needs
+ *    the log that follows.
+ * 3. Only what is in a durable snapshot is removed from the log.
+ * 4. What this node's own state has yet to read stays: the log from there on, and the snapshot that ends there, which
+ *    may be being loaded. A snapshot from the leader may be far ahead of the state.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -106,7 +106,7 @@ export class SnapshotStore {
     });
   }
 
-  /** Removes what is no longer needed (P1 to P4), if it is time to check. `neededFrom`: the offset of this node's state. */
+  /** Removes what is no longer needed (invariants 1 to 4), if it is time to check. `neededFrom`: the offset of this node's state. */
   tidy(neededFrom: Offset): void {
     const { latest } = this;
     const { clock, options } = this.#context;
@@ -126,7 +126,7 @@ export class SnapshotStore {
   #trimLog(latest: OffsetAndEpoch, neededFrom: Offset): void {
     const { log, raft, options, report } = this.#context;
     const before = log.startOffset;
-    // P2: the oldest snapshot that stays.
+    // Invariant 2: the oldest snapshot that stays.
     const lowest = offset(Math.min(this.#files[0]?.id.offset ?? latest.offset, neededFrom));
     const logStartOffset = log.removeBefore(lowest, options.log.retentionBytes);
     // Followers that need earlier records get the snapshot.

@@ -1,5 +1,5 @@
 /**
- * Reads the batches of a file in order, checks each against the one before, and decides what bad bytes mean (D12).
+ * Reads the batches of a file in order, checks each against the one before, and decides what bad bytes mean.
  * Recovery and the offline tools use the same rules.
  */
 

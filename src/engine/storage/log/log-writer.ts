@@ -9,7 +9,7 @@
  *    keep this promise (those that never overwrite, thin volumes, quotas over a network). If a group fails for lack of space, its
  *    part on disk is cut off and it is written again as a whole, since the system forgets data whose flush has failed.
  * 3. A segment is used only after its directory entry and everything before it are durable.
- * 4. Completions are reported with the generation in which their group was begun (D5).
+ * 4. Completions are reported with the generation in which their group was begun.
  * 5. The marker of a clean stop is durably removed before anything is written.
  */
 
@@ -181,7 +181,7 @@ export class LogWriter {
     this.#advance();
   }
 
-  /** Begins the next job, if there is one and none is running (log-writer 1). */
+  /** Begins the next job, if there is one and none is running (invariant 1). */
   #advance(): void {
     if (this.#state !== 'idle') return;
     const files = this.#due.removals.length > 0 || this.#due.truncation;

@@ -110,13 +110,13 @@ export class MetadataLog {
    */
   append(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
     const { baseOffset: base, endOffset: end, epoch } = batch;
-    if (base !== this.#endOffset) broken(`log 1: a batch at ${base} does not follow ${this.#endOffset}`);
+    if (base !== this.#endOffset) broken(`log invariant 1: a batch at ${base} does not follow ${this.#endOffset}`);
     if (epoch < this.#lastEpoch) broken(`log: epoch ${epoch} follows ${this.#lastEpoch}`);
     const bytes = this.#bytesOf(batch, wallMs, metadataVersion);
     const header = readBatchHeader(bytes);
     if (!chains(this.#lastBodyCrc, header)) throw notChained(header, this.#lastBodyCrc);
     const { bodyCrc, baseOffset, endOffset } = header;
-    if (endOffset !== end) broken(`log 1: a batch ends at ${endOffset}, not at ${end}`);
+    if (endOffset !== end) broken(`log invariant 1: a batch ends at ${endOffset}, not at ${end}`);
     const cached = { baseOffset, endOffset, bodyCrc, bytes };
     this.#cache.add(cached);
     this.#cache.trim(this.#writer.durableEnd);
@@ -138,7 +138,7 @@ export class MetadataLog {
    */
   truncate(endOffset: Offset, generation: number): void {
     const inLog = endOffset >= this.#startOffset && endOffset <= this.#endOffset;
-    assert(inLog, `log 1: cannot cut ${this.#startOffset}..${this.#endOffset} to ${endOffset}`);
+    assert(inLog, `log invariant 1: cannot cut ${this.#startOffset}..${this.#endOffset} to ${endOffset}`);
     this.#nextGeneration(generation);
     const { segments, handedEnd } = this.#writer;
     const index = segments.findLastIndex((segment) => segment.baseOffset < endOffset);

@@ -1,5 +1,5 @@
 /**
- * Reads the log from its disk and finds its end (D12).
+ * Reads the log and finds its end. An incomplete last write is cut off; corruption stops the start.
  *
  * Every batch is checked: both checksums, contiguous offsets, epochs that never decrease, the chain of body checksums.
  * After bad bytes, the rest of the file is searched for later batches. The header of each says what was durable when it
@@ -120,7 +120,7 @@ export function recoverLog(disk: Disk, options: ResolvedLogOptions): RecoveredLo
   };
 }
 
-/** Throws if a snapshot or the marker of a clean stop proves that a part of the log is missing (recovery 1). */
+/** Throws if a snapshot or the marker of a clean stop proves that a part of the log is missing (invariant 1). */
 function checkNothingLost(scan: Scan, bad: readonly BadSnapshot[], logEndOffset: Offset): void {
   const lost = bad.find(({ id }) => id.offset > logEndOffset);
   if (lost !== undefined) {
@@ -136,7 +136,7 @@ function checkNothingLost(scan: Scan, bad: readonly BadSnapshot[], logEndOffset:
 }
 
 /**
- * Makes everything that was found durable before this node relies on it (recovery 6). After a killed process, a restart
+ * Makes everything that was found durable before this node relies on it (invariant 6). After a killed process, a restart
  * reads writes, renames and removals from the system's cache, and a power failure could still undo them. For names a
  * flush is enough: a file system that cannot write its own journal takes no more changes until it is mounted again.
  * Snapshots and the quorum state need nothing, since they get their names only after a successful flush.
@@ -267,7 +267,7 @@ class Scan {
     }
   }
 
-  /** Throws unless the bad bytes at `position` may be an incomplete end (recovery 1). */
+  /** Throws unless the bad bytes at `position` may be an incomplete end (invariant 1). */
   #classifyDamage(file: ChunkedFile, position: number, problem: string, isLast: boolean): void {
     const format = foreignFormat(file.at(position, BATCH_HEADER_BYTES));
     // Data in an unknown format is not an incomplete end.

@@ -52,7 +52,7 @@ export class Segment {
   /** Adds the next batch to the index; returns its position. */
   add(baseOffset: Offset, endOffset: Offset, bytes: number, bodyCrc: number): number {
     if (baseOffset !== this.#endOffset)
-      broken(`segment 1: a batch at ${baseOffset} does not follow ${this.#endOffset}`);
+      broken(`segment invariant 1: a batch at ${baseOffset} does not follow ${this.#endOffset}`);
     const position = this.#size;
     const lastIndexed = this.#positions.at(-1);
     if (lastIndexed === undefined || position - lastIndexed >= this.indexInterval) {

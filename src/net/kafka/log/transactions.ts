@@ -2,9 +2,10 @@
  * Holds the batches of a metadata transaction back until its end is known. Kafka brokers do not drop the records of an
  * aborted transaction, so these are sent as no-ops, one for each offset, including the markers.
  *
- * Invariants
- *   T1  all batches are released in log order, each once
- *   T2  a transaction is recognised by the flag in the header: a reader that starts in the middle of one sees no begin marker
+ * Invariants:
+ * 1. All batches are released in log order, each once.
+ * 2. A transaction is recognised by the flag in the header: a reader that starts in the middle of one sees no begin
+ *    marker.
  */
 import { readBatchHeader } from '../../../schema/bytes/batch.ts';
 import { transactionMark } from '../../../schema/bytes/transaction-mark.ts';
