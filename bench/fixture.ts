@@ -1,7 +1,7 @@
 /** Shared by all benchmarks: a cluster, brokers without processes, and figures of the controllers. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { QuorateError, isFailure } from '../src/base/error.ts';
+import { isFailure, QuorateError } from '../src/base/error.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { randomUuid, type Uuid } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';

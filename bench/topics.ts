@@ -1,7 +1,7 @@
 /** Measures a very large number of topics: requests about all of them, and the restart after a crash. */
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { QuorateError, isFailure } from '../src/base/error.ts';
+import { isFailure, QuorateError } from '../src/base/error.ts';
 import { ZERO_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import { encodeRequest } from '../src/net/kafka/wire/frames.ts';

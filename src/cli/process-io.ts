@@ -1,9 +1,10 @@
 /** The real environment of the CLI: streams, signals, clock and connections. */
-import { systemCodeOf } from '../base/error.ts';
+
 import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
+import { systemCodeOf } from '../base/error.ts';
 import { systemRandom } from '../client/system-random.ts';
 import { ownVersion } from '../server/node/own-version.ts';
 import { standardStream } from '../server/node/standard-stream.ts';

@@ -6,7 +6,16 @@
  * `OUTCOME_UNKNOWN` if a command was sent and its response was lost, so that it may or may not have been applied.
  */
 
-import { type ErrorCode, errorOf, type Failure, failure, QuorateError, succeeded, throwFailure, isFailure } from '../base/error.ts';
+import {
+  type ErrorCode,
+  errorOf,
+  type Failure,
+  failure,
+  isFailure,
+  QuorateError,
+  succeeded,
+  throwFailure,
+} from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';

@@ -16,7 +16,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import { assertNever } from '../base/assert.ts';
-import { errorOf, type Failure, failure, QuorateError, isFailure } from '../base/error.ts';
+import { errorOf, type Failure, failure, isFailure, QuorateError } from '../base/error.ts';
 import type { OffsetAndEpoch } from '../base/ids.ts';
 import { randomUuid, type Uuid } from '../base/uuid.ts';
 import type { LeaderRecoveryState } from '../metadata/records.ts';

@@ -1,5 +1,5 @@
 /** Numbered commands to a controller, and its responses. Commands of the same turn share a frame. */
-import { type Failure, failure, QuorateError, isFailure } from '../base/error.ts';
+import { type Failure, failure, isFailure, QuorateError } from '../base/error.ts';
 import { asBuffer } from '../net/channel/stream-writer.ts';
 import { type CommandStreamName, decodeResultFrame, encodeCommandFrame } from '../schema/command-frames.ts';
 import { type Command, isBrokerCommand } from '../schema/commands/commands.ts';

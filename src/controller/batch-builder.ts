@@ -137,7 +137,10 @@ export class BatchBuilder {
   #count(offsets: number, bytes: number): void {
     this.#offsets += offsets;
     this.#bytes += bytes;
-    assert(this.#offsets <= this.#limits.maxBatchOffsets, 'batch-builder invariant 3: more offsets than a batch may have');
+    assert(
+      this.#offsets <= this.#limits.maxBatchOffsets,
+      'batch-builder invariant 3: more offsets than a batch may have',
+    );
   }
 }
 

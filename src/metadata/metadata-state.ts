@@ -44,7 +44,10 @@ export class MetadataState extends StateParts implements StateView {
 
   /** Skips offsets whose records are not metadata (control records). */
   advanceTo(endOffset: number): void {
-    assert(endOffset >= this.#appliedEndOffset, 'metadata-state invariant 1: the applied offset only falls by a roll back');
+    assert(
+      endOffset >= this.#appliedEndOffset,
+      'metadata-state invariant 1: the applied offset only falls by a roll back',
+    );
     this.#appliedEndOffset = endOffset;
   }
 

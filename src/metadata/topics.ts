@@ -207,7 +207,10 @@ export class TopicTable extends TopicShards {
   /** Adds a new topic. */
   add(topic: Topic): void {
     const isNew = this.#topics.set(topic.id, topic) && this.#numbersByName.set(topic.name, topic.number);
-    assert(isNew && this.#byNumber[topic.number] === undefined, 'topics invariant 1: only a topic that is not here is added');
+    assert(
+      isNew && this.#byNumber[topic.number] === undefined,
+      'topics invariant 1: only a topic that is not here is added',
+    );
     this.#byNumber[topic.number] = topic;
     this.#comings++;
     if (!canCollide(topic.name)) return;
@@ -218,7 +221,10 @@ export class TopicTable extends TopicShards {
   /** Replaces the topic with the same name, id and number. */
   replace(topic: Topic): void {
     const before = this.#byNumber[topic.number];
-    assert(before?.id === topic.id && before.name === topic.name, 'topics invariant 1: a topic is replaced by its later self');
+    assert(
+      before?.id === topic.id && before.name === topic.name,
+      'topics invariant 1: a topic is replaced by its later self',
+    );
     this.#topics.set(topic.id, topic);
     this.#byNumber[topic.number] = topic;
   }

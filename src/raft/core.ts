@@ -148,7 +148,10 @@ export class Core {
   /** Changes the role, and the ballot if it differs. */
   changeRole(role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
     const from = this.#role;
-    assert(LEGAL_TRANSITIONS[from.kind].includes(role.kind), `roles invariant 1: ${from.kind} to ${role.kind} (${reason.text})`);
+    assert(
+      LEGAL_TRANSITIONS[from.kind].includes(role.kind),
+      `roles invariant 1: ${from.kind} to ${role.kind} (${reason.text})`,
+    );
     assert(
       !VOTERS_ONLY.has(role.kind) || this.mayCampaign || from.kind === 'leader',
       `roles invariant 1: observer as ${role.kind}`,
@@ -169,7 +172,10 @@ export class Core {
   /** Writes the ballot if it changed. All later messages wait until its epoch and vote are durable. */
   changeQuorumState(next: QuorumState): void {
     const now = this.#quorumState;
-    assert(next.leaderEpoch >= now.leaderEpoch, `core invariant 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`);
+    assert(
+      next.leaderEpoch >= now.leaderEpoch,
+      `core invariant 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`,
+    );
     if (next.leaderEpoch === now.leaderEpoch) {
       const leaderKept = now.leaderId === null || now.leaderId === next.leaderId;
       const { votedId, votedDirectoryId: directory } = now;

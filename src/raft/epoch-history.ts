@@ -51,7 +51,8 @@ export class EpochHistory {
     const last = this.#entries.at(-1);
     if (last !== undefined && last.epoch === epoch) return;
     if (last === undefined && this.#baseEpoch === epoch) return;
-    if (epoch < this.lastEpoch) broken(`epoch-history invariant 1: epoch ${epoch} after ${this.lastEpoch} at ${baseOffset}`);
+    if (epoch < this.lastEpoch)
+      broken(`epoch-history invariant 1: epoch ${epoch} after ${this.lastEpoch} at ${baseOffset}`);
     assert(
       last === undefined || baseOffset > last.startOffset,
       `epoch-history invariant 1: epoch ${epoch} starts at ${baseOffset}`,

@@ -108,7 +108,10 @@ export function appendVoters(
 }
 
 function appendBatch(core: Core, batch: BatchToAppend): void {
-  assert(batch.epoch === core.epoch && core.role.kind === 'leader', 'leadership invariant 1: append outside the own epoch');
+  assert(
+    batch.epoch === core.epoch && core.role.kind === 'leader',
+    'leadership invariant 1: append outside the own epoch',
+  );
   core.log.append(batch);
   core.outbox.emit({ kind: 'append', batch });
 }

@@ -126,7 +126,8 @@ export class LogView {
       return false;
     }
     if (endOffset <= this.#durableEnd) return false;
-    if (endOffset > this.#end) broken(`log-view invariant 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
+    if (endOffset > this.#end)
+      broken(`log-view invariant 1: flushed up to ${endOffset}, but the log ends at ${this.#end}`);
     this.#durableEnd = endOffset;
     return true;
   }

@@ -16,7 +16,7 @@ import { onVoteFailed, onVoteResponse } from './elections/election.ts';
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
-import { handleLateResponse, validateResponse, rejectIfImplausible } from './identity/claims.ts';
+import { handleLateResponse, rejectIfImplausible, validateResponse } from './identity/claims.ts';
 import { noteLogOf } from './identity/first-leader.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
@@ -28,7 +28,7 @@ import {
   type VoterChangeResult,
 } from './membership/voter-changes.ts';
 import type { PlacedControlRecord } from './membership/voter-history.ts';
-import { processResponseHead, noteLocations, rejectIfUnknownReplica } from './message-checks.ts';
+import { noteLocations, processResponseHead, rejectIfUnknownReplica } from './message-checks.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { PendingRequest } from './pending-requests.ts';
@@ -235,8 +235,7 @@ export class Raft {
         }
         core.noteResponse(pending, event.response);
         const isSound = pending.request.kind === event.response.kind;
-        if (isSound && validateResponse(core, event.from, event.response))
-          this.#onResponse(event.from, event.response);
+        if (isSound && validateResponse(core, event.from, event.response)) this.#onResponse(event.from, event.response);
         else this.#onFailed(pending);
         return;
       }

@@ -69,7 +69,10 @@ export function enterCandidate(core: Core, reason: RoleChangeReason): void {
   const deadlineMs = NEVER;
   const ownVoteVersion = core.outbox.writtenVersion + 1;
   enter(core, { kind: 'candidate', tally, deadlineMs, ownVoteVersion, noticedLoss: false }, quorumState, reason);
-  assert(core.outbox.writtenVersion === ownVoteVersion, 'core invariant 1: a candidacy is one write of the quorum state');
+  assert(
+    core.outbox.writtenVersion === ownVoteVersion,
+    'core invariant 1: a candidacy is one write of the quorum state',
+  );
 }
 
 /** After a lost round, a follower still doubts the leader, and the time of the next round is set. */

@@ -2,13 +2,14 @@
  * Runs the broker in Go, which was written from proto/ and docs/ alone, in one cluster with a broker that uses the TypeScript
  * client. The tests are skipped, with a message, if `go` is not on the PATH.
  */
-import { isFailure } from '../../src/base/error.ts';
+
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { isFailure } from '../../src/base/error.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import type { PartitionDescription } from '../../src/schema/commands/commands.ts';
 import { Cluster, freePorts, quorate } from './cluster.ts';

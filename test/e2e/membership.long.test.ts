@@ -1,6 +1,6 @@
-import { isFailure } from '../../src/base/error.ts';
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { isFailure } from '../../src/base/error.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import type { Command, Replies } from '../../src/schema/commands/commands.ts';
 import { ClientHistory } from '../faults/quorum/client-history.ts';

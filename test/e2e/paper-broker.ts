@@ -1,6 +1,6 @@
 /** Brokers without a process: they are registered and unfenced, so that replicas can be placed on them. */
 
-import { QuorateError, isFailure } from '../../src/base/error.ts';
+import { isFailure, QuorateError } from '../../src/base/error.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { systemRandom } from '../../src/client/system-random.ts';

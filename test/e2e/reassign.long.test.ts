@@ -1,7 +1,8 @@
 /** Moves a topic with messages to another broker by the command line, and back with the saved file. */
-import { isFailure } from '../../src/base/error.ts';
+
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { isFailure } from '../../src/base/error.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { Cluster, freePorts, quorate } from './cluster.ts';
 import { LOG_BROKER, Program } from './program.ts';

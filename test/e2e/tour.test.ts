@@ -1,8 +1,8 @@
-import { systemCodeOf } from '../../src/base/error.ts';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { systemCodeOf } from '../../src/base/error.ts';
 import { freePortBlock } from './cluster.ts';
 import { isAlive, Program, runJson } from './program.ts';
 import { pause, until } from './until.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { QuorateError, isFailure } from '../../src/base/error.ts';
+import { isFailure, QuorateError } from '../../src/base/error.ts';
 import {
   type CommandStreamName,
   decodeCommandFrame,

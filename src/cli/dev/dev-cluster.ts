@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { messageOf, QuorateError, isFailure } from '../../base/error.ts';
+import { isFailure, messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { addressText } from '../../config/address.ts';
 import type { CliIo } from '../cli-io.ts';

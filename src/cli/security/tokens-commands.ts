@@ -1,6 +1,6 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
-import { errorOf, type Failure, succeeded, isFailure } from '../../base/error.ts';
+import { errorOf, type Failure, isFailure, succeeded } from '../../base/error.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';

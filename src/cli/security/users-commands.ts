@@ -1,7 +1,7 @@
 /** `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and are never printed. */
 
 import { readFileSync } from 'node:fs';
-import { QuorateError, throwFailure, isFailure } from '../../base/error.ts';
+import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { CliContext } from '../cli-context.ts';

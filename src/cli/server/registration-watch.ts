@@ -1,5 +1,5 @@
 /** Asks the controllers again and again about a broker that has no controller on its node. */
-import { messageOf, isFailure } from '../../base/error.ts';
+import { isFailure, messageOf } from '../../base/error.ts';
 import type { NodeLogger } from '../../server/node/logger.ts';
 import type { Admin } from '../connection/admin.ts';
 import type { Registration } from './broker-process-state.ts';

@@ -1,7 +1,7 @@
 /** Reads and moves the partitions of topics, and describes how a reassignment changes them. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { type Failure, QuorateError, isFailure } from '../../base/error.ts';
+import { type Failure, isFailure, QuorateError } from '../../base/error.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../connection/admin.ts';
 import { textTable } from '../text-table.ts';

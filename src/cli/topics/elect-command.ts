@@ -1,6 +1,6 @@
 /** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
 
-import { succeeded, isFailure } from '../../base/error.ts';
+import { isFailure, succeeded } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { electionLoss } from '../../metadata/partitions/log-end.ts';
 import type {

@@ -1,5 +1,5 @@
 /** Asks Kafka's brokers for the log ends that the controller does not know, with the user's own login. */
-import { QuorateError, isFailure } from '../../base/error.ts';
+import { isFailure, QuorateError } from '../../base/error.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/partitions/log-end.ts';

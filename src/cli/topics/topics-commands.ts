@@ -1,6 +1,6 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
-import { errorOf, type Failure, QuorateError, succeeded, isFailure } from '../../base/error.ts';
+import { errorOf, type Failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';

@@ -2,9 +2,10 @@
  * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut down.
  * A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
  */
-import { isFailure } from '../../base/error.ts';
+
 import { assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
+import { isFailure } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';

@@ -56,8 +56,9 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
   for (const each of wanted) {
     if (work.spend(LOOK_UP)) yield null;
     const topic = each instanceof Topic ? each : findTopic(state, each);
-    const problem =
-      isFailure(topic) ? budget.reserveTexts([topic.message]) : yield* reserveTopic(asked, budget, topic, work);
+    const problem = isFailure(topic)
+      ? budget.reserveTexts([topic.message])
+      : yield* reserveTopic(asked, budget, topic, work);
     if (problem !== null) return problem;
     found.push(isFailure(topic) ? { ...topic, topic: each as TopicSelector } : topic);
   }

@@ -10,7 +10,7 @@
 
 import { assert, assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { type ErrorCode, type Failure, failure, messageOf, isFailure } from '../../base/error.ts';
+import { type ErrorCode, type Failure, failure, isFailure, messageOf } from '../../base/error.ts';
 import { type Offset, offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerCore } from '../../controller/controller.ts';

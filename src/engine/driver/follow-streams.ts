@@ -10,7 +10,7 @@
  */
 
 import { sometimes } from '../../base/coverage.ts';
-import { type Failure, failure, QuorateError, isFailure } from '../../base/error.ts';
+import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';

@@ -150,7 +150,8 @@ export class Standby {
 
   #take(bytes: Uint8Array): void {
     const header = readBatchHeader(bytes);
-    if (header.baseOffset !== this.#scanned) broken(`standby invariant 1: read ${header.baseOffset}, expected ${this.#scanned}`);
+    if (header.baseOffset !== this.#scanned)
+      broken(`standby invariant 1: read ${header.baseOffset}, expected ${this.#scanned}`);
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);

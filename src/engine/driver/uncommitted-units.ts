@@ -23,7 +23,10 @@ export class UncommittedUnits {
   note(mark: TransactionMark, baseOffset: Offset, endOffset: Offset): void {
     const open = this.#spans.at(-1);
     if (mark === 'begin') {
-      assert(open === undefined || open.endOffset <= baseOffset, 'uncommitted-units invariant 1: a transaction begins inside another');
+      assert(
+        open === undefined || open.endOffset <= baseOffset,
+        'uncommitted-units invariant 1: a transaction begins inside another',
+      );
       this.#spans.push({ startOffset: baseOffset, endOffset: Number.POSITIVE_INFINITY });
     } else if ((mark === 'end' || mark === 'abort') && open?.endOffset === Number.POSITIVE_INFINITY) {
       open.endOffset = endOffset;

@@ -38,7 +38,10 @@ export class RowAllocator {
       return start;
     }
     const available = this.#byStart.get(start);
-    assert(available !== undefined && available >= count, 'row-allocator invariant 1: the run found is free and long enough');
+    assert(
+      available !== undefined && available >= count,
+      'row-allocator invariant 1: the run found is free and long enough',
+    );
     this.#drop(start, available);
     if (available > count) this.#add(start + count, available - count);
     return start;

@@ -44,7 +44,12 @@ export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolea
  * Rejects a request from a cluster that was formed again, and returns true if it did: its sender has a voter's id but another directory, and does
  * not know the directory that votes here. Pre-votes of empty nodes are exempt; they are refused in the usual way.
  */
-export function rejectIfFromAnotherLog(core: Core, replyTo: ReplyTo, request: RaftRequest, meant: ReplicaKey | null): boolean {
+export function rejectIfFromAnotherLog(
+  core: Core,
+  replyTo: ReplyTo,
+  request: RaftRequest,
+  meant: ReplicaKey | null,
+): boolean {
   if (meant === null || meant.directoryId !== null || committedVoters(core).length === 0) return false;
   if (request.kind === 'Vote' && request.preVote && request.lastOffset === 0) return false;
   const { id, directoryId } = request.replica;

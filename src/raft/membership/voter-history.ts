@@ -83,7 +83,10 @@ export class VoterHistory {
   noteAppend(offset: number, record: ControlRecord): void {
     if (record.kind === 'LeaderChange') return;
     const last = this.#entries.at(-1);
-    assert(last === undefined || offset >= last.offset, `voter-history invariant 1: offset ${offset} after ${last?.offset}`);
+    assert(
+      last === undefined || offset >= last.offset,
+      `voter-history invariant 1: offset ${offset} after ${last?.offset}`,
+    );
     this.#entries.push({ offset, record });
     this.#derive();
   }

@@ -135,9 +135,15 @@ export function takeSnapshot(
     sometimes('raft: log has overtaken a snapshot');
     return null;
   }
-  assert(role.kind !== 'leader', `snapshot-transfer invariant 3: a snapshot at ${snapshotId.offset} replaces the leader's log`);
+  assert(
+    role.kind !== 'leader',
+    `snapshot-transfer invariant 3: a snapshot at ${snapshotId.offset} replaces the leader's log`,
+  );
   const committed = core.highWatermark ?? 0;
-  assert(snapshotId.offset >= committed, `snapshot-transfer invariant 3: ${snapshotId.offset} is below ${committed}, committed`);
+  assert(
+    snapshotId.offset >= committed,
+    `snapshot-transfer invariant 3: ${snapshotId.offset} is below ${committed}, committed`,
+  );
   sometimes('raft: snapshot has replaced the log');
   log.resetTo(snapshotId, controlRecords);
   core.raiseHighWatermark(snapshotId.offset);

@@ -98,7 +98,10 @@ export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
     batch.recordCount >= 1 && batch.offsetSpan >= batch.recordCount,
     'batch invariant 2: a record takes at least one offset',
   );
-  assert(batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32, 'batch invariant 2: span and epoch fit their fields');
+  assert(
+    batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32,
+    'batch invariant 2: span and epoch fit their fields',
+  );
   const length = BATCH_HEADER_BYTES + batch.payload.length;
   const bytes = pool?.bytes(length) ?? new Uint8Array(length);
   assert(bytes.length <= MAX_STORED_BATCH_BYTES, 'a batch is not larger than any reader accepts');

@@ -2,7 +2,7 @@
  * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows the last contact of
  * each broker, and why a broker is fenced.
  */
-import { QuorateError, isFailure } from '../../base/error.ts';
+import { isFailure, QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/sentences.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';

@@ -4,7 +4,7 @@
  */
 
 import { assertNever } from '../../base/assert.ts';
-import { QuorateError, throwFailure, isFailure } from '../../base/error.ts';
+import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import { counted, sentence } from '../../base/sentences.ts';
 import { shellWord } from '../../base/shell-word.ts';

@@ -1,7 +1,7 @@
 /** Unary methods: one command, one answer. For other languages and tools; our own client uses the streams. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
-import { type Failure, failure, QuorateError, isFailure } from '../../base/error.ts';
+import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { ControllerService, LeadershipTransferDone, QuorumChangeDone } from '../../engine/driver/ports.ts';
 import type { GrpcLimits } from '../../net/channel/options.ts';

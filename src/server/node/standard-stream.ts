@@ -1,6 +1,7 @@
 /** Standard output and standard error for a process that must not wait for their readers. */
-import { systemCodeOf } from '../../base/error.ts';
+
 import { constants, fstatSync, openSync, writeSync } from 'node:fs';
+import { systemCodeOf } from '../../base/error.ts';
 import { NonBlockingOutput, type WriteSome } from './non-blocking-output.ts';
 
 /** One per stream and process. Two would mix their lines. */

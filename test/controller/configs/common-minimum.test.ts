@@ -1,7 +1,7 @@
 /** What is told of min.insync.replicas before eligible leader replicas are turned on is what all brokers then get. */
 
-import { isFailure } from '../../../src/base/error.ts';
 import { expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
 import type { DescribeConfigsReply } from '../../../src/schema/commands/commands.ts';
 import { activeWorld } from '../world.ts';
 

@@ -1,7 +1,7 @@
 /** Settings of a topic that do not go together, where test/kafka/vectors has none: at creation, and stored by an earlier release. */
 
-import { isFailure } from '../../../src/base/error.ts';
 import { expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
 import type { CreateTopicsReply } from '../../../src/schema/commands/commands.ts';
 import { changeSettings, topic, worldOf } from '../requests.ts';
 import type { World } from '../world.ts';

@@ -1,5 +1,5 @@
-import { isFailure } from '../../../src/base/error.ts';
 import { describe, expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { Driver } from '../../../src/engine/driver/driver.ts';

@@ -1,6 +1,7 @@
 /** What a configuration says of all topics reaches the decisions of the controller. */
-import { isFailure } from '../../../src/base/error.ts';
+
 import { describe, expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { SingleNode } from './single-node.ts';
 

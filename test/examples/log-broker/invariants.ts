@@ -49,7 +49,10 @@ export class InvariantChecks {
         const log = this.#cluster.machine(id).logs[partition];
         const texts = log?.entries.slice(0, log.flushedEndOffset).map(textOf) ?? [];
         seen.forEach((text, offset) => {
-          demand(texts[offset] === text, `invariant 3: ISR member ${id} of t-${partition} has not flushed ${text} at ${offset}`);
+          demand(
+            texts[offset] === text,
+            `invariant 3: ISR member ${id} of t-${partition} has not flushed ${text} at ${offset}`,
+          );
         });
       }
       for (const { machine, leader } of leaders) {
@@ -97,12 +100,18 @@ export class InvariantChecks {
     this.#highWatermarks.set(leader, highWatermark);
     for (const id of this.#cluster.controlPlane.partition(partition).isr) {
       const end = this.#cluster.machine(id).logs[partition]?.flushedEndOffset ?? 0;
-      demand(highWatermark <= end, `invariant 3: ${who}: the high watermark is ${highWatermark}, ISR member ${id} has ${end}`);
+      demand(
+        highWatermark <= end,
+        `invariant 3: ${who}: the high watermark is ${highWatermark}, ISR member ${id} has ${end}`,
+      );
     }
     const visible = this.#cluster.consume(machine.brokerId, partition, 0);
     if (typeof visible === 'string') return;
     visible.map(textOf).forEach((text, offset) => {
-      demand((seen[offset] ?? text) === text, `invariant 2: ${who}: shows ${text} at ${offset}, it was ${seen[offset]}`);
+      demand(
+        (seen[offset] ?? text) === text,
+        `invariant 2: ${who}: shows ${text} at ${offset}, it was ${seen[offset]}`,
+      );
       seen[offset] = text;
     });
   }
@@ -110,14 +119,20 @@ export class InvariantChecks {
   #checkKept(entries: readonly Entry[], seen: readonly string[], partition: number): void {
     const texts = entries.map(textOf);
     seen.forEach((text, offset) => {
-      demand(texts[offset] === text, `invariant 2: the leader of t-${partition} has ${texts[offset]} at ${offset}, not ${text}`);
+      demand(
+        texts[offset] === text,
+        `invariant 2: the leader of t-${partition} has ${texts[offset]} at ${offset}, not ${text}`,
+      );
     });
     for (const { partition: own, acks, responses, texts: sent } of this.#cluster.orders) {
       const [response] = responses;
       if (own !== partition || acks !== -1 || response === undefined || 'code' in response) continue;
       sent.forEach((text, index) => {
         const offset = response.baseOffset + index;
-        demand(texts[offset] === text, `invariant 1: ${text} was acknowledged at ${offset}, the leader has ${texts[offset]}`);
+        demand(
+          texts[offset] === text,
+          `invariant 1: ${text} was acknowledged at ${offset}, the leader has ${texts[offset]}`,
+        );
       });
     }
   }
@@ -125,7 +140,10 @@ export class InvariantChecks {
   #checkOrders(partition: number, inLogs: ReadonlySet<string>): void {
     for (const order of this.#cluster.orders) {
       if (order.partition !== partition) continue;
-      demand(order.responses.length <= 1, `invariant 7: the order ${order.texts} was answered ${order.responses.length} times`);
+      demand(
+        order.responses.length <= 1,
+        `invariant 7: the order ${order.texts} was answered ${order.responses.length} times`,
+      );
       const [response] = order.responses;
       if (response === undefined || !('code' in response) || response.maybeAppended) continue;
       for (const text of order.texts) demand(!inLogs.has(text), `invariant 7: ${text} is in a log: ${response.code}`);

@@ -1,5 +1,5 @@
 /** Asks the quorum for leaders and ISRs, to select the targets of faults, and to check the recovery at the end. */
-import { QuorateError, isFailure } from '../../../src/base/error.ts';
+import { isFailure, QuorateError } from '../../../src/base/error.ts';
 import type { AdminClient } from '../../../src/client/admin-client.ts';
 import type { PartitionDescription, TopicDescription } from '../../../src/schema/commands/commands.ts';
 import type { FinalTopic } from './history.ts';

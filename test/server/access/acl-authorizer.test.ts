@@ -1,7 +1,7 @@
 /** Who may do what when ACLs decide. */
 
-import { isFailure } from '../../../src/base/error.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { isFailure } from '../../../src/base/error.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';

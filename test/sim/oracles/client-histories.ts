@@ -141,10 +141,9 @@ export class ClientHistories extends Oracle {
         break;
       case 'DescribeBrokers':
         for (const broker of reply.brokers) {
-          const output: BrokerOutput =
-            isFailure(broker)
-              ? { kind: 'missing' }
-              : { kind: 'seen', incarnation: broker.incarnationId, epoch: broker.brokerEpoch };
+          const output: BrokerOutput = isFailure(broker)
+            ? { kind: 'missing' }
+            : { kind: 'seen', incarnation: broker.incarnationId, epoch: broker.brokerEpoch };
           this.#broker(completed, broker.brokerId, { kind: 'read' }, output);
         }
         break;

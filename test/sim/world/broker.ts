@@ -3,8 +3,8 @@
  * leader adds every active replica after a while, and sometimes drops one.
  */
 
-import { isFailure } from '../../../src/base/error.ts';
 import { assertNever } from '../../../src/base/assert.ts';
+import { isFailure } from '../../../src/base/error.ts';
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
 import { BrokerCore } from '../../../src/client/core/broker-core.ts';

@@ -25,7 +25,9 @@ export class EpochIndex {
     const last = this.#starts.at(-1);
     if (last?.epoch === epoch) return;
     if (last !== undefined && (epoch < last.epoch || offset <= last.startOffset)) {
-      throw new Error(`invariant 1: epoch ${epoch} at offset ${offset} after epoch ${last.epoch} at ${last.startOffset}`);
+      throw new Error(
+        `invariant 1: epoch ${epoch} at offset ${offset} after epoch ${last.epoch} at ${last.startOffset}`,
+      );
     }
     this.#starts.push({ epoch, startOffset: offset });
   }
