@@ -10,7 +10,7 @@
  */
 
 import { sometimes } from '../../../base/coverage.ts';
-import { isFailure, messageOf, QuorateError } from '../../../base/error.ts';
+import { messageOf, QuorateError } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, type Offset, type OffsetAndEpoch } from '../../../base/ids.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import type { SnapshotHead } from '../../../schema/bytes/snapshot.ts';
