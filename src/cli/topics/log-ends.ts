@@ -2,7 +2,7 @@
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
-import { bestCandidate, electionLoss, type LogEnd } from '../../metadata/partitions/log-end.ts';
+import { bestCandidate, electionLoss, type LogEnd, withoutUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
@@ -77,7 +77,7 @@ function completed(
   const replicas = explained.replicas.map((replica) => {
     const logEnd = reported(replica.brokerId);
     return logEnd
-      ? { ...replica, logEnd, words: replica.words.replace(/ Its log end is not known: .*/s, '') }
+      ? { ...replica, logEnd, words: withoutUnknownLogEnd(replica.words) }
       : replica;
   });
   if (!explained.uncleanElection.mayLoseRecords) return { ...explained, replicas };

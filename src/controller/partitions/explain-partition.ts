@@ -4,7 +4,7 @@
  */
 
 import { counted } from '../../base/sentences.ts';
-import { electionLoss, type ReplicaLog } from '../../metadata/partitions/log-end.ts';
+import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
@@ -66,8 +66,8 @@ function explainReplica(
   const standing = standingOf(partition, brokerId);
   const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
   const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
-  const report = isUnknown ? ` Its log end is not known: ${whyNoReport(context, partition, brokerId)}.` : '';
-  return { brokerId, standing, isAvailable: away === null, words: role + report, ...(logEnd !== null && { logEnd }) };
+  const words = isUnknown ? withUnknownLogEnd(role, whyNoReport(context, partition, brokerId)) : role;
+  return { brokerId, standing, isAvailable: away === null, words, ...(logEnd !== null && { logEnd }) };
 }
 
 function whyNoReport({ state, logEnds, isActive }: QueryContext, partition: PartitionRecord, brokerId: number): string {

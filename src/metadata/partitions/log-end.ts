@@ -73,3 +73,17 @@ export function electionLoss(leader: number, replicas: readonly ReplicaLog[]): E
   const words = `Broker ${leader} would lead. Its log ends at ${logEndText(own)}. ${cost}`;
   return { leader, mayLoseRecords: losses.length > 0, words };
 }
+
+/** Controllers of earlier releases send the same text, so it must not change. */
+const UNKNOWN_LOG_END = ' Its log end is not known: ';
+
+/** Appends to the explanation of a replica why its log end is not known. */
+export function withUnknownLogEnd(explanation: string, reason: string): string {
+  return `${explanation}${UNKNOWN_LOG_END}${reason}.`;
+}
+
+/** Removes what {@link withUnknownLogEnd} has appended, for a client that has asked the broker itself. */
+export function withoutUnknownLogEnd(explanation: string): string {
+  const at = explanation.indexOf(UNKNOWN_LOG_END);
+  return at < 0 ? explanation : explanation.slice(0, at);
+}
