@@ -92,6 +92,8 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
 /** Decides what the active controller writes and replies. */
 export class ControllerCore {
   readonly #context: ControllerContext;
+  /** Has every field of a decision already: in Node 20, a spread that adds a field creates a hidden class each time. */
+  readonly #decisionTemplate: Decision;
   /** null while another node is the active controller. */
   #periodic: PeriodicWork | null = null;
   #logEndElections: LogEndElections | null = null;
@@ -115,6 +117,7 @@ export class ControllerCore {
       logEnds: new LogEndReports(),
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
+    this.#decisionTemplate = { ...this.#context, now: { monotonicMs: 0, wallMs: 0 }, nextOffset: 0 };
   }
 
   /**
@@ -267,33 +270,6 @@ export class ControllerCore {
   }
 
   #decision(now: Now, nextOffset: number): Decision {
-    const {
-      state,
-      options,
-      random,
-      sessions,
-      crashes,
-      returns,
-      mutations,
-      tokenHmacs,
-      logEnds,
-      otherControllers,
-      isController,
-    } = this.#context;
-    return {
-      state,
-      options,
-      random,
-      sessions,
-      crashes,
-      returns,
-      mutations,
-      tokenHmacs,
-      logEnds,
-      otherControllers,
-      isController,
-      now,
-      nextOffset,
-    };
+    return { ...this.#decisionTemplate, now, nextOffset };
   }
 }
