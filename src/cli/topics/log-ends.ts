@@ -76,9 +76,7 @@ function completed(
 ): PartitionExplanation {
   const replicas = explained.replicas.map((replica) => {
     const logEnd = reported(replica.brokerId);
-    return logEnd
-      ? { ...replica, logEnd, words: withoutUnknownLogEnd(replica.words) }
-      : replica;
+    return logEnd ? { ...replica, logEnd, words: withoutUnknownLogEnd(replica.words) } : replica;
   });
   if (!explained.uncleanElection.mayLoseRecords) return { ...explained, replicas };
   const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
