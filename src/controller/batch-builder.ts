@@ -139,7 +139,7 @@ export class BatchBuilder {
     this.#bytes += bytes;
     assert(
       this.#offsets <= this.#limits.maxBatchOffsets,
-      'batch-builder invariant 3: more offsets than a batch may have',
+      'batch-builder invariant 3: the batch spans more offsets than the limit',
     );
   }
 }

@@ -258,7 +258,7 @@ export class ControllerCore {
 
   /** Does one unit of periodic work that is due, or returns null. Call it again until the next deadline is in the future. */
   tick(now: Now, nextOffset: number): TickOutcome | null {
-    const periodic = must(this.#periodic, 'only the active controller ticks');
+    const periodic = must(this.#periodic, 'only the active controller runs periodic work');
     const decision = this.#decision(now, nextOffset);
     const elections = this.#logEndElections;
     const isDue = elections !== null && elections.nextDeadlineMs <= now.monotonicMs;

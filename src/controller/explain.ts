@@ -15,7 +15,7 @@ export function explain(context: QueryContext, { brokerIds, partitions }: Explai
   if (brokerIds.length + partitions.length > MAX_EXPLAINED) {
     return failure(
       'INVALID_REQUEST',
-      `at most ${MAX_EXPLAINED} brokers and partitions are explained at a time; ask for fewer`,
+      `at most ${MAX_EXPLAINED} brokers and partitions can be explained at a time; ask for fewer`,
     );
   }
   const { state } = context;

@@ -17,7 +17,7 @@ export function valueSizeProblem(name: string, value: string | null): Failure | 
   if (value === null || value.length * 3 <= MAX_TEXT_BYTES) return null;
   const bytes = utf8Length(value);
   if (bytes <= MAX_TEXT_BYTES) return null;
-  const message = `the value of '${name}' would have ${bytes} bytes, and Kafka's brokers take ${MAX_TEXT_BYTES} at the most; shorten it`;
+  const message = `the value of '${name}' would have ${bytes} bytes, but Kafka's brokers accept at most ${MAX_TEXT_BYTES}; shorten it`;
   return failure('INVALID_CONFIG', message);
 }
 

@@ -98,7 +98,7 @@ export function resolveControllerOptions(
 ): ControllerOptions {
   const options: ControllerOptions = { ...DEFAULTS, ...given };
   assert(options.clusterId.length > 0, 'clusterId must not be empty');
-  assert(options.maxBatchOffsets <= MAX_BATCH_OFFSETS, `maxBatchOffsets is at most ${MAX_BATCH_OFFSETS}`);
+  assert(options.maxBatchOffsets <= MAX_BATCH_OFFSETS, `maxBatchOffsets must be at most ${MAX_BATCH_OFFSETS}`);
   for (const name of Object.keys(DEFAULTS) as (keyof typeof DEFAULTS)[]) {
     if (typeof DEFAULTS[name] !== 'number') continue;
     const [value, min] = [options[name], MAY_BE_ZERO.includes(name) ? 0 : 1];

@@ -81,7 +81,7 @@ export function runToEnd(steps: QuerySteps): ReadReply | Failure {
 /** Joins the parts of an answer: each list contains the items of all parts. */
 export function joinReplies(parts: readonly ReadReply[]): ReadReply {
   const [first, ...others] = parts;
-  if (first === undefined) throw new Error('an answer has at least one part');
+  if (first === undefined) throw new Error('a response must have at least one part');
   if (others.length === 0) return first;
   const lists = Object.entries(first).filter(([, value]) => Array.isArray(value));
   const joined = lists.map(([name]) => {

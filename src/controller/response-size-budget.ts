@@ -73,7 +73,7 @@ export class ResponseSizeBudget {
   #reserve(bytes: number): Failure | null {
     this.#bytes += bytes;
     if (this.#bytes <= this.#maxBytes) return null;
-    const what = `the answer would have more than the ${this.#maxBytes} bytes that an answer may have`;
-    return failure('MESSAGE_TOO_LARGE', `${what}; ask for less at a time, or follow the metadata`);
+    const what = `the response would exceed the limit of ${this.#maxBytes} bytes`;
+    return failure('MESSAGE_TOO_LARGE', `${what}; request less at a time, or follow the metadata log`);
   }
 }

@@ -47,7 +47,7 @@ function* partitionsOf(bulk: PartitionsRecord): Generator<PartitionRecord> {
     const directories: Uuid[] = [];
     for (let i = first; i < first + width; i++) {
       const index = bulk.directories[i] ?? 0;
-      directories.push(must(bulk.directoryIds[index], 'a bulk record names its directories'));
+      directories.push(must(bulk.directoryIds[index], 'a bulk record refers to a directory that is not in its dictionary'));
     }
     yield {
       kind: 'Partition',
@@ -82,7 +82,7 @@ function* partitionChangesOf(bulk: PartitionChangesRecord): Generator<PartitionC
       yield {
         kind: 'PartitionChange',
         topicId,
-        partition: must(bulk.partitions[row], 'a bulk record names its partitions'),
+        partition: must(bulk.partitions[row], 'a bulk record has fewer partition numbers than changes'),
         isr,
         leader: leader === NO_LEADER_CHANGE ? null : leader,
         replicas: null,

@@ -68,7 +68,7 @@ export class HistoryWatch {
         const lastKnownElr = record.lastKnownElr ?? before.lastKnownElr;
         this.#epochs.set(key, { leaderEpoch, partitionEpoch: before.partitionEpoch + 1, elr, lastKnownElr });
         touched.add(key);
-        return changesNothing(record) ? [`M5: a change of ${key} says nothing`] : [];
+        return changesNothing(record) ? [`M5: a change of ${key} is empty`] : [];
       }
       case 'ClearElr': {
         const prefix = record.topicName === '' ? '' : `${this.#idsByName.get(record.topicName)} `;

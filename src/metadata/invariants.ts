@@ -57,9 +57,9 @@ export function leaderIsInIsr(state: CheckedState, partitions: Checked = partiti
     const { topic, row, replicas, isr, leader } = checked;
     const wrong = (what: string): number => found.push(`${nameOf(checked)}: ${what}`);
     if (!state.partitions.isLive(row)) wrong(`its row ${row} is not live`);
-    if (state.partitions.topicNumberOf(row) !== topic.number) wrong(`its row ${row} is another topic's`);
+    if (state.partitions.topicNumberOf(row) !== topic.number) wrong(`its row ${row} belongs to another topic`);
     if (leader === NO_LEADER) continue;
-    if (!replicas.includes(leader)) wrong(`the leader ${leader} is no replica`);
+    if (!replicas.includes(leader)) wrong(`the leader ${leader} is not a replica`);
     if (!isr.includes(leader)) wrong(`the leader ${leader} is not in the ISR`);
   }
   return found;
@@ -99,8 +99,8 @@ export function setsAreDisjoint(state: CheckedState, partitions: Checked = parti
     const count = rows.replicaCountOf(row);
     const lastKnown = rows.lastKnownElrOf(row);
     const wrong = (what: string): number => found.push(`${nameOf(checked)}: ${what}`);
-    if ((isr & elr) !== 0) wrong('a broker is in ISR and ELR');
-    if (count < 32 && (isr | elr) >>> 0 >= 2 ** count) wrong('ISR or ELR reach beyond the replicas');
+    if ((isr & elr) !== 0) wrong('a broker is in both the ISR and the ELR');
+    if (count < 32 && (isr | elr) >>> 0 >= 2 ** count) wrong('the ISR or ELR has a broker that is not a replica');
     const leaderRecoveryState = rows.isRecovering(row) ? 'RECOVERING' : 'RECOVERED';
     const leaderEpoch = rows.leaderEpochOf(row);
     if (elr === 0 && isRestored({ isr: checked.isr, elr: [], leaderRecoveryState, leaderEpoch })) continue;
@@ -157,7 +157,7 @@ export function reassignmentIsWithinReplicas(state: CheckedState, partitions: Ch
     const moving = [...state.partitions.addingOf(row), ...state.partitions.removingOf(row)];
     if (new Set(moving).size < moving.length) found.push(`${nameOf(checked)}: a replica is added or removed twice`);
     const stray = moving.filter((broker) => !replicas.includes(broker));
-    if (stray.length > 0) found.push(`${nameOf(checked)}: [${stray.join(', ')}] move but are no replicas`);
+    if (stray.length > 0) found.push(`${nameOf(checked)}: [${stray.join(', ')}] are being added or removed, but are not replicas`);
   }
   return found;
 }
@@ -168,9 +168,9 @@ export function topicsAreOneToOne(state: CheckedState): string[] {
   const names = new Map<string, string>();
   const rows = new Set<number>();
   for (const topic of state.topics.all()) {
-    if (state.topics.byName(topic.name) !== topic) found.push(`${topic.name}: its name leads elsewhere`);
-    if (state.topics.byId(topic.id) !== topic) found.push(`${topic.name}: its id leads elsewhere`);
-    if (state.topics.byNumber(topic.number) !== topic) found.push(`${topic.name}: its number leads elsewhere`);
+    if (state.topics.byName(topic.name) !== topic) found.push(`${topic.name}: the index by name returns another topic`);
+    if (state.topics.byId(topic.id) !== topic) found.push(`${topic.name}: the index by id returns another topic`);
+    if (state.topics.byNumber(topic.number) !== topic) found.push(`${topic.name}: the index by number returns another topic`);
     const key = collisionKey(topic.name);
     const other = names.get(key);
     if (other !== undefined) found.push(`${topic.name} and ${other} collide`);
@@ -197,7 +197,7 @@ export function configsHaveTheirTopic(state: CheckedState): string[] {
   const found: string[] = [];
   for (const { resourceType, resourceName } of state.configs.all()) {
     if (resourceType !== 'TOPIC' || state.topics.byName(resourceName) !== undefined) continue;
-    found.push(`there are configs of ${resourceName}, which is no topic`);
+    found.push(`there are configs for the missing topic ${resourceName}`);
   }
   return found;
 }
@@ -232,8 +232,8 @@ export function countsAreRecounts(state: CheckedState, partitions: Checked = par
     ...differences('in ISR', inIsr, new Map(state.partitions.counts.inIsr.entries())),
   ];
   if (leaderless !== state.partitions.leaderless)
-    found.push(`${leaderless} leaderless, not ${state.partitions.leaderless}`);
-  if (live !== state.partitions.liveRows) found.push(`${live} partitions, not ${state.partitions.liveRows}`);
+    found.push(`there are ${leaderless} leaderless partitions, but the counter says ${state.partitions.leaderless}`);
+  if (live !== state.partitions.liveRows) found.push(`there are ${live} partitions, but the counter says ${state.partitions.liveRows}`);
   return found;
 }
 
@@ -242,7 +242,7 @@ export function aclsAreIndexed({ acls }: CheckedState): string[] {
   const found: string[] = [];
   for (const acl of acls.values()) {
     const indexed = acls.index.find(acl)?.id ?? null;
-    if (indexed !== acl.id) found.push(`the ACL ${acl.id} is found as ${indexed}`);
+    if (indexed !== acl.id) found.push(`the index returns ${indexed} for the ACL ${acl.id}`);
   }
   if (acls.index.size !== acls.size) found.push(`${acls.size} ACLs, and ${acls.index.size} in the index`);
   return found;

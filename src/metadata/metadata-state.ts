@@ -46,7 +46,7 @@ export class MetadataState extends StateParts implements StateView {
   advanceTo(endOffset: number): void {
     assert(
       endOffset >= this.#appliedEndOffset,
-      'metadata-state invariant 1: the applied offset only falls by a roll back',
+      'metadata-state invariant 1: only a rollback may lower the applied offset',
     );
     this.#appliedEndOffset = endOffset;
   }
@@ -58,7 +58,7 @@ export class MetadataState extends StateParts implements StateView {
   applySnapshotRecord(record: MetadataRecord, endOffset: number): void {
     assert(
       this.#appliedEndOffset === 0 && !this.undo.enabled,
-      'metadata-state invariant 1: a snapshot is loaded into an empty state',
+      'metadata-state invariant 1: a snapshot must be loaded into an empty state',
     );
     applyRecord(this, record, Math.max(0, endOffset - 1));
   }
@@ -75,7 +75,7 @@ export class MetadataState extends StateParts implements StateView {
 
   /** Undoes every record at or after `endOffset`, which must be the end of a batch and not below the stable offset. */
   rollbackTo(endOffset: number): void {
-    assert(this.undo.enabled, 'metadata-state invariant 3: without undo there is nothing to roll back with');
+    assert(this.undo.enabled, 'metadata-state invariant 3: cannot roll back without an undo log');
     if (endOffset >= this.#appliedEndOffset) return;
     undoFrom(this, endOffset);
     this.#changes++;
@@ -101,7 +101,7 @@ export class MetadataState extends StateParts implements StateView {
 
   /** An immutable view of the present state. Only between batches and outside of transactions. */
   freeze(): FrozenState {
-    assert(this.openTransactionOffset === null, 'metadata-state: a snapshot is taken outside of transactions');
+    assert(this.openTransactionOffset === null, 'metadata-state: cannot take a snapshot inside a transaction');
     const frozen = this.partitions.freeze();
     return {
       appliedEndOffset: this.#appliedEndOffset,

@@ -110,7 +110,7 @@ export function partitionOf(topic: Topic, row: number): number {
     const at = row - extent.firstRow;
     if (at >= 0 && at < extent.count) return extent.firstPartition + at;
   }
-  broken(`row ${row} is none of topic ${topic.name}'s`);
+  broken(`row ${row} does not belong to topic ${topic.name}`);
 }
 
 /** The name as used to find collisions: metric names cannot tell "." from "_". */
@@ -200,7 +200,7 @@ export class TopicTable extends TopicShards {
 
   /** Frees a number. The caller ensures invariant 2. */
   releaseNumber(number: number): void {
-    assert(this.#byNumber[number] === undefined, 'topics invariant 2: a number is released after its topic is gone');
+    assert(this.#byNumber[number] === undefined, 'topics invariant 2: cannot release the number of a topic that still exists');
     this.#freeNumbers.push(number);
   }
 
@@ -209,7 +209,7 @@ export class TopicTable extends TopicShards {
     const isNew = this.#topics.set(topic.id, topic) && this.#numbersByName.set(topic.name, topic.number);
     assert(
       isNew && this.#byNumber[topic.number] === undefined,
-      'topics invariant 1: only a topic that is not here is added',
+      'topics invariant 1: cannot add a topic that already exists',
     );
     this.#byNumber[topic.number] = topic;
     this.#comings++;
@@ -223,7 +223,7 @@ export class TopicTable extends TopicShards {
     const before = this.#byNumber[topic.number];
     assert(
       before?.id === topic.id && before.name === topic.name,
-      'topics invariant 1: a topic is replaced by its later self',
+      'topics invariant 1: a topic can be replaced only by a newer version of itself',
     );
     this.#topics.set(topic.id, topic);
     this.#byNumber[topic.number] = topic;
@@ -232,7 +232,7 @@ export class TopicTable extends TopicShards {
   /** Removes a topic. Its number stays allocated until {@link releaseNumber}. */
   remove(topic: Topic): void {
     const isHere = this.#topics.delete(topic.id) && this.#numbersByName.delete(topic.name);
-    assert(isHere, 'topics invariant 1: only a topic that is here is removed');
+    assert(isHere, 'topics invariant 1: cannot remove a topic that does not exist');
     this.#byNumber[topic.number] = undefined;
     this.#comings++;
     if (!canCollide(topic.name)) return;

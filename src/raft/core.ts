@@ -150,11 +150,11 @@ export class Core {
     const from = this.#role;
     assert(
       LEGAL_TRANSITIONS[from.kind].includes(role.kind),
-      `roles invariant 1: ${from.kind} to ${role.kind} (${reason.text})`,
+      `roles invariant 1: illegal transition from ${from.kind} to ${role.kind} (${reason.text})`,
     );
     assert(
       !VOTERS_ONLY.has(role.kind) || this.mayCampaign || from.kind === 'leader',
-      `roles invariant 1: observer as ${role.kind}`,
+      `roles invariant 1: an observer cannot become ${role.kind}`,
     );
     this.voidRequests();
     const before = this.#quorumState;
@@ -174,14 +174,14 @@ export class Core {
     const now = this.#quorumState;
     assert(
       next.leaderEpoch >= now.leaderEpoch,
-      `core invariant 1: epoch ${now.leaderEpoch} back to ${next.leaderEpoch}`,
+      `core invariant 1: the epoch cannot go back from ${now.leaderEpoch} to ${next.leaderEpoch}`,
     );
     if (next.leaderEpoch === now.leaderEpoch) {
       const leaderKept = now.leaderId === null || now.leaderId === next.leaderId;
       const { votedId, votedDirectoryId: directory } = now;
       const voteKept = votedId === null || (votedId === next.votedId && directory === next.votedDirectoryId);
-      assert(leaderKept, `core invariant 1: leaders ${now.leaderId} and ${next.leaderId} in epoch ${now.leaderEpoch}`);
-      assert(voteKept, `core invariant 1: votes for ${now.votedId} and ${next.votedId} in epoch ${now.leaderEpoch}`);
+      assert(leaderKept, `core invariant 1: two leaders, ${now.leaderId} and ${next.leaderId}, in epoch ${now.leaderEpoch}`);
+      assert(voteKept, `core invariant 1: two votes, for ${now.votedId} and ${next.votedId}, in epoch ${now.leaderEpoch}`);
       if (now.leaderId === next.leaderId && votedId === next.votedId) return;
     }
     if (next.leaderEpoch > now.leaderEpoch) this.backoff.noteEpoch();
@@ -192,7 +192,7 @@ export class Core {
   /** Notes that everything before `offset` is committed. */
   raiseHighWatermark(offset: Offset): void {
     if (this.#highWatermark !== null && offset <= this.#highWatermark) return;
-    if (offset > this.log.end) broken(`core invariant 2: high watermark ${offset} past the log end ${this.log.end}`);
+    if (offset > this.log.end) broken(`core invariant 2: the high watermark ${offset} is past the log end ${this.log.end}`);
     this.#highWatermark = offset;
     this.outbox.emit({ kind: 'highWatermark', offset });
   }

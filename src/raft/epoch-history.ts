@@ -52,10 +52,10 @@ export class EpochHistory {
     if (last !== undefined && last.epoch === epoch) return;
     if (last === undefined && this.#baseEpoch === epoch) return;
     if (epoch < this.lastEpoch)
-      broken(`epoch-history invariant 1: epoch ${epoch} after ${this.lastEpoch} at ${baseOffset}`);
+      broken(`epoch-history invariant 1: epoch ${epoch} cannot follow epoch ${this.lastEpoch} at offset ${baseOffset}`);
     assert(
       last === undefined || baseOffset > last.startOffset,
-      `epoch-history invariant 1: epoch ${epoch} starts at ${baseOffset}`,
+      `epoch-history invariant 1: epoch ${epoch} cannot start at offset ${baseOffset}`,
     );
     this.#entries.push({ epoch, startOffset: baseOffset });
   }

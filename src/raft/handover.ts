@@ -43,7 +43,7 @@ export function pollResigned(core: Core, role: Resigned): void {
     if (role.notifyAtMs.size === 0 || role.deadlineMs <= core.nowMs) completeStop(core);
   } else if (role.deadlineMs <= core.nowMs) {
     sometimes('raft: resigned, and nobody took over');
-    const reason = because('nobody-took-over', 'nobody else took over');
+    const reason = because('nobody-took-over', 'no other voter took over');
     if (core.mayCampaign) enterProspective(core, reason);
     else enterUnattached(core, core.quorumState, reason);
     return;

@@ -110,7 +110,7 @@ export function appendVoters(
 function appendBatch(core: Core, batch: BatchToAppend): void {
   assert(
     batch.epoch === core.epoch && core.role.kind === 'leader',
-    'leadership invariant 1: append outside the own epoch',
+    'leadership invariant 1: cannot append outside the epoch of this leader',
   );
   core.log.append(batch);
   core.outbox.emit({ kind: 'append', batch });
@@ -134,7 +134,7 @@ function problemWith(core: Core, leader: Leader, draft: BatchDraft): Failure | n
   const { maxBatchBytes, maxBatchOffsets, maxUncommittedBytes } = core.options;
   const bytes = draft.payload.length;
   const span = draft.offsetSpan;
-  if (!Number.isInteger(span) || span <= 0) broken(`leadership: a batch of ${span} offsets`);
+  if (!Number.isInteger(span) || span <= 0) broken(`leadership: a batch cannot span ${span} offsets`);
   if (core.stop !== 'no') return failure('SHUTTING_DOWN', `node ${core.options.self.id} is stopping`);
   if (leader.handOver !== null) return failure('NOT_CONTROLLER', 'leadership is being handed over');
   if (leader.highWatermark === null) return failure('NOT_CONTROLLER', 'no record of this epoch is committed yet');
@@ -233,7 +233,7 @@ export function pollLeader(core: Core, leader: Leader): void {
     const isDone = leader.highWatermark === core.log.end && !isBehind(core, leader, leader.handOver.to);
     if (isDone || leader.handOver.deadlineMs <= core.nowMs) {
       sometimes(isDone ? 'raft: stopping leader has committed all' : 'raft: stopping leader gives up on its tail');
-      const when = isDone ? 'all is committed' : 'waited long enough';
+      const when = isDone ? 'everything is committed' : 'the wait for uncommitted records timed out';
       const reason =
         core.stop === 'no'
           ? because('leadership-transferred', `handing over, ${when}`)
@@ -244,7 +244,7 @@ export function pollLeader(core: Core, leader: Leader): void {
   }
   if (!core.isVoter && (leader.highWatermark ?? 0) > (core.log.history.votersOffset ?? 0)) {
     sometimes('raft: leader has removed itself');
-    resign(core, leader, because('no-voter', 'no voter any more'), core.stop !== 'no');
+    resign(core, leader, because('no-voter', 'no longer a voter'), core.stop !== 'no');
     return;
   }
   if (leader.announceAtMs <= core.nowMs) announce(core, leader);

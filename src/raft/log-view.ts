@@ -50,7 +50,7 @@ export class LogView {
 
   constructor(restored: RestoredLog) {
     const { logStartOffset: start, logEndOffset: end, latestSnapshotId: snapshot, epochs } = restored;
-    assert(start <= end, `log-view invariant 1: the log starts at ${start} and ends at ${end}`);
+    assert(start <= end, `log-view invariant 1: the log start ${start} is past its end ${end}`);
     this.#start = start;
     this.#end = end;
     this.#durableEnd = end;
@@ -112,7 +112,7 @@ export class LogView {
   append(batch: BatchToAppend): void {
     if (batch.baseOffset !== this.#end)
       broken(`log: a batch at ${batch.baseOffset} does not follow the end ${this.#end}`);
-    if (batch.endOffset <= batch.baseOffset) broken(`log: an empty batch at ${batch.baseOffset}`);
+    if (batch.endOffset <= batch.baseOffset) broken(`log: the batch at ${batch.baseOffset} is empty`);
     this.#epochs.noteAppend(batch.epoch, batch.baseOffset);
     const control = controlRecordsOf(batch);
     for (const [index, record] of control.entries()) this.history.noteAppend(batch.baseOffset + index, record);
@@ -135,7 +135,7 @@ export class LogView {
   truncate(endOffset: Offset): void {
     assert(
       endOffset >= this.#start && endOffset < this.#end,
-      `log-view invariant 1: cannot cut ${this.#start}..${this.#end} to ${endOffset}`,
+      `log-view invariant 1: cannot truncate ${this.#start}..${this.#end} to ${endOffset}`,
     );
     this.#epochs.truncate(endOffset);
     this.history.truncate(endOffset);
@@ -165,7 +165,7 @@ export class LogView {
   noteSnapshot(snapshotId: OffsetAndEpoch, logStartOffset: Offset): void {
     assert(
       logStartOffset <= snapshotId.offset,
-      `log: starts at ${logStartOffset}, past its snapshot ${snapshotId.offset}`,
+      `log: the start ${logStartOffset} is past the end of its snapshot, ${snapshotId.offset}`,
     );
     assert(logStartOffset >= this.#start, `log: start ${this.#start} cannot go back to ${logStartOffset}`);
     this.#snapshotId = snapshotId;

@@ -18,7 +18,7 @@ export function rejectIfUnknownReplica(core: Core, replyTo: ReplyTo, request: Ra
     // A node of another cluster learns nothing about this quorum, and this node adopts nothing from its answers.
     const head = { error: 'INCONSISTENT_CLUSTER_ID', epoch: ZERO_EPOCH, leader: null } as const;
     core.respond(replyTo, refusalOf(request, head));
-    core.reportRefused(request, `it belongs to cluster ${request.clusterId}, this node to ${clusterId}`);
+    core.reportRefused(request, `it belongs to cluster ${request.clusterId}, but this node belongs to ${clusterId}`);
     return true;
   }
   if (request.replica.id === self.id) {
@@ -48,9 +48,9 @@ export function rejectIfStaleOrMisdirected(
   sometimes('raft: request meant for another disk refused');
   core.refuse(replyTo, request, 'INVALID_VOTER_KEY');
   const named = `${meant.id} with directory ${meant.directoryId ?? 'unknown'}`;
-  const isLost = isUnheardOf(core, meant) ? `; nobody here has ever heard of that one: see ${WHAT_TO_DO}` : '';
+  const isLost = isUnheardOf(core, meant) ? `; this node has never known that directory: see ${WHAT_TO_DO}` : '';
   const actual = `${self.id} with ${self.directoryId}`;
-  core.reportRefused(request, `it takes this node for voter ${named}, but this is ${actual}${isLost}`);
+  core.reportRefused(request, `it is addressed to voter ${named}, but this is ${actual}${isLost}`);
   return true;
 }
 
@@ -75,7 +75,7 @@ export function processResponseHead(core: Core, response: RaftResponse): boolean
     return false;
   }
   const { leader, epoch } = response;
-  const why = `told by an answer to ${response.kind}`;
+  const why = `learned from a response to ${response.kind}`;
   if (epoch > core.epoch) {
     sometimes('raft: epoch raised by an answer');
     if (leader !== null) learnLeader(core, epoch, leader.id, leader.endpoints, why);

@@ -71,7 +71,7 @@ export function enterCandidate(core: Core, reason: RoleChangeReason): void {
   enter(core, { kind: 'candidate', tally, deadlineMs, ownVoteVersion, noticedLoss: false }, quorumState, reason);
   assert(
     core.outbox.writtenVersion === ownVoteVersion,
-    'core invariant 1: a candidacy is one write of the quorum state',
+    'core invariant 1: becoming a candidate must take exactly one write of the quorum state',
   );
 }
 

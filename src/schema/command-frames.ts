@@ -127,7 +127,7 @@ function itemsOf<T>(reader: Reader, readItem: ReadItem<T>): T[] {
       if (isItem && ++count <= MAX_ITEMS) items.push(readWhole(reader, readItem));
       else skip(reader, tag, null);
     }
-    if (count > MAX_ITEMS) refuse(`a frame of ${count} items: at most ${MAX_ITEMS} are allowed`);
+    if (count > MAX_ITEMS) refuse(`a frame has ${count} items, but at most ${MAX_ITEMS} are allowed`);
     return items;
   });
 }

@@ -137,7 +137,7 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
     readValue: (reader) => {
       const size = reader.size();
       const end = reader.pos + size;
-      if (end > reader.len) throw new RangeError('a message ends beyond the bytes');
+      if (end > reader.len) throw new RangeError('a message is longer than the remaining bytes');
       return readTo(reader, end);
     },
     sample: (random) => properties.sample(random),

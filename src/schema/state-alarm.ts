@@ -26,12 +26,12 @@ export function stateAlarmText(alarm: StateAlarm, leaderId: NodeId): string {
   const { suspects, hasMajority, groups, offset } = alarm;
   if (!hasMajority) {
     const held = groups.map(({ members }) => idsText(members.map(({ id }) => id))).join(' against ');
-    return `the states of controllers differ at offset ${offset} (${held}), and no majority of the voters holds one of them: any of ${idsText(suspects)} may be wrong`;
+    return `the states of the controllers differ at offset ${offset} (${held}), and no state has a majority of the voters: any of ${idsText(suspects)} may be wrong`;
   }
   const majority = idsText(groups[0]?.members.map(({ id }) => id) ?? []);
   const [who, holds] = suspects.length === 1 ? ['controller', 'holds'] : ['controllers', 'hold'];
   const isLeader = suspects.includes(leaderId) ? `, and ${leaderId} leads` : '';
-  return `${who} ${idsText(suspects)} ${holds} another state than the majority (${majority}) at offset ${offset}${isLeader}`;
+  return `${who} ${idsText(suspects)} ${holds} a different state than the majority (${majority}) at offset ${offset}${isLeader}`;
 }
 
 function idsText(ids: readonly NodeId[]): string {

@@ -148,7 +148,7 @@ const SETTINGS: FakeAdmin['replies'] = {
     resources: resources.map(({ configs, ...resource }) => ({
       ...resource,
       failure: configs.some(({ name }) => name === 'no.such.key')
-        ? { code: 'INVALID_CONFIG', message: "'no.such.key' is not a topic setting" }
+        ? { code: 'INVALID_CONFIG', message: "'no.such.key' is not a topic config" }
         : null,
     })),
   }),

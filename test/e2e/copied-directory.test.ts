@@ -30,7 +30,7 @@ test('a controller on a copied directory exits with 5, while the original keeps 
   const id = (leaderId % 3) + 1;
   const outcome = await runCopy(id);
   expect(outcome.stderr).toContain(`error: another process is running as node ${id} with the same directory`);
-  expect(outcome.stderr).toContain(`leader ${leaderId} has served it`);
+  expect(outcome.stderr).toContain(`leader ${leaderId} has served that process`);
   expect(outcome.code).toBe(5);
 
   expect(cluster.isRunning(id)).toBe(true);
@@ -44,7 +44,7 @@ test("a controller on a copy of the leader's directory exits, and the leader kee
   const leaderId = await leader();
   const outcome = await runCopy(leaderId);
   expect(outcome.stderr).toContain(`error: another process is running as node ${leaderId} with the same directory`);
-  expect(outcome.stderr).toContain('it leads, and the others have refused this one');
+  expect(outcome.stderr).toContain('that process is the leader, and the other nodes have rejected this one');
   expect(outcome.code).toBe(5);
   expect(await leader()).toBe(leaderId);
   await untilAllCaughtUp();

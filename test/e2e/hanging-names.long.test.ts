@@ -46,7 +46,7 @@ describe.skipIf('reason' in shim)('DNS lookups that hang', () => {
     try {
       await until(async () => LEFT.includes((await admin.describeQuorum()).leaderId), 'a leader', 60_000);
       await until(
-        () => programs.every(({ stdout, stderr }) => /name service does not answer/.test(stdout + stderr)),
+        () => programs.every(({ stdout, stderr }) => /the lookup of \S+ has not returned/.test(stdout + stderr)),
         'word of the names',
       );
       expect(LEFT).toContain((await admin.describeQuorum()).leaderId);

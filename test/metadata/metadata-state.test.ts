@@ -272,7 +272,7 @@ test('epochs change as the applied records specify', () => {
       for (const { record, offset } of new RecordSource(seed).take(length)) {
         state.apply(record, offset);
         const found = watch.afterBatch([record], state);
-        expect(found.filter((what) => !what.endsWith('says nothing'))).toEqual([]);
+        expect(found.filter((what) => !what.endsWith('is empty'))).toEqual([]);
       }
     }),
     { numRuns: 30 },

@@ -218,7 +218,7 @@ test('a follower appends nothing if a batch leaves a gap, has an impossible epoc
     [misdescribed],
   ]) {
     const { raft, respond: response } = follower();
-    const reported = { kind: 'refusedReplica', why: expect.stringContaining('does not follow') };
+    const reported = { kind: 'refusedReplica', why: expect.stringContaining('does not continue the local log') };
     expect(response({ content: { kind: 'batches', batches } })).toMatchObject([reported]);
     expect(raft.status().logEndOffset).toBe(5);
   }

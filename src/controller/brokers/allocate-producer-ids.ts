@@ -19,7 +19,7 @@ export function allocateProducerIds({ state }: Decision, command: AllocateProduc
   const producerIdStart = state.producerIds.nextProducerId ?? 0;
   const nextProducerId = producerIdStart + PRODUCER_ID_BLOCK;
   if (nextProducerId > Number.MAX_SAFE_INTEGER) {
-    const message = `all producer ids are given out: the next block would begin at ${producerIdStart}`;
+    const message = `the producer ids are exhausted: the next block would begin at ${producerIdStart}`;
     return failed(failure('UNKNOWN_SERVER_ERROR', message));
   }
   return {

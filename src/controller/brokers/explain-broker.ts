@@ -7,10 +7,10 @@ import type { QueryContext } from '../context.ts';
 
 /** What ends a state, in complete sentences. */
 export const REMEDIES = {
-  heartbeat: 'Its next heartbeat ends that: see that its process runs and reaches the controllers.',
+  heartbeat: 'Its next heartbeat unfences it: check that its process is running and can reach the controllers.',
   start: 'It serves again once its process is started.',
-  catchUp: 'It serves once it has applied the rest. If it gets no further, look into its log.',
-  itself: 'The broker ends that itself: its log says what it waits for.',
+  catchUp: 'It serves once it has applied the rest. If it makes no progress, check its log.',
+  itself: 'The broker unfences itself when it is ready: its log says what it is waiting for.',
   ask: 'Ask the active controller.',
 } as const;
 
@@ -26,7 +26,7 @@ export interface Fencing {
 /** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
 export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fencing | null {
   if (!broker.fenced) return null;
-  if (!context.isActive) return { why: 'the active controller knows why', remedy: REMEDIES.ask };
+  if (!context.isActive) return { why: 'only the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
   const crash = context.crashes.crashOf(broker);
   if (crash !== null && session?.ended !== true) {
@@ -34,7 +34,7 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
     return { why: fencing?.cause === crash.cause ? fencing.reason : crash.evidence, remedy: REMEDIES.start };
   }
   if (session === undefined || !session.heard) {
-    const why = 'nothing has been heard of it since this controller became the active one';
+    const why = 'it has sent no heartbeat since this controller became active';
     return { why, remedy: REMEDIES.heartbeat };
   }
   const silentMs = context.now.monotonicMs - session.lastContactMs;
@@ -54,7 +54,7 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
   }
   if (session.wantFence) return { why: `${past}it has caught up and asks to stay fenced`, remedy: REMEDIES.itself };
   if (broker.inControlledShutdown) {
-    return { why: `${past}it is shutting down; a new start registers it again`, remedy: REMEDIES.start };
+    return { why: `${past}it is shutting down, and registers again at its next start`, remedy: REMEDIES.start };
   }
   return { why: `${past}it has caught up and waits for its next heartbeat`, remedy: REMEDIES.heartbeat };
 }
@@ -73,7 +73,7 @@ export function explainBroker(
     const last =
       inSync === 0
         ? ''
-        : ` It is the last one in the ISR of ${counted(inSync, 'partition')}, and has to come back for them.`;
+        : ` It is the last ISR member of ${counted(inSync, 'partition')}, which must wait for it to return.`;
     const summary = `Broker ${brokerId} is fenced: it leads no partition, and clients are not sent to it.${last}`;
     return { brokerId, state: 'fenced', summary, reason: sentence(fencing.why), remedy: fencing.remedy };
   }
@@ -82,7 +82,7 @@ export function explainBroker(
       brokerId,
       state: 'stopping',
       summary: `Broker ${brokerId} is shutting down, and still leads ${counted(leads, 'partition')}.`,
-      reason: 'It has asked to stop. Others take its partitions over before it goes.',
+      reason: 'It has asked to stop. Other brokers take over its partitions first.',
       remedy: REMEDIES.start,
     };
   }

@@ -92,14 +92,14 @@ function registrationProblem(
     );
   }
   if (!Number.isInteger(brokerId) || brokerId < 0 || brokerId > MAX_BROKER_ID) {
-    return failure('INVALID_REQUEST', `a broker id is a whole number from 0 to ${MAX_BROKER_ID}, not ${brokerId}`);
+    return failure('INVALID_REQUEST', `the broker id must be an integer from 0 to ${MAX_BROKER_ID}, not ${brokerId}`);
   }
   const clusterKind = state.brokers.clusterKind();
   if (clusterKind !== null && clusterKind !== command.brokerKind) {
     return failure(
       'WRONG_BROKER_KIND',
       `this cluster has ${clusterKind} brokers, so the ${command.brokerKind} broker ${brokerId} cannot join; ` +
-        'a cluster has brokers of one kind, which its first registration decides',
+        'all brokers must be of the same kind as the first one that registered',
     );
   }
   return (
@@ -129,9 +129,9 @@ function duplicateProblem(
   const lastContactMs = decision.sessions.get(command.brokerId)?.lastContactMs ?? nowMs;
   return failure(
     'DUPLICATE_BROKER_REGISTRATION',
-    `broker ${command.brokerId} is registered by another process (incarnation ${existing.incarnationId}) that was heard ` +
-      `${Math.round(nowMs - lastContactMs)} ms ago; if it was stopped, this resolves itself within ` +
-      `${decision.options.brokerSessionTimeoutMs} ms of its last heartbeat, else two brokers have the same id`,
+    `broker ${command.brokerId} is registered by another process (incarnation ${existing.incarnationId}), whose last heartbeat was ` +
+      `${Math.round(nowMs - lastContactMs)} ms ago; if that process was stopped, the registration succeeds within ` +
+      `${decision.options.brokerSessionTimeoutMs} ms of its last heartbeat; otherwise two brokers have the same id`,
   );
 }
 

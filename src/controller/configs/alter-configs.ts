@@ -243,13 +243,13 @@ class ConfigAlteration {
   #minIsrProblem({ resourceType, resourceName }: ConfigResource, name: string, value: string | null): Failure | null {
     if (resourceType !== 'BROKER' || name !== MIN_INSYNC_REPLICAS || !elrEnabled(this.#decision)) return null;
     if (resourceName !== DEFAULT_BROKER_RESOURCE) {
-      const message = `while eligible leader replicas are on, ${name} cannot be set for single brokers; set it for topics or for all brokers`;
+      const message = `while eligible leader replicas are enabled, ${name} cannot be set for a single broker; set it for topics or for all brokers`;
       return failure('INVALID_CONFIG', message);
     }
     if (value !== null) return null;
     return failure(
       'INVALID_CONFIG',
-      `while eligible leader replicas are on, all brokers need a ${name}; set another value`,
+      `while eligible leader replicas are enabled, the cluster-wide ${name} cannot be deleted; set another value instead`,
     );
   }
 }
@@ -260,5 +260,5 @@ function configKey(resourceType: string, resourceName: string, name: string): st
 
 function twice(configs: readonly { readonly name: string }[]): Failure | null {
   const [name] = repeatedIn(configs.map((config) => config.name));
-  return name === undefined ? null : failure('INVALID_REQUEST', `the setting '${name}' is given twice`);
+  return name === undefined ? null : failure('INVALID_REQUEST', `the config '${name}' is given twice`);
 }

@@ -35,191 +35,191 @@ const COUNTS_BY_HOST: ConfigValues = {
 };
 
 const FOR_ALL = definitionsOf({
-  'background.threads': defineConfig(THREADS, '10', { what: 'How many threads do work in the background.' }),
-  'config.providers': defineConfig(NAMES, '', { what: 'Names of the providers that settings may refer to.' }),
+  'background.threads': defineConfig(THREADS, '10', { what: 'The number of threads for background tasks.' }),
+  'config.providers': defineConfig(NAMES, '', { what: 'The names of the config providers that other configs may refer to.' }),
   'errors.deadletterqueue.auto.create.topics.enable': defineConfig(BOOLEAN, 'false', {
     what: 'Whether dead letter queues of share groups are created when they are first needed.',
   }),
   'errors.deadletterqueue.topic.name.prefix': defineConfig(TEXT, 'dlq.', {
-    what: 'How the names of dead letter queues must begin.',
+    what: 'The prefix that the names of dead letter queues must have.',
   }),
   'follower.fetch.last.tiered.offset.enable': defineConfig(BOOLEAN, 'false', {
-    what: 'With tiered storage: whether an empty replica begins where the tiered log ends.',
+    what: 'With tiered storage: whether an empty replica starts at the end of the tiered log.',
   }),
   'follower.replication.throttled.rate': defineConfig(long(0n), MAX_LONG, {
-    what: 'How many bytes a second the broker copies for replicas that are throttled.',
+    what: 'The bytes per second that the broker fetches for throttled replicas.',
   }),
   'group.consumer.assignment.interval.ms': defineConfig(int(0), '1000', {
-    what: 'As consumer.assignment.interval.ms, for all groups.',
+    what: 'The default of consumer.assignment.interval.ms for all groups.',
   }),
   'group.consumer.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: 'As consumer.assignor.offload.enable, for all groups.',
+    what: 'The default of consumer.assignor.offload.enable for all groups.',
   }),
   'group.coordinator.cached.buffer.max.bytes': defineConfig(int(524_288), '1048588', {
-    what: 'How large a buffer the group coordinator keeps.',
+    what: 'The size of the largest buffer that the group coordinator caches.',
   }),
   'group.share.assignment.interval.ms': defineConfig(int(0), '1000', {
-    what: 'As share.assignment.interval.ms, for all groups.',
+    what: 'The default of share.assignment.interval.ms for all groups.',
   }),
   'group.share.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: 'As share.assignor.offload.enable, for all groups.',
+    what: 'The default of share.assignor.offload.enable for all groups.',
   }),
   'group.streams.assignment.interval.ms': defineConfig(int(0), '1000', {
-    what: 'As streams.assignment.interval.ms, for all groups.',
+    what: 'The default of streams.assignment.interval.ms for all groups.',
   }),
   'group.streams.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: 'As streams.assignor.offload.enable, for all groups.',
+    what: 'The default of streams.assignor.offload.enable for all groups.',
   }),
   'leader.replication.throttled.rate': defineConfig(long(0n), MAX_LONG, {
-    what: 'How many bytes a second the broker sends for replicas that are throttled.',
+    what: 'The bytes per second that the broker sends for throttled replicas.',
   }),
   'log.cleaner.backoff.ms': defineConfig(long(0n), '15000', {
-    what: 'How long the cleaner rests when there is nothing to compact.',
+    what: 'How long the log cleaner sleeps when there is nothing to compact.',
   }),
   'log.cleaner.dedupe.buffer.size': defineConfig(long(1_048_577n), '134217728', {
-    what: 'How much memory all cleaner threads have to find equal keys.',
+    what: 'The total memory of all cleaner threads for deduplicating keys.',
   }),
-  'log.cleaner.io.buffer.load.factor': defineConfig(NUMBER, '0.9', { what: 'How full that memory may get.' }),
+  'log.cleaner.io.buffer.load.factor': defineConfig(NUMBER, '0.9', { what: 'How full the deduplication buffer may get.' }),
   'log.cleaner.io.buffer.size': defineConfig(int(0), '524288', {
-    what: 'How much memory all cleaner threads have to read and write.',
+    what: 'The total memory of all cleaner threads for reading and writing.',
   }),
   'log.cleaner.io.max.bytes.per.second': defineConfig(NUMBER, '1.7976931348623157E308', {
-    what: 'How much the cleaner reads and writes a second at the most.',
+    what: 'The maximum bytes per second that the log cleaner reads and writes.',
   }),
   'log.cleaner.threads': defineConfig(THREADS, '1', { what: 'How many threads compact logs.' }),
   'max.connection.creation.rate': defineConfig(int(0), MAX_INT, {
-    what: 'How many connections a second the broker takes.',
+    what: 'The maximum number of new connections per second.',
   }),
-  'max.connections': defineConfig(int(0), MAX_INT, { what: 'How many connections the broker has at once.' }),
-  'max.connections.per.ip': defineConfig(int(0), MAX_INT, { what: 'How many connections one address may have.' }),
+  'max.connections': defineConfig(int(0), MAX_INT, { what: 'The maximum number of open connections.' }),
+  'max.connections.per.ip': defineConfig(int(0), MAX_INT, { what: 'The maximum number of connections from one address.' }),
   'max.connections.per.ip.overrides': defineConfig(COUNTS_BY_HOST, '', {
-    what: 'Other bounds for single addresses, as host:200,127.0.0.1:100.',
+    what: 'Connection limits for individual addresses, such as host:200,127.0.0.1:100.',
   }),
   'metric.reporters': defineConfig(DISTINCT_LIST, 'org.apache.kafka.common.metrics.JmxReporter', {
-    what: 'Classes that are told of the metrics.',
+    what: 'The classes of the metrics reporters.',
   }),
-  'num.io.threads': defineConfig(THREADS, '8', { what: 'How many threads carry requests out.' }),
+  'num.io.threads': defineConfig(THREADS, '8', { what: 'How many threads process requests.' }),
   'num.network.threads': defineConfig(THREADS, '3', {
-    what: 'How many threads read and write on connections, for each listener.',
+    what: 'How many network threads each listener has.',
   }),
   'num.recovery.threads.per.data.dir': defineConfig(THREADS, '2', {
-    what: 'How many threads read a directory at start and flush it at the end.',
+    what: 'How many threads per log directory recover logs at startup and flush them at shutdown.',
   }),
-  'num.replica.fetchers': defineConfig(THREADS, '1', { what: 'How many threads copy from each other broker.' }),
+  'num.replica.fetchers': defineConfig(THREADS, '1', { what: 'How many threads replicate from each source broker.' }),
   'producer.id.expiration.ms': defineConfig(int(1), '86400000', {
-    what: 'After how long an idle producer is forgotten.',
+    what: 'How long an idle producer id is kept.',
   }),
   'remote.fetch.max.wait.ms': defineConfig(int(1), '500', {
-    what: 'With tiered storage: how long a read waits for it.',
+    what: 'With tiered storage: how long a fetch waits for remote data.',
   }),
   'remote.list.offsets.request.timeout.ms': defineConfig(long(1n), '30000', {
-    what: 'With tiered storage: how long a search by time may take.',
+    what: 'With tiered storage: the timeout for looking up an offset by timestamp.',
   }),
   'remote.log.index.file.cache.total.size.bytes': defineConfig(long(1n), '1073741824', {
-    what: 'With tiered storage: how much disk the copies of indexes take.',
+    what: 'With tiered storage: the disk space for cached index files.',
   }),
   'remote.log.manager.copier.thread.pool.size': defineConfig(THREADS, '10', {
     what: 'With tiered storage: how many threads copy segments.',
   }),
   'remote.log.manager.copy.max.bytes.per.second': defineConfig(long(1n), MAX_LONG, {
-    what: 'With tiered storage: how much is copied there a second.',
+    what: 'With tiered storage: the maximum bytes per second that are uploaded.',
   }),
   'remote.log.manager.expiration.thread.pool.size': defineConfig(THREADS, '10', {
     what: 'With tiered storage: how many threads delete segments.',
   }),
   'remote.log.manager.fetch.max.bytes.per.second': defineConfig(long(1n), MAX_LONG, {
-    what: 'With tiered storage: how much is read from there a second.',
+    what: 'With tiered storage: the maximum bytes per second that are fetched.',
   }),
   'remote.log.manager.follower.thread.pool.size': defineConfig(THREADS, '2', {
-    what: 'With tiered storage: how many threads work for followers.',
+    what: 'With tiered storage: how many threads run follower tasks.',
   }),
   'remote.log.reader.threads': defineConfig(THREADS, '10', {
-    what: 'With tiered storage: how many threads read from there.',
+    what: 'With tiered storage: how many threads read remote data.',
   }),
   'replica.alter.log.dirs.io.max.bytes.per.second': defineConfig(long(0n), MAX_LONG, {
-    what: 'How many bytes a second are copied when replicas move between directories.',
+    what: 'The bytes per second that are copied when replicas move between log directories.',
   }),
   'share.coordinator.cached.buffer.max.bytes': defineConfig(int(524_288), '1048588', {
-    what: 'How large a buffer the share coordinator keeps.',
+    what: 'The size of the largest buffer that the share coordinator caches.',
   }),
   'transaction.partition.verification.enable': defineConfig(BOOLEAN, 'true', {
-    what: 'Whether a partition makes sure that a transaction is open before it takes its records.',
+    what: 'Whether a partition verifies that a transaction is open before it accepts its records.',
   }),
 });
 
 /** The settings that can be set only for single brokers. */
 export const SINGLE_BROKER_CONFIGS = definitionsOf({
-  'cordoned.log.dirs': defineConfig(ANY_LIST, '', { what: 'Directories that get no new replicas; * is all.' }),
+  'cordoned.log.dirs': defineConfig(ANY_LIST, '', { what: 'Log directories that get no new replicas; * means all.' }),
   'listener.security.protocol.map': defineConfig(
     TEXT,
     'SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT',
     { what: 'The security protocol of each listener, by name.' },
   ),
-  listeners: defineConfig(ANY_LIST, 'PLAINTEXT://:9092', { what: 'Where the broker takes connections.' }),
+  listeners: defineConfig(ANY_LIST, 'PLAINTEXT://:9092', { what: 'The addresses on which the broker accepts connections.' }),
   'principal.builder.class': defineConfig(
     TEXT,
     'org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder',
-    { what: 'The class that says who a client is.' },
+    { what: 'The class that builds the principal of a client.' },
   ),
   'sasl.enabled.mechanisms': defineConfig(ANY_LIST, 'GSSAPI', { what: 'The SASL mechanisms that clients may use.' }),
-  'sasl.jaas.config': defineConfig(SECRET, null, { what: 'Credentials for SASL, in the form of JAAS.' }),
-  'sasl.kerberos.kinit.cmd': defineConfig(TEXT, '/usr/bin/kinit', { what: 'Where kinit is.' }),
+  'sasl.jaas.config': defineConfig(SECRET, null, { what: 'The SASL login configuration, in JAAS format.' }),
+  'sasl.kerberos.kinit.cmd': defineConfig(TEXT, '/usr/bin/kinit', { what: 'The path of the Kerberos kinit command.' }),
   'sasl.kerberos.min.time.before.relogin': defineConfig(long(), '60000', {
-    what: 'How long a login to Kerberos lasts at least, in milliseconds.',
+    what: 'The minimum time between Kerberos logins, in milliseconds.',
   }),
   'sasl.kerberos.principal.to.local.rules': defineConfig(ANY_LIST, 'DEFAULT', {
-    what: 'Rules that make short names of principals.',
+    what: 'Rules that map Kerberos principals to short names.',
   }),
-  'sasl.kerberos.service.name': defineConfig(TEXT, null, { what: 'The name of the service in Kerberos.' }),
+  'sasl.kerberos.service.name': defineConfig(TEXT, null, { what: 'The Kerberos service name.' }),
   'sasl.kerberos.ticket.renew.jitter': defineConfig(NUMBER, '0.05', {
-    what: 'By which part, at random, a ticket is renewed earlier or later.',
+    what: 'The random jitter of the ticket renewal time, as a fraction.',
   }),
   'sasl.kerberos.ticket.renew.window.factor': defineConfig(NUMBER, '0.8', {
-    what: 'After which part of its life a ticket is renewed.',
+    what: 'The fraction of its lifetime after which a ticket is renewed.',
   }),
   'sasl.login.refresh.buffer.seconds': defineConfig(SHORT, '300', {
-    what: 'How long before its end a token is renewed at the latest.',
+    what: 'The minimum time between the refresh of a token and its expiry.',
   }),
-  'sasl.login.refresh.min.period.seconds': defineConfig(SHORT, '60', { what: 'How long a token is kept at least.' }),
+  'sasl.login.refresh.min.period.seconds': defineConfig(SHORT, '60', { what: 'The minimum time before a token is refreshed.' }),
   'sasl.login.refresh.window.factor': defineConfig(NUMBER, '0.8', {
-    what: 'After which part of its life a token is renewed.',
+    what: 'The fraction of its lifetime after which a token is refreshed.',
   }),
   'sasl.login.refresh.window.jitter': defineConfig(NUMBER, '0.05', {
-    what: 'By which part, at random, a token is renewed later.',
+    what: 'The random jitter that is added to the token refresh time, as a fraction.',
   }),
   'sasl.mechanism.inter.broker.protocol': defineConfig(TEXT, 'GSSAPI', { what: 'The SASL mechanism between brokers.' }),
   'ssl.cipher.suites': defineConfig(ANY_LIST, '', {
-    what: 'The cipher suites that are allowed; nothing is those of Java.',
+    what: "The allowed cipher suites; empty means Java's defaults.",
   }),
   'ssl.client.auth': defineConfig(oneOf('required', 'requested', 'none'), 'none', {
-    what: 'Whether clients have to show a certificate.',
+    what: 'Whether clients must present a certificate.',
   }),
   'ssl.enabled.protocols': defineConfig(ANY_LIST, 'TLSv1.2,TLSv1.3', { what: 'The versions of TLS that are allowed.' }),
   'ssl.endpoint.identification.algorithm': defineConfig(TEXT, 'https', {
-    what: 'How the name in a certificate is compared with the address; empty: not at all.',
+    what: 'How the host name is verified against the certificate; empty disables the check.',
   }),
-  'ssl.engine.factory.class': defineConfig(TEXT, null, { what: 'The class that makes TLS engines.' }),
+  'ssl.engine.factory.class': defineConfig(TEXT, null, { what: 'The class that creates TLS engines.' }),
   'ssl.key.password': defineConfig(SECRET, null, { what: 'The password of the private key.' }),
   'ssl.keymanager.algorithm': defineConfig(TEXT, 'SunX509', { what: 'The algorithm of the key manager.' }),
   'ssl.keystore.certificate.chain': defineConfig(SECRET, null, {
-    what: 'The certificate with those above it, as PEM.',
+    what: 'The certificate chain, in PEM format.',
   }),
-  'ssl.keystore.key': defineConfig(SECRET, null, { what: 'The private key, as PEM.' }),
+  'ssl.keystore.key': defineConfig(SECRET, null, { what: 'The private key, in PEM format.' }),
   'ssl.keystore.location': defineConfig(TEXT, null, {
-    what: 'The file with key and certificate. Setting it again makes the broker read it again.',
+    what: 'The key store file. Setting it again makes the broker reload it.',
   }),
-  'ssl.keystore.password': defineConfig(SECRET, null, { what: 'The password of that file.' }),
-  'ssl.keystore.type': defineConfig(TEXT, 'JKS', { what: 'The format of that file: JKS, PKCS12 or PEM.' }),
+  'ssl.keystore.password': defineConfig(SECRET, null, { what: 'The password of the store file.' }),
+  'ssl.keystore.type': defineConfig(TEXT, 'JKS', { what: 'The format of the store file: JKS, PKCS12 or PEM.' }),
   'ssl.protocol': defineConfig(TEXT, 'TLSv1.3', { what: 'The version of TLS that is preferred.' }),
   'ssl.provider': defineConfig(TEXT, null, { what: 'The security provider for TLS.' }),
-  'ssl.secure.random.implementation': defineConfig(TEXT, null, { what: 'Where random numbers for TLS come from.' }),
+  'ssl.secure.random.implementation': defineConfig(TEXT, null, { what: 'The SecureRandom implementation for TLS.' }),
   'ssl.trustmanager.algorithm': defineConfig(TEXT, 'PKIX', { what: 'The algorithm of the trust manager.' }),
   'ssl.truststore.certificates': defineConfig(SECRET, null, {
-    what: 'The certificates of authorities to believe, as PEM.',
+    what: 'The trusted certificate authorities, in PEM format.',
   }),
-  'ssl.truststore.location': defineConfig(TEXT, null, { what: 'The file with the authorities to believe.' }),
-  'ssl.truststore.password': defineConfig(SECRET, null, { what: 'The password of that file.' }),
-  'ssl.truststore.type': defineConfig(TEXT, 'JKS', { what: 'The format of that file: JKS, PKCS12 or PEM.' }),
+  'ssl.truststore.location': defineConfig(TEXT, null, { what: 'The trust store file.' }),
+  'ssl.truststore.password': defineConfig(SECRET, null, { what: 'The password of the store file.' }),
+  'ssl.truststore.type': defineConfig(TEXT, 'JKS', { what: 'The format of the store file: JKS, PKCS12 or PEM.' }),
 });
 
 /** All except the defaults for topics. */

@@ -67,7 +67,7 @@ export function brokerConfigProblem(
   value: string | null,
   isForAll: boolean,
 ): Failure | null {
-  if (name === '') return failure('INVALID_REQUEST', 'a setting has no name');
+  if (name === '') return failure('INVALID_REQUEST', 'the config name is empty');
   if (value === null) return missingValue(name, 'delete it');
   const isKafka = kind === 'kafka';
   const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
@@ -84,14 +84,14 @@ function placeProblem(name: string, base: string, isForAll: boolean): Failure | 
   if (inMs !== undefined) {
     return failure(
       'INVALID_CONFIG',
-      `brokers read '${name}' from their own files alone; set '${inMs}', in milliseconds`,
+      `brokers read '${name}' only from their own files; set '${inMs}' instead, in milliseconds`,
     );
   }
   const isOfListener = name !== base;
   if (!isOfListener && KEY_FILES.test(name)) {
-    return failure('INVALID_CONFIG', `'${name}' is for single listeners: set 'listener.name.NAME.${name}'`);
+    return failure('INVALID_CONFIG', `'${name}' is a per-listener config: set 'listener.name.NAME.${name}'`);
   }
   const isForSingleBrokers = isOfListener ? !LISTENER_LIMITS.includes(base) : SINGLE_BROKER_CONFIGS.has(name);
   if (!isForAll || !isForSingleBrokers) return null;
-  return failure('INVALID_CONFIG', `'${name}' is for single brokers: set it for each by its id`);
+  return failure('INVALID_CONFIG', `'${name}' is a per-broker config: set it for each broker by id`);
 }

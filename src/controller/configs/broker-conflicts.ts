@@ -35,8 +35,8 @@ export function brokerConfigConflict(
     if (value === null || BROKER_CONFIGS.get(name)?.values !== THREADS) continue;
     const [before, after] = [wholeNumber(stored(name), 0n), wholeNumber(value, 0n)];
     if (before === 0n || (after >= before / 2n && after <= before * 2n)) continue;
-    const what = `'${name}' is ${before}, and running brokers change it to ${before / 2n || 1n} at the least and ${before * 2n} at the most`;
-    return failure('INVALID_CONFIG', `${what}; get to ${after} in several steps`);
+    const what = `'${name}' is ${before}, and a running broker accepts only a new value from ${before / 2n || 1n} to ${before * 2n}`;
+    return failure('INVALID_CONFIG', `${what}; change it to ${after} in several steps`);
   }
   const [threads, buffer] = [wholeNumber(inForce(CLEANER_THREADS), 0n), wholeNumber(inForce(CLEANER_BUFFER), 0n)];
   if (threads > 0n && buffer > 0n && buffer / threads <= BUFFER_PER_THREAD) {

@@ -30,14 +30,14 @@ export function resourceProblem(
     case 'TOPIC':
       if (state.topics.byName(resourceName) !== undefined) return null;
       if (resourceName === '') {
-        const message = 'settings of a topic need its name; those of all topics are settings of all brokers';
+        const message = 'the topic name is empty; to change the default for all topics, set the config for all brokers';
         return failure('INVALID_REQUEST', message);
       }
       return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${resourceName}'; see the list of topics`);
     case 'BROKER':
       if (resourceName === DEFAULT_BROKER_RESOURCE) return null;
       if (!/^[0-9]{1,10}$/.test(resourceName)) {
-        const message = `'${resourceName}' is no broker id; give a whole number, or nothing for the default of all brokers`;
+        const message = `'${resourceName}' is not a broker id; give an integer, or an empty name for the default of all brokers`;
         return failure('INVALID_REQUEST', message);
       }
       if (state.brokers.get(Number(resourceName)) !== undefined || isController(Number(resourceName))) return null;
@@ -47,7 +47,7 @@ export function resourceProblem(
       if (resourceName !== '') return null;
       return failure(
         'INVALID_REQUEST',
-        `settings of ${RESOURCE_NAMES[resourceType]} need its name; there are none for all`,
+        `configs of ${RESOURCE_NAMES[resourceType]} need a resource name; there is no cluster-wide default`,
       );
     default:
       return assertNever(resourceType);
@@ -58,7 +58,7 @@ export function resourceProblem(
 export function defaultListOf(type: ConfigResourceType, name: string): string | Failure {
   const known = CONFIG_DEFINITIONS[type].get(name);
   if (known?.values.type === 'LIST' && known.defaultValue !== null) return known.defaultValue;
-  const message = `'${name}' is no list that items can be added to or taken from; set it as a whole`;
+  const message = `'${name}' is not a list, so items cannot be appended or subtracted; set the whole value`;
   return (known === undefined ? unknownConfigProblem(type, name) : null) ?? failure('INVALID_CONFIG', message);
 }
 

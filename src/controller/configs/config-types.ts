@@ -43,12 +43,12 @@ export function definitionsOf(definitions: Readonly<Record<string, ConfigDefinit
 export function valueProblem(name: string, value: string, { problemOf }: ConfigValues): Failure | null {
   const wanted = problemOf(value);
   if (wanted === null) return null;
-  return failure('INVALID_CONFIG', `'${value}' is no value for '${name}': it must be ${wanted}`);
+  return failure('INVALID_CONFIG', `'${value}' is not a valid value for '${name}': it must be ${wanted}`);
 }
 
 /** The failure for a setting without a value. `wayOut`: how the client gets its default instead. */
 export function missingValue(name: string, wayOut: 'delete it' | 'leave it out'): Failure {
-  return failure('INVALID_CONFIG', `the setting '${name}' has no value; ${wayOut} to get its default`);
+  return failure('INVALID_CONFIG', `the config '${name}' has no value; ${wayOut} to get its default`);
 }
 
 /** Describes the accepted values, with the message for a value that no type accepts. */
@@ -158,7 +158,7 @@ export const DISTINCT_LIST: ConfigValues = {
   problemOf: (value) => {
     const items = itemsOf(value);
     const fits = ANY_LIST.problemOf(value) === null && new Set(items).size === items.length;
-    return fits ? null : 'a comma-separated list without empty items and without any item twice';
+    return fits ? null : 'a comma-separated list without empty or duplicate items';
   },
 };
 

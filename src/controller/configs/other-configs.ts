@@ -40,10 +40,10 @@ const DEAD_LETTER_TOPIC: ConfigValues = {
 
 export const GROUP_CONFIGS = definitionsOf({
   'consumer.assignment.interval.ms': defineConfig(int(0, 15_000), '1000', {
-    what: 'How long a new assignment waits at least after the one before.',
+    what: 'The minimum time between two assignments.',
   }),
   'consumer.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+    what: "Whether assignments are computed outside the group coordinator's thread.",
   }),
   'consumer.heartbeat.interval.ms': defineConfig(int(5000, 15_000), '5000', {
     what: 'How often members are asked to send heartbeats.',
@@ -52,34 +52,34 @@ export const GROUP_CONFIGS = definitionsOf({
     what: 'After how long without a heartbeat a member is removed.',
   }),
   'errors.deadletterqueue.copy.record.enable': defineConfig(BOOLEAN, 'false', {
-    what: 'Whether the record itself goes to the dead letter queue, not only where it was.',
+    what: 'Whether the dead letter queue gets the record itself, not only its position.',
   }),
   'errors.deadletterqueue.topic.name': defineConfig(DEAD_LETTER_TOPIC, '', {
-    what: 'The topic for records that could not be processed; empty is none.',
+    what: 'The topic for records that could not be processed; empty disables it.',
   }),
   'share.assignment.interval.ms': defineConfig(int(0, 15_000), '1000', {
-    what: 'How long a new assignment waits at least after the one before.',
+    what: 'The minimum time between two assignments.',
   }),
   'share.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+    what: "Whether assignments are computed outside the group coordinator's thread.",
   }),
   'share.auto.offset.reset': defineConfig(OFFSET_RESET, 'latest', {
-    what: 'Where a share group begins that has no position yet.',
+    what: 'Where a share group starts if it has no offset yet.',
   }),
   'share.delivery.count.limit': defineConfig(int(2, 10), '5', {
-    what: 'How often a record is handed out before it counts as undeliverable.',
+    what: 'How often a record is delivered before it counts as undeliverable.',
   }),
   'share.heartbeat.interval.ms': defineConfig(int(5000, 15_000), '5000', {
     what: 'How often members are asked to send heartbeats.',
   }),
   'share.isolation.level': defineConfig(oneOf('read_committed', 'read_uncommitted'), 'read_uncommitted', {
-    what: 'Whether records of transactions that are open or aborted are handed out too.',
+    what: 'Whether records of open or aborted transactions are delivered too.',
   }),
   'share.partition.max.record.locks': defineConfig(int(100, 4000), '2000', {
-    what: 'How many records of a partition may be handed out at once.',
+    what: 'How many records of a partition may be in flight at once.',
   }),
   'share.record.lock.duration.ms': defineConfig(int(15_000, 60_000), '30000', {
-    what: 'How long a member has for a record before another one gets it.',
+    what: 'How long a member holds a record before it is delivered to another.',
   }),
   'share.renew.acknowledge.enable': defineConfig(BOOLEAN, 'true', {
     what: 'Whether members may ask for more time for a record.',
@@ -91,11 +91,11 @@ export const GROUP_CONFIGS = definitionsOf({
     what: 'How many records a task may be behind and still count as caught up.',
   }),
   'streams.assignment.interval.ms': defineConfig(int(0, 15_000), '1000', {
-    what: 'How long a new assignment waits at least after the one before.',
+    what: 'The minimum time between two assignments.',
   }),
-  'streams.assignor.name': defineConfig(TEXT, 'sticky', { what: 'Who assigns the tasks.' }),
+  'streams.assignor.name': defineConfig(TEXT, 'sticky', { what: 'The assignor that distributes the tasks.' }),
   'streams.assignor.offload.enable': defineConfig(BOOLEAN, 'true', {
-    what: "Whether assignments are worked out beside the group coordinator's own thread.",
+    what: "Whether assignments are computed outside the group coordinator's thread.",
   }),
   'streams.heartbeat.interval.ms': defineConfig(int(5000, 15_000), '5000', {
     what: 'How often members are asked to send heartbeats.',
@@ -104,19 +104,19 @@ export const GROUP_CONFIGS = definitionsOf({
     what: 'How long a new group waits for more members before its first assignment.',
   }),
   'streams.num.standby.replicas': defineConfig(int(0, 2), '0', {
-    what: 'How many copies of the state of each task are kept ready.',
+    what: 'The number of standby replicas of each task.',
   }),
   'streams.num.warmup.replicas': defineConfig(int(0, 20), '2', {
-    what: 'How many tasks may be made ready elsewhere at once before they move.',
+    what: 'How many warm-up replicas may be prepared at once before tasks move.',
   }),
   'streams.rack.aware.assignment.tags': defineConfig(DISTINCT_LIST, '', {
-    what: 'Tags of clients by which standby copies are kept apart.',
+    what: 'The client tags across which standby replicas are spread.',
   }),
   'streams.session.timeout.ms': defineConfig(int(45_000, 60_000), '45000', {
     what: 'After how long without a heartbeat a member is removed.',
   }),
   'streams.task.offset.interval.ms': defineConfig(int(15_000), '60000', {
-    what: 'How often members tell how far their tasks are.',
+    what: 'How often members report the offsets of their tasks.',
   }),
 });
 
@@ -150,9 +150,9 @@ const CLIENT_MATCH: ConfigValues = {
 
 export const CLIENT_METRICS_CONFIGS = definitionsOf({
   'interval.ms': defineConfig(int(100, 3_600_000), '300000', { what: 'How often the clients send their metrics.' }),
-  match: defineConfig(CLIENT_MATCH, '', { what: 'Which clients are meant; nothing is all.' }),
+  match: defineConfig(CLIENT_MATCH, '', { what: 'Which clients the subscription applies to; empty means all.' }),
   metrics: defineConfig(ANY_LIST, '', {
-    what: 'Which metrics they send: names or beginnings of names; nothing is none.',
+    what: 'The names or name prefixes of the metrics that clients send; empty means no metrics.',
   }),
 });
 
@@ -166,8 +166,8 @@ export function otherConfigProblem(
 ): Failure | null {
   const known = configs.get(name);
   if (known === undefined) {
-    const hint = didYouMean(name, configs.keys()) || `; there are ${[...configs.keys()].join(', ')}`;
-    return failure('INVALID_CONFIG', `'${name}' is not a setting of ${what}${hint}`);
+    const hint = didYouMean(name, configs.keys()) || `; the valid names are ${[...configs.keys()].join(', ')}`;
+    return failure('INVALID_CONFIG', `'${name}' is not a config of ${what}${hint}`);
   }
   if (value === null) return missingValue(name, 'delete it');
   return valueProblem(name, value, range === undefined ? known.values : int(...range));

@@ -24,8 +24,8 @@ export function featureRangeProblem(brokerId: number, sent: readonly FeatureRang
     if (isFeatureLevel(minVersion) && isFeatureLevel(maxVersion) && minVersion <= maxVersion) continue;
     return failure(
       'INVALID_REGISTRATION',
-      `broker ${brokerId}: it supports the feature '${name}' from ${minVersion} to ${maxVersion}; levels are whole numbers ` +
-        `from 0 to ${MAX_FEATURE_LEVEL}, the lower one first`,
+      `broker ${brokerId}: the range ${minVersion} to ${maxVersion} of the feature '${name}' is invalid; levels must be integers ` +
+        `from 0 to ${MAX_FEATURE_LEVEL}, with the lower one first`,
     );
   }
   return null;

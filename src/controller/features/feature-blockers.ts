@@ -42,6 +42,6 @@ function controllerProblem(controller: OtherController, feature: string, level: 
   const gone = isVoter
     ? `, or, if it is gone, run: quorate quorum remove-controller --controller-id ${id}${directory}`
     : '';
-  if (newest === null) return `controller ${id} has not been heard of (start it${gone})`;
+  if (newest === null) return `controller ${id} has not contacted the leader (start it${gone})`;
   return `controller ${id} supports ${feature} up to ${newest} (upgrade it${gone})`;
 }

@@ -62,7 +62,7 @@ export function updateFeatures(decision: Decision, command: UpdateFeaturesComman
   const leaderless = elrBefore > 0 && elrAfter === 0 ? partitionWithoutEligibleLeader(decision.state) : null;
   if (leaderless !== null) {
     const why = `no replica of ${leaderless} is known to have every committed record`;
-    const how = 'have a leader elected first: quorate partitions elect --type unclean';
+    const how = 'elect a leader first: quorate partitions elect --type unclean';
     return failed(failure('INVALID_UPDATE_VERSION', `${ELR_FEATURE} cannot be set to level 0: ${why}; ${how}`));
   }
   const reply = { kind: 'UpdateFeatures' } as const;
@@ -130,7 +130,7 @@ function updateProblem(
   }
   const ranges = isLossy && level < ADDRESS_RANGES ? countRangeAcls(decision) : 0;
   if (ranges > 0)
-    return refuse(`${ranges} ACL(s) are for ranges of addresses, which level ${level} lacks; delete them first`);
+    return refuse(`${ranges} ACL(s) use address ranges, which level ${level} does not support; delete them first`);
   return null;
 }
 
@@ -139,7 +139,7 @@ function supportProblem(decision: Decision, after: ReadonlyMap<string, number>):
   const blockers = blockersOf(decision, new Map(changed));
   if (blockers.length === 0) return null;
   const levels = changed.map(([name, level]) => `${name} ${level}`).join(', ');
-  return failure('INVALID_UPDATE_VERSION', `not all support ${levels}: ${blockers.join('; ')}`);
+  return failure('INVALID_UPDATE_VERSION', `not all nodes support ${levels}: ${blockers.join('; ')}`);
 }
 
 /** A rule that denies access must not vanish silently. */
@@ -152,7 +152,7 @@ function countRangeAcls({ state }: Decision): number {
 function dependencyProblem(levels: ReadonlyMap<string, number>): Failure | null {
   for (const [feature, { name, level }] of Object.entries(NEEDS)) {
     if ((levels.get(feature) ?? 0) === 0 || (levels.get(name) ?? 0) >= level) continue;
-    const what = `${feature} needs ${name} ${level} or later, and would have ${levels.get(name) ?? 0}`;
+    const what = `${feature} needs ${name} ${level} or later, but the level would be ${levels.get(name) ?? 0}`;
     return failure('INVALID_UPDATE_VERSION', `${what}; change both with the same request`);
   }
   return null;

@@ -101,7 +101,7 @@ function alterOne(
   return failure(
     'NEW_LEADER_ELECTED',
     `partition ${name}: the change was made and moved the leadership from broker ${partition.leader} to ` +
-      `${after.leader < 0 ? 'nobody' : `broker ${after.leader}`}; wait for the metadata`,
+      `${after.leader < 0 ? 'no broker' : `broker ${after.leader}`}; wait for the metadata`,
   );
 }
 
@@ -123,7 +123,7 @@ function epochProblem(
   if (wanted.leaderEpoch < partition.leaderEpoch) {
     return failure(
       'FENCED_LEADER_EPOCH',
-      `partition ${name}: the leader epoch is ${partition.leaderEpoch} by now, not ${wanted.leaderEpoch}`,
+      `partition ${name}: the current leader epoch is ${partition.leaderEpoch}, not ${wanted.leaderEpoch}`,
     );
   }
   if (sender !== partition.leader) {
@@ -132,16 +132,16 @@ function epochProblem(
   if (wanted.partitionEpoch < partition.partitionEpoch) {
     return failure(
       'INVALID_UPDATE_VERSION',
-      `partition ${name}: the partition epoch is ${partition.partitionEpoch} by now, not ${wanted.partitionEpoch}`,
+      `partition ${name}: the current partition epoch is ${partition.partitionEpoch}, not ${wanted.partitionEpoch}`,
     );
   }
   return null;
 }
 
 function usedUp(name: string): Failure {
-  const why = 'it was changed so often that the epochs for changes of its ISR are used up';
+  const why = 'its partition epoch is too close to the maximum for further ISR changes';
   sometimes('controller: ISR change refused, OPERATION_NOT_ATTEMPTED');
-  return failure('OPERATION_NOT_ATTEMPTED', `partition ${name}: ${why}; move what it holds to a new topic`);
+  return failure('OPERATION_NOT_ATTEMPTED', `partition ${name}: ${why}; move its data to a new topic`);
 }
 
 /** Checks 7 and 8: the partition can have this ISR. */
@@ -149,14 +149,14 @@ function isrProblem(name: string, partition: PartitionRecord, wanted: WantedPart
   const refuse = (what: string): Failure => failure('INVALID_REQUEST', `partition ${name}: ${what}`);
   const isr = wanted.newIsr.map((member) => member.brokerId);
   for (const [index, broker] of isr.entries()) {
-    if (!partition.replicas.includes(broker)) return refuse(`broker ${broker} is not a replica, so not in the ISR`);
+    if (!partition.replicas.includes(broker)) return refuse(`broker ${broker} cannot be in the ISR because it is not a replica`);
     if (isr.indexOf(broker) !== index) return refuse(`the ISR names broker ${broker} twice`);
   }
   if (!isr.includes(partition.leader)) return refuse(`the ISR must contain the leader, broker ${partition.leader}`);
   if (wanted.leaderRecoveryState === 'RECOVERED') return null;
-  if (isr.length > 1) return refuse('a leader that is recovering is alone in the ISR');
+  if (isr.length > 1) return refuse('a recovering leader must be the only member of the ISR');
   if (partition.leaderRecoveryState === 'RECOVERED')
-    return refuse('a leader that has recovered cannot be recovering again');
+    return refuse('a recovered leader cannot go back to recovering');
   return null;
 }
 
@@ -178,7 +178,7 @@ function ineligibleBecause(context: ControllerContext, brokerId: number, brokerE
   if (broker.fenced)
     return `it is fenced (${context.sessions.get(brokerId)?.fencing?.reason ?? 'not unfenced since it registered'})`;
   if (brokerEpoch === -1 || brokerEpoch === broker.brokerEpoch) return null;
-  return `its broker epoch is ${broker.brokerEpoch}, the leader knows ${brokerEpoch}; it has restarted meanwhile`;
+  return `it has restarted: its broker epoch is ${broker.brokerEpoch}, but the leader sent ${brokerEpoch}`;
 }
 
 function asAltered(partition: PartitionRecord): AlteredPartition {

@@ -24,7 +24,7 @@ const VISIT_COST = 400;
 /** Decides elections. */
 export function electLeaders(decision: Decision, command: ElectLeadersCommand): Outcome {
   if (command.electionType === 'DESIGNATED' && command.partitions === null) {
-    const problem = failure('INVALID_REQUEST', 'a designated election names its partitions, and who is to lead each');
+    const problem = failure('INVALID_REQUEST', 'a designated election must name its partitions and a leader for each');
     return failed(problem);
   }
   const run = new LeaderElections(decision, command.electionType);
@@ -103,7 +103,7 @@ class LeaderElections {
       return this.#type === 'DESIGNATED' ? this.#designate(topic, row, name, leader) : this.#elect(topic, row, name);
     }
     const leads = this.#decision.state.partitions.leaderOf(row);
-    const why = this.#type === 'PREFERRED' ? 'the preferred replica leads already' : `broker ${leads} leads`;
+    const why = this.#type === 'PREFERRED' ? 'the preferred replica is already the leader' : `broker ${leads} leads`;
     return failure('ELECTION_NOT_NEEDED', `partition ${name} needs no election: ${why}`);
   }
 
@@ -114,7 +114,7 @@ class LeaderElections {
     const directory = partition.directories[partition.replicas.indexOf(leader ?? -1)];
     if (leader === undefined || directory === undefined) {
       const replicas = partition.replicas.join(', ');
-      const message = `partition ${name}: ${leader === undefined ? 'nobody is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
+      const message = `partition ${name}: ${leader === undefined ? 'no leader is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
       return failure('INVALID_REQUEST', message);
     }
     const { accepts } = this.#acceptable;
@@ -153,7 +153,7 @@ class LeaderElections {
       const isr = partitions.isrOf(row).join(', ');
       return failure(
         'PREFERRED_LEADER_NOT_AVAILABLE',
-        `partition ${name}: broker ${partitions.replicaAt(row, 0)}, the first of its replicas, is not active or not in ` +
+        `partition ${name}: the preferred replica, broker ${partitions.replicaAt(row, 0)}, is not active or not in ` +
           `the ISR (${isr})`,
       );
     }

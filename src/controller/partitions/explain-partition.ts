@@ -117,7 +117,7 @@ function replicaText(partition: PartitionRecord, brokerId: number, away: string 
   const moves = partition.addingReplicas.includes(brokerId)
     ? ' It is being added.'
     : partition.removingReplicas.includes(brokerId)
-      ? ' It goes once the new replicas are in sync.'
+      ? ' It is removed once the new replicas are in sync.'
       : '';
   return `${standingText(partition, standingOf(partition, brokerId), away)}.${moves}`;
 }
@@ -141,7 +141,7 @@ function standingText({ leader }: PartitionRecord, standing: ReplicaStanding, aw
     case 'eligible':
       return `Out of the ISR, yet has every committed record${but}`;
     case 'last-known-leader':
-      return `Led when the last replica in sync went${but}`;
+      return `Was the leader when the last in-sync replica was lost${but}`;
     case 'out-of-sync':
       if (away !== null) return `Out of sync, and ${away}`;
       return leader < 0 ? 'Serves, but may lack committed records' : 'Serves, and has yet to catch up with the leader';
@@ -157,7 +157,7 @@ function explainState(
 ): Explanation<PartitionExplanation['state']> {
   const { leader, isr } = partition;
   if (leader < 0) {
-    const summary = `Partition ${name} is offline: it has no leader, so nobody can write to it or read from it.`;
+    const summary = `Partition ${name} is offline: it has no leader, so clients cannot write to it or read from it.`;
     return { ...explainOffline(partition, whyAway), state: 'offline', summary };
   }
   const missing = replicas.filter(({ brokerId }) => !isr.includes(brokerId));
@@ -176,7 +176,7 @@ function explainState(
     ...(lost.length === 0 ? [] : [repairText(lost)]),
     ...(stopped.length === 0
       ? []
-      : [`Get ${brokers(stopped).toLowerCase()} to serve again, or give the partition to other brokers.`]),
+      : [`Bring ${brokers(stopped).toLowerCase()} back, or reassign the partition to other brokers.`]),
     ...(missing.length === 0 ? ['Give it more replicas, or lower min.insync.replicas.'] : []),
   ];
   const isUnderMin = isr.length < minIsr;
@@ -245,7 +245,7 @@ function uncleanElection(
     };
   }
   const leader = uncleanLeader(partition, replicas);
-  if (leader === null) return noChange('no replica is on a broker that serves');
+  if (leader === null) return noChange('no replica is on an active broker');
   const loss = electionLoss(leader, replicas);
   if (loss !== null) return loss;
   const others = replicas.flatMap(({ brokerId, isAvailable }) =>
@@ -254,8 +254,8 @@ function uncleanElection(
   const choice =
     others.length === 0
       ? ''
-      : ` ${brokers(others, 'or')} could be designated instead: take the one whose log goes furthest.`;
-  const cost = `Committed records that it lacks would be lost for good, on all replicas; controllers do not know how many.`;
+      : ` ${brokers(others, 'or')} could be designated instead: choose the one with the longest log.`;
+  const cost = 'Committed records that it lacks would be lost permanently on all replicas; controllers do not know how many.';
   return { leader, mayLoseRecords: true, words: `Broker ${leader} would lead. ${cost}${choice}` };
 }
 

@@ -56,14 +56,14 @@ export function createAcls({ state, options, random }: Decision, { acls, validat
 function aclProblem(acl: Acl, metadataVersion: number): Failure | null {
   const { resourceType, resourceName, principal, host } = acl;
   const invalid = (what: string): Failure => failure('INVALID_REQUEST', what);
-  if (resourceName === '') return invalid('the name of the resource is empty; * means every resource of the type');
+  if (resourceName === '') return invalid('the resource name is empty; use * for every resource of the type');
   if (resourceType === 'CLUSTER' && resourceName !== CLUSTER_RESOURCE) {
     return invalid(`the only resource of type CLUSTER is ${CLUSTER_RESOURCE}, not '${resourceName}'`);
   }
   if (!principal.includes(':')) return invalid(`the principal '${principal}' has no type; write User:${principal}`);
-  if (host === '') return invalid('the host is empty; * means every host');
+  if (host === '') return invalid('the host is empty; use * for every host');
   for (const text of [resourceName, principal, host]) {
-    if (text.length > MAX_LETTERS) return invalid(`a name has ${text.length} letters; ${MAX_LETTERS} are the most`);
+    if (text.length > MAX_LETTERS) return invalid(`a name in the ACL has ${text.length} characters; at most ${MAX_LETTERS} are allowed`);
   }
   if (host.includes('/')) return addressesProblem(host, metadataVersion);
   return null;
@@ -73,7 +73,7 @@ function addressesProblem(host: string, metadataVersion: number): Failure | null
   const problem = rangeProblem(host);
   if (problem !== null) return failure('INVALID_REQUEST', problem);
   if (metadataVersion >= ADDRESS_RANGES) return null;
-  const what = `the range of addresses '${host}' takes metadata.version ${ADDRESS_RANGES}, and it is ${metadataVersion}`;
+  const what = `the address range '${host}' needs metadata.version ${ADDRESS_RANGES}, but the cluster has ${metadataVersion}`;
   return failure('UNSUPPORTED_VERSION', `${what}; name single addresses, or *`);
 }
 

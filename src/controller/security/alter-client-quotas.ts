@@ -38,7 +38,7 @@ export function alterClientQuotas({ state, options }: Decision, command: AlterCl
     for (const [at, { entity, changes }] of ordered.entries()) {
       if ((at + 1) % ENTITIES_PER_STEP === 0) yield null;
       const problem = repeated.has(entityKey(entity))
-        ? invalid('the request names it twice')
+        ? invalid('the request names this entity twice')
         : (entityProblem(entity) ?? hostProblem(entity, changes, unknownHosts) ?? limitProblem(entity, changes));
       results.push({ failure: problem });
       if (problem !== null || validateOnly) continue;
@@ -62,14 +62,14 @@ function inOrder(entity: QuotaEntity): QuotaEntity {
 
 function entityProblem(entity: QuotaEntity): Failure | null {
   const types = entity.map(({ type }) => type);
-  if (types.length === 0) return invalid('whose quota? Name a user, a client id or an address');
-  if (new Set(types).size < types.length) return invalid(`it names ${types.join(' and ')}; each type once is allowed`);
+  if (types.length === 0) return invalid('the quota entity is empty; name a user, a client id or an address');
+  if (new Set(types).size < types.length) return invalid(`the entity has the types ${types.join(' and ')}; each type may occur only once`);
   if (types.length > 1 && types.includes('ip'))
-    return invalid('the quota of an address is for all users and client ids');
+    return invalid('an address quota applies to all clients, so it cannot be combined with a user or client id');
   for (const { type, name } of entity) {
-    if (name === '') return invalid(`the ${type} is empty; the default of all is without a name`);
+    if (name === '') return invalid(`the ${type} is empty; omit the name to set the default`);
     if (name !== null && name.length > MAX_LETTERS)
-      return invalid(`the ${type} has ${name.length} letters; ${MAX_LETTERS} are the most`);
+      return invalid(`the ${type} has ${name.length} characters; at most ${MAX_LETTERS} are allowed`);
   }
   return null;
 }
@@ -78,7 +78,7 @@ function entityProblem(entity: QuotaEntity): Failure | null {
 function hostProblem(entity: QuotaEntity, changes: Changes, unknownHosts: readonly string[]): Failure | null {
   const host = entity[0]?.type === 'ip' ? entity[0].name : null;
   if (host === null || bytesOfAddress(host) !== null || changes.every(({ value }) => value === null)) return null;
-  if (!isHostName(host)) return invalid(`'${host}' is neither an address nor the name of a host`);
+  if (!isHostName(host)) return invalid(`'${host}' is neither an address nor a host name`);
   return unknownHosts.includes(host) ? invalid(`no address was found for the host '${host}'`) : null;
 }
 
@@ -92,13 +92,13 @@ function limitProblem(entity: QuotaEntity, changes: Changes): Failure | null {
   const allowed = [...QUOTA_KEYS].flatMap(([key, limit]) => (limit.ofAddresses === ofAddresses ? [key] : []));
   const seen = new Set<string>();
   for (const { key, value } of changes) {
-    if (seen.has(key)) return invalid(`it names ${key} twice`);
+    if (seen.has(key)) return invalid(`the entry names ${key} twice`);
     seen.add(key);
     // Deleting a missing quota is allowed.
     if (value === null) continue;
     const limit = QUOTA_KEYS.get(key);
     if (limit === undefined || limit.ofAddresses !== ofAddresses) {
-      return invalid(`there is no quota '${key}' of it; there are ${allowed.join(', ')}`);
+      return invalid(`'${key}' is not a quota of this entity type; the valid keys are ${allowed.join(', ')}`);
     }
     if (!(value > 0) || value === Number.POSITIVE_INFINITY) return invalid(`${key} must be above 0, not ${value}`);
     if (limit.max !== null && !(Number.isInteger(value) && value <= limit.max)) {

@@ -37,7 +37,7 @@ function problemsOf(
     const { name, mechanism } = credential;
     const key = credentialKey(credential);
     const twice = seen.has(key)
-      ? failure('DUPLICATE_RESOURCE', `the request names ${mechanism} of ${name} twice`)
+      ? failure('DUPLICATE_RESOURCE', `the request names the ${mechanism} credential of ${name} twice`)
       : null;
     seen.add(key);
     problems.set(name, problems.get(name) ?? twice ?? nameProblem(name) ?? problem);
@@ -56,8 +56,8 @@ function unacceptable(message: string): Failure {
 }
 
 function nameProblem(name: string): Failure | null {
-  if (name === '') return unacceptable('the name of the user is empty');
-  return name.length > MAX_LETTERS ? unacceptable(`the name of the user has ${name.length} letters`) : null;
+  if (name === '') return unacceptable('the user name is empty');
+  return name.length > MAX_LETTERS ? unacceptable(`the user name is too long: it has ${name.length} characters`) : null;
 }
 
 function credentialProblem({ mechanism, salt, storedKey, serverKey, iterations }: ScramCredential): Failure | null {
@@ -66,7 +66,7 @@ function credentialProblem({ mechanism, salt, storedKey, serverKey, iterations }
   }
   const bytes = KEY_BYTES[mechanism];
   if (storedKey.length !== bytes || serverKey.length !== bytes) {
-    return unacceptable(`the keys of ${mechanism} have ${bytes} bytes`);
+    return unacceptable(`the keys of ${mechanism} must have ${bytes} bytes`);
   }
   return salt.length > 0 && salt.length <= MAX_SALT_BYTES
     ? null

@@ -123,13 +123,13 @@ function* find(
     return failure('DELEGATION_TOKEN_NOT_FOUND', `there is no delegation token with ${which}; it may have expired`);
   }
   if (mayAll || token.owner === principal || token.renewers.includes(principal)) return token;
-  const who = `${principal} neither owns the delegation token ${token.tokenId} nor may renew it`;
+  const who = `${principal} is neither the owner nor a renewer of the delegation token ${token.tokenId}`;
   return failure('DELEGATION_TOKEN_OWNER_MISMATCH', who);
 }
 
 const DISABLED: Failure = failure(
   'DELEGATION_TOKEN_AUTH_DISABLED',
-  'there are no delegation tokens here: give all controllers and brokers the same delegation.token.secret.key',
+  'delegation tokens are disabled: give all controllers and brokers the same delegation.token.secret.key',
 );
 
 function expired({ tokenId, expiryTimestampMs }: DelegationToken): Failure {
@@ -143,7 +143,7 @@ function shorter(askedMs: number | null, maxMs: number): number {
 }
 
 function ownerProblem(owner: string): Failure | null {
-  if (owner !== ANONYMOUS) return principalProblem(owner, /^[^:]+:./s, 'has no type and name');
+  if (owner !== ANONYMOUS) return principalProblem(owner, /^[^:]+:./s, 'is not a principal with a type and a name');
   const why = 'you have not logged in, so the token would have no owner: name one';
   return failure('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED', why);
 }
@@ -151,12 +151,12 @@ function ownerProblem(owner: string): Failure | null {
 function renewersProblem(renewers: readonly string[]): Failure | null {
   let letters = 0;
   for (const renewer of renewers) {
-    const problem = principalProblem(renewer, /^User:./s, 'is no user');
+    const problem = principalProblem(renewer, /^User:./s, 'is not a user');
     if (problem !== null) return problem;
     letters += renewer.length;
   }
   if (letters <= MAX_RENEWER_LETTERS) return null;
-  return failure('INVALID_REQUEST', `the renewers have ${letters} letters; ${MAX_RENEWER_LETTERS} are the most`);
+  return failure('INVALID_REQUEST', `the renewers have ${letters} characters in total; at most ${MAX_RENEWER_LETTERS} are allowed`);
 }
 
 function principalProblem(principal: string, form: RegExp, what: string): Failure | null {
@@ -164,7 +164,7 @@ function principalProblem(principal: string, form: RegExp, what: string): Failur
     return failure('INVALID_PRINCIPAL_TYPE', `'${principal.slice(0, 100)}' ${what}; write User:name`);
   }
   if (principal.length <= MAX_LETTERS) return null;
-  return failure('INVALID_REQUEST', `a principal has ${principal.length} letters; ${MAX_LETTERS} are the most`);
+  return failure('INVALID_REQUEST', `a principal has ${principal.length} characters; at most ${MAX_LETTERS} are allowed`);
 }
 
 export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): QuerySteps {

@@ -166,13 +166,13 @@ class TopicCreation {
     if (!Number.isInteger(factor) || factor === 0 || factor < -1 || factor > MAX_REPLICAS) {
       return failure(
         'INVALID_REPLICATION_FACTOR',
-        `the replication factor is 1 to ${MAX_REPLICAS}, or -1 for the default; not ${factor}`,
+        `the replication factor must be 1 to ${MAX_REPLICAS}, or -1 for the default, not ${factor}`,
       );
     }
     if (!Number.isInteger(topic.partitions) || topic.partitions === 0 || topic.partitions < -1) {
       return failure(
         'INVALID_PARTITIONS',
-        `a topic has at least 1 partition, or -1 for the default; not ${topic.partitions}`,
+        `the number of partitions must be at least 1, or -1 for the default, not ${topic.partitions}`,
       );
     }
     const replicationFactor = factor === -1 ? options.defaultReplicationFactor : factor;
@@ -192,7 +192,7 @@ function configsProblem(
   const kind = decision.state.brokers.clusterKind();
   const seen = new Set<string>();
   for (const { name, value } of topic.configs) {
-    if (seen.has(name)) return failure('INVALID_CONFIG', `the setting '${name}' is given twice`);
+    if (seen.has(name)) return failure('INVALID_CONFIG', `the config '${name}' is given twice`);
     seen.add(name);
     const problem = topicConfigProblem(name, value, definitions) ?? brokersProblem(kind, name, value);
     if (problem !== null) return problem;

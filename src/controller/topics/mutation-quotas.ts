@@ -75,7 +75,7 @@ export class MutationQuotas {
           throttleMs = overdrawnMs;
           return failure(
             'THROTTLING_QUOTA_EXCEEDED',
-            `${whose} may create and delete ${rate} partitions a second (${KEY}) and has had more; try again in ${throttleMs} ms`,
+            `${whose} has exceeded its quota of ${rate} created or deleted partitions per second (${KEY}); try again in ${throttleMs} ms`,
           );
         }
         bucket.tokens -= partitions;

@@ -48,7 +48,7 @@ export function topicNamePolicy({ topicNamePattern: pattern }: Policies): (name:
 export function partitionsPolicy({ maxPartitionsPerTopic: max }: Policies, partitions: number): Failure | null {
   if (partitions <= max) return null;
   return violation(
-    `a topic has at most ${max} partitions, not ${partitions}`,
+    `a topic may have at most ${max} partitions, not ${partitions}`,
     'maxPartitionsPerTopic',
     'ask for fewer',
   );
@@ -57,7 +57,7 @@ export function partitionsPolicy({ maxPartitionsPerTopic: max }: Policies, parti
 /** Returns why partitions must not have this few replicas, or null. */
 export function replicationPolicy({ minReplicationFactor: min }: Policies, replicationFactor: number): Failure | null {
   if (replicationFactor >= min) return null;
-  const what = `each partition has at least ${min} replicas, not ${replicationFactor}`;
+  const what = `each partition must have at least ${min} replicas, not ${replicationFactor}`;
   return violation(what, 'minReplicationFactor', 'ask for more');
 }
 

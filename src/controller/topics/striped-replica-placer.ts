@@ -80,7 +80,7 @@ export class StripedReplicaPlacer {
   #round = 0;
 
   constructor(layout: BrokerLayout, random: Random) {
-    assert(layout.unfencedCount > 0, 'striped-replica-placer invariant 2: no unfenced broker');
+    assert(layout.unfencedCount > 0, 'striped-replica-placer invariant 2: there is no unfenced broker');
     this.#random = random;
     this.#racks = layout.racks.map((rack) => new Rack(rack.unfenced, rack.fenced, random));
     this.#order = this.#racks.map((_, index) => index);

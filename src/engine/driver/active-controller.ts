@@ -487,8 +487,8 @@ export class ActiveController {
       state.rollbackTo(baseOffset);
       const reason = messageOf(error);
       this.#context.report('error', 'record-not-applicable', { baseOffset, reason });
-      this.#resign(`a record of its own could not be applied or encoded: ${reason}`);
-      return failure('UNKNOWN_SERVER_ERROR', `a bug in the controller, nothing was written: ${reason}`);
+      this.#resign(`the controller could not apply or encode one of its own records: ${reason}`);
+      return failure('UNKNOWN_SERVER_ERROR', `nothing was written because of a bug in the controller: ${reason}`);
     }
     const draft = { payload, offsetSpan: totalOffsetSpan(records), recordCount: records.length, transactional };
     const result = raft.append(draft, clock.monotonicMs());

@@ -10,11 +10,11 @@ export function anotherProcess(
   const forMs = `for ${Math.round(refusedForMs)} ms`;
   const how =
     leaderId === nodeId
-      ? `it leads, and the others have refused this one ${forMs}`
-      : `leader ${leaderId} has served it, and refused this one, ${forMs}`;
+      ? `that process is the leader, and the other nodes have rejected this one ${forMs}`
+      : `leader ${leaderId} has served that process and rejected this one ${forMs}`;
   const what = `another process is running as node ${nodeId} with the same directory (id ${directoryId}): ${how}`;
   const todo =
-    'Was the directory copied, and is the original still in use? Let only one of the two run, the one that is up to date. ' +
-    'For a further controller, format an empty directory under a node id of its own (docs/change-the-quorum.md)';
+    'Was the directory copied while the original is still in use? Run only the process that is up to date. ' +
+    'To add a controller, format an empty directory with a new node id (docs/change-the-quorum.md)';
   return new QuorateError('STORAGE_STATE', `${what}. ${todo}`);
 }

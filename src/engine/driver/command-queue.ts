@@ -53,7 +53,7 @@ export class CommandQueue<C extends Command = Command> {
       this.take();
       sometimes('driver: command expired before its turn');
       next.done(
-        failed(failure('REQUEST_TIMED_OUT', 'the controller did not get to the command in time; nothing was applied')),
+        failed(failure('REQUEST_TIMED_OUT', "the command timed out in the controller's queue; nothing was applied")),
       );
     }
   }

@@ -48,7 +48,7 @@ export class DiskHealth {
     sometimes('driver: no space');
     if (this.#spaceRetryMs === Number.POSITIVE_INFINITY) {
       this.#context.report('error', 'no-space', {
-        hint: 'free space on the disk of this directory; this node can neither write nor vote until then',
+        hint: 'free up space on the disk of this directory; this node can neither write nor vote until then',
       });
     }
     this.#spaceRetryMs = this.#context.clock.monotonicMs() + SPACE_RETRY_MS;

@@ -74,7 +74,7 @@ export class FollowStreams {
     };
     if (!this.#limiter.tryAdmit(this.size)) {
       sink.failed(
-        failure('OVERLOADED', `${this.#limiter.limit} followers are served already (limits.maxFollowStreams)`),
+        failure('OVERLOADED', `the limit of ${this.#limiter.limit} streams that follow the metadata is reached (limits.maxFollowStreams)`),
       );
       return { resume: () => {}, cancel: () => {} };
     }
@@ -122,7 +122,7 @@ export class FollowStreams {
     if (position < this.#context.log.startOffset) {
       sometimes('driver: log trimmed under a follower');
       const what = `offset ${position} is no longer in the log, which begins at ${this.#context.log.startOffset}`;
-      this.#fail(stream, failure('POSITION_OUT_OF_RANGE', `${what}; follow anew to be sent a snapshot`));
+      this.#fail(stream, failure('POSITION_OUT_OF_RANGE', `${what}; follow again to receive a snapshot`));
       return;
     }
     stream.position = position;
@@ -194,7 +194,7 @@ export class FollowStreams {
       if (header?.epoch !== claimed.epoch) {
         sometimes('driver: follower at a place that is not in the log');
         const where = `offset ${claimed.offset}, epoch ${claimed.epoch}`;
-        const what = `the position (${where}) is not in this log; start from nothing`;
+        const what = `the position (${where}) is not in this log; follow again without a position`;
         this.#fail(stream, failure('POSITION_OUT_OF_RANGE', what));
         return;
       }

@@ -60,7 +60,7 @@ export class PendingReplies {
     const { last } = this.#waiting;
     assert(
       last === undefined || last.endOffset <= endOffset,
-      'pending-replies invariant 1: a reply was decided at an earlier log end than the one before',
+      'pending-replies invariant 1: a reply has an earlier log end than the reply before it',
     );
     this.#waiting.push({ endOffset, readRound, wrote, deadlineMs, result, done });
   }
@@ -105,6 +105,6 @@ export function lost(wrote: boolean, why: string, leader: LeaderAddress | null):
       leader,
     );
   }
-  const what = `the answer could not be confirmed: ${why}. Nothing was applied; ask the active controller`;
+  const what = `the result could not be confirmed: ${why}. Nothing was applied; ask the active controller`;
   return failed(failure('NOT_CONTROLLER', what), leader);
 }

@@ -180,5 +180,5 @@ function describeReplica(replica: RaftReplica, wallMs: number): ReplicaDescripti
 }
 
 function unknown(why: string): Failure {
-  return failure('OUTCOME_UNKNOWN', `${why}; look at the voters before you repeat it`);
+  return failure('OUTCOME_UNKNOWN', `${why}; check the voters before you retry`);
 }

@@ -64,7 +64,7 @@ export function recoverNode(
   if (nodeId !== options.nodeId) {
     throw new QuorateError(
       'STORAGE_STATE',
-      `the directory belongs to node ${nodeId} (meta.properties), but this is to be node ${options.nodeId}: start it with the other id or give it its own directory`,
+      `the directory belongs to node ${nodeId} (meta.properties), but this node is configured as ${options.nodeId}: correct the node id, or use this node's own directory`,
     );
   }
   const { log, report } = MetadataLog.recover(disk, { ...options.log, ...events });

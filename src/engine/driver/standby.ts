@@ -104,7 +104,7 @@ export class Standby {
     const state = this.#state;
     while (this.#ready.size > 0) {
       const bytes = this.#ready.shift();
-      assert(bytes !== undefined, 'standby invariant 1: a hole in the queue');
+      assert(bytes !== undefined, 'standby invariant 1: the queue of batches has a gap');
       const batch = decodeBatch(bytes);
       if (batch.kind === 'records') this.#apply(batch.batch);
       if (this.#context.clock.monotonicMs() >= untilMs) break;
@@ -151,7 +151,7 @@ export class Standby {
   #take(bytes: Uint8Array): void {
     const header = readBatchHeader(bytes);
     if (header.baseOffset !== this.#scanned)
-      broken(`standby invariant 1: read ${header.baseOffset}, expected ${this.#scanned}`);
+      broken(`standby invariant 1: read a batch at offset ${header.baseOffset}, but expected ${this.#scanned}`);
     const { endOffset } = header;
     this.#scanned = endOffset;
     if (header.control) this.#filter.skip(endOffset);

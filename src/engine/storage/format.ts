@@ -69,7 +69,7 @@ export function formatDirectory(disk: Disk, request: FormatRequest): void {
   const hasVoted = disk.size(QUORUM_STATE) !== null && !isInitialQuorumState(disk);
   if (foreign !== undefined || snapshot !== undefined || hasVoted) {
     const what = `${LOG_DIRECTORY} holds a log, but ${META_PROPERTIES} is missing`;
-    throw new QuorateError('STORAGE_STATE', `${what}: restore that file, or empty the directory if its data may go`);
+    throw new QuorateError('STORAGE_STATE', `${what}: restore that file, or empty the directory if you do not need its data`);
   }
   writeFiles(disk, request);
 }
@@ -135,7 +135,7 @@ function readBootstrap(disk: Disk): ReturnType<typeof readSnapshotFile> {
 }
 
 function notOurs(what: string, code: QuorateError['code'] = 'STORAGE_STATE'): QuorateError {
-  const hint = "If one of Kafka's controllers has worked on it, quorate adopt goes on with its metadata";
+  const hint = 'If a Kafka controller has used it, run quorate adopt to take over its metadata';
   return new QuorateError(code, `${what}. ${hint}`);
 }
 

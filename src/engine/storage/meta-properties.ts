@@ -61,8 +61,8 @@ function checksumLine(text: string): string {
 function verifyChecksum(text: string): void {
   const at = text.indexOf(CHECKSUM);
   if (at < 0 || text.slice(at) === checksumLine(text.slice(0, at))) return;
-  const what = `${META_PROPERTIES} is corrupt: its checksum is not that of its content`;
-  throw new QuorateError('CORRUPT', `${what}. If it was changed by hand and is right, delete the line of the checksum`);
+  const what = `${META_PROPERTIES} is corrupt: its checksum does not match its content`;
+  throw new QuorateError('CORRUPT', `${what}. If you edited it on purpose, delete the checksum line`);
 }
 
 /** Reads the text of the file; throws CORRUPT or STORAGE_STATE. */

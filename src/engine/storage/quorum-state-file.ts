@@ -57,7 +57,7 @@ export class QuorumStateFile {
 
   /** Writes the state; `onSaved` follows, for this version or a later one. */
   save(version: number, state: QuorumState): void {
-    assert(version > (this.#waiting?.version ?? -1), 'versions of the quorum state rise');
+    assert(version > (this.#waiting?.version ?? -1), 'the version of the quorum state must increase');
     this.#waiting = { version, state };
     if (!this.#busy && this.#hasSpace) this.#next();
   }
@@ -122,19 +122,19 @@ function textOf(disk: DiskReader): string | null {
 export function quorumStateProblem(state: QuorumState | null, lastEpoch: Epoch | null): string | null {
   if (state === null && lastEpoch === null) {
     const unused =
-      'a node that has never run since it was formatted is formatted anew (quorate storage format) in an empty directory';
-    return `${QUORUM_STATE} is missing, and perhaps a vote with it; ${unused}`;
+      'if this node has never run, format it again in an empty directory (quorate storage format)';
+    return `${QUORUM_STATE} is missing, so a vote may be lost; ${unused}`;
   }
-  if (state === null) return `${QUORUM_STATE} is missing, and perhaps a vote with it`;
+  if (state === null) return `${QUORUM_STATE} is missing, so a vote may be lost`;
   if (lastEpoch === null || state.leaderEpoch >= lastEpoch) return null;
-  const what = `${QUORUM_STATE} knows of epoch ${state.leaderEpoch}, but the log holds records of epoch ${lastEpoch}`;
-  return `${what}: the file was lost or is an old one, and perhaps a vote with it`;
+  const what = `${QUORUM_STATE} is at epoch ${state.leaderEpoch}, but the log has records of epoch ${lastEpoch}`;
+  return `${what}: the file was lost or is outdated, so a vote may be lost`;
 }
 
 /** The text of the file. */
 export function formatQuorumState(state: QuorumState): string {
   const { leaderId, leaderEpoch, votedId, votedDirectoryId } = state;
-  assert(votedId !== null || votedDirectoryId === null, 'a voted directory has a voted id');
+  assert(votedId !== null || votedDirectoryId === null, 'the quorum state has a voted directory but no voted id');
   const fields = {
     leaderId: leaderId ?? -1,
     leaderEpoch,
@@ -174,7 +174,7 @@ export function parseQuorumState(text: string): QuorumState {
   };
   if (isChecked && text !== formatQuorumState(state)) {
     fail(
-      `its checksum ${JSON.stringify(fields[CHECKSUM])} is not that of its content: it was damaged or changed by hand`,
+      `its checksum ${JSON.stringify(fields[CHECKSUM])} does not match its content: it was damaged or edited`,
     );
   }
   return state;

@@ -57,8 +57,8 @@ export function planRepair(disk: Disk, newDirectoryId: Uuid): RepairPlan {
   const isOfFormat = (path: string): boolean =>
     path === `${QUORUM_STATE}${TEMPORARY_SUFFIX}` || (path === QUORUM_STATE && isInitialQuorumState(disk));
   if (begun !== null && inside.some((path) => !isToMove(path) && !isOfFormat(path))) {
-    const what = `${META_PROPERTIES} is missing, and ${auditFile} is the account of a repair that was done: files have come since`;
-    const todo = `restore ${META_PROPERTIES} with directory.id=${begun.newDirectoryId}, or take it for a lost disk (docs/disaster.md)`;
+    const what = `${META_PROPERTIES} is missing, but ${auditFile} records a finished repair, and the node has written files since`;
+    const todo = `restore ${META_PROPERTIES} with directory.id=${begun.newDirectoryId}, or treat the disk as lost (docs/disaster.md)`;
     throw new QuorateError('STORAGE_STATE', `${what}. Nothing was changed: ${todo}`);
   }
   return {
@@ -86,7 +86,7 @@ function readAccount(disk: Disk, name: string): Account {
   try {
     return JSON.parse(text) as Account;
   } catch (thrown) {
-    throw new QuorateError('CORRUPT', `${name} is corrupt: it is no account of a repair`, { cause: thrown });
+    throw new QuorateError('CORRUPT', `${name} is corrupt: it is not a valid repair record`, { cause: thrown });
   }
 }
 

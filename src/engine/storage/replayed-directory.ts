@@ -130,7 +130,7 @@ function* batchesAfter(disk: Disk, { segments, snapshotId }: RecoveredLog): Gene
  */
 function readOnly(disk: Disk): Disk {
   return {
-    run: () => assert(false, 'nothing is written to a disk that is only looked at'),
+    run: () => assert(false, 'cannot write to a disk that was opened read-only'),
     runSync: () => undefined,
     read: (path, position, length, done) => disk.read(path, position, length, done),
     list: (directory) => disk.list(directory),

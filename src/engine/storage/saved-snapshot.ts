@@ -27,7 +27,7 @@ export interface SavedSnapshot {
 export function readSavedSnapshot(disk: Disk, path: string): SavedSnapshot {
   const saved = readAnySnapshot(disk, path);
   if (saved.id.offset === 0)
-    throw new QuorateError('CORRUPT', `${path} does not say at which offset it ends: it is no saved snapshot`);
+    throw new QuorateError('CORRUPT', `${path} is not a saved snapshot: it has no end offset`);
   return saved;
 }
 

@@ -107,7 +107,7 @@ export function checkEnd(id: OffsetAndEpoch, { endOffset }: SnapshotHead): void 
   if (endOffset !== 0 && endOffset !== id.offset)
     throw new QuorateError(
       'MALFORMED_MESSAGE',
-      `it says that it ends at offset ${endOffset}, its name says ${id.offset}`,
+      `its content ends at offset ${endOffset}, but its name says ${id.offset}`,
     );
 }
 
@@ -142,7 +142,7 @@ function decodeFile(
       else if (head !== null) take(part.records, head);
     }
   }
-  assert(head !== null, 'a snapshot that ends has begun');
+  assert(head !== null, 'the snapshot ended without a header');
   return head;
 }
 
@@ -200,7 +200,7 @@ export class SnapshotReader {
    * (CORRUPT, KAFKA_STORAGE_ERROR) ends the reading. Calls back once, later.
    */
   next(done: (parts: readonly SnapshotPart[] | null | QuorateError) => void): void {
-    assert(!this.#ended, 'nothing is read after the end');
+    assert(!this.#ended, 'cannot read past the end of a snapshot');
     this.#disk.read(this.#path, this.#position, this.#chunkBytes, (result) => {
       const parts = this.#take(result);
       this.#ended = parts === null || parts instanceof QuorateError;
@@ -232,7 +232,7 @@ class PartFile {
   #error: DiskError | null = null;
 
   constructor(disk: Disk, id: OffsetAndEpoch) {
-    assert(id.offset > 0, 'snapshot-files invariant 2: the bootstrap snapshot is written by format only');
+    assert(id.offset > 0, 'snapshot-files invariant 2: only formatting may write the bootstrap snapshot');
     this.#disk = disk;
     this.id = id;
     this.#path = `${snapshotPath(id)}${PART_SUFFIX}`;
@@ -338,7 +338,7 @@ export class SnapshotReceiver extends PartFile {
   finish(done: (result: SnapshotHead | DiskError) => void): void {
     this.#decoder.end();
     const head = this.#head;
-    assert(head !== null, 'a snapshot that ends has begun');
+    assert(head !== null, 'the snapshot ended without a header');
     checkEnd(this.id, head);
     this.seal((error) => {
       if (error !== null) done(error);
@@ -352,6 +352,6 @@ function asCorrupt<T>(path: string, read: () => T): T {
     return read();
   } catch (thrown) {
     if (!(thrown instanceof QuorateError) || thrown.code !== 'MALFORMED_MESSAGE') throw thrown;
-    throw new QuorateError('CORRUPT', `${path} is not a whole snapshot: ${messageOf(thrown)}`, { cause: thrown });
+    throw new QuorateError('CORRUPT', `${path} is not a complete snapshot: ${messageOf(thrown)}`, { cause: thrown });
   }
 }

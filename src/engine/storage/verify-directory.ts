@@ -160,7 +160,7 @@ class Inspection implements Verification {
       this.#damaged(LOG_DIRECTORY, `the log was closed at offset ${marked}, but all its segments are missing`);
     }
     if (logStart !== null && logStart > this.#snapshotEnd) {
-      const what = `the log starts at ${logStart}, but no sound snapshot holds what was before`;
+      const what = `the log starts at ${logStart}, but no intact snapshot covers the earlier records`;
       this.damage.push({ path: segment?.path ?? LOG_DIRECTORY, position: 0, offset: this.#snapshotEnd, what });
     }
   }

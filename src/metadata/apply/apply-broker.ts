@@ -11,7 +11,7 @@ export function applyRegisterBroker(state: StateParts, record: RegisterBrokerRec
   const { brokerId, brokerEpoch, incarnationId } = record;
   const before = state.brokers.get(brokerId);
   const refuse = refuser(record, offset);
-  if (!isId(brokerId)) refuse('a broker id is a whole number from 0 to 2^31 - 1');
+  if (!isId(brokerId)) refuse('the broker id must be an integer from 0 to 2^31 - 1');
   if (!Number.isSafeInteger(brokerEpoch) || brokerEpoch < 0) refuse(`${brokerEpoch} is not a broker epoch`);
   if (before !== undefined && brokerEpoch < before.brokerEpoch) {
     refuse(`its epoch would go back from ${before.brokerEpoch} to ${brokerEpoch}`);

@@ -24,7 +24,7 @@ export function applyConfig(state: StateParts, record: ConfigRecord, offset: num
 export function applyFeatureLevel(state: StateParts, record: RecordOf<'FeatureLevel'>, offset: number): void {
   const { name, level } = record;
   if (!isFeatureLevel(level) || (level === 0 && name === METADATA_VERSION)) {
-    throw new ReplayError(record.kind, offset, `${level} is no level of ${name}`);
+    throw new ReplayError(record.kind, offset, `${level} is not a valid level of ${name}`);
   }
   const newest = NEWEST_READABLE.get(name);
   if (newest !== undefined && level > newest) {

@@ -31,7 +31,7 @@ function shapeProblem(record: PartitionChangesRecord): string | null {
     return `it has ${topicCounts.length} counts for ${topicIds.length} topics`;
   let total = 0;
   for (const size of topicCounts) total += size;
-  if (total !== count) return `its topics have ${total} changes, its columns ${count}`;
+  if (total !== count) return `its topic counts add up to ${total} changes, but its columns have ${count}`;
   for (const column of [leaders, isr?.counts ?? null, recovery]) {
     if (column !== null && column.length !== count) return `a column has ${column.length} values instead of ${count}`;
   }
@@ -95,7 +95,7 @@ function findMasks(
     const size = counts[i] as number;
     if (size === 0) continue;
     const mask = rows.maskOfMembers(at[i] as number, brokers, member, member + size);
-    if (mask < 0) refuse(`${named(record, i)}: its ISR is not a set within the replicas`);
+    if (mask < 0) refuse(`${named(record, i)}: its ISR has a duplicate or a broker that is not a replica`);
     masks[i] = mask;
     member += size;
   }

@@ -19,7 +19,7 @@ export function applyPartition(state: StateParts, record: PartitionRecord, offse
   if (record.partition !== topic.partitionCount) {
     refuse(`the next partition of topic ${topic.name} is ${topic.partitionCount}`);
   }
-  if (!isEpoch(record.leaderEpoch) || !isEpoch(record.partitionEpoch)) refuse('epochs are whole numbers from 0');
+  if (!isEpoch(record.leaderEpoch) || !isEpoch(record.partitionEpoch)) refuse('epochs must be non-negative integers');
   checkReplicas(record.replicas, refuse);
   const isr = memberMask('ISR', record.replicas, record.isr, refuse);
   const elr = memberMask('ELR', record.replicas, record.elr, refuse);
@@ -139,7 +139,7 @@ function checkReplicas(replicas: readonly number[], refuse: Refuse): void {
 
 function memberMask(name: string, replicas: readonly number[], members: readonly number[], refuse: Refuse): number {
   const mask = maskOf(replicas, members);
-  if (mask < 0) refuse(`its ${name} [${members.join(', ')}] is not a set within the replicas [${replicas.join(', ')}]`);
+  if (mask < 0) refuse(`its ${name} [${members.join(', ')}] has a duplicate or a broker that is not among the replicas [${replicas.join(', ')}]`);
   return mask;
 }
 

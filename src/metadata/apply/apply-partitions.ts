@@ -27,7 +27,7 @@ export function applyPartitions(state: StateParts, record: PartitionsRecord, off
 /** Checks that every column has the length that follows from `count` and the replication factor. */
 function shapeProblem(record: PartitionsRecord): string | null {
   const { count, replicationFactor, isr, leaders, leaderEpochs, partitionEpochs, recovering } = record;
-  if (!Number.isInteger(count) || count < 1) return `it stands for ${count} partitions`;
+  if (!Number.isInteger(count) || count < 1) return `its partition count ${count} is invalid`;
   const cells = count * replicationFactor;
   if (record.replicas.length !== cells) return `it has ${record.replicas.length} replicas instead of ${cells}`;
   if (record.directories.length !== cells)
@@ -58,7 +58,7 @@ function rowsProblem(record: PartitionsRecord): string | null {
     if (problem === null && record.isr !== null) {
       const size = record.isr.counts[n] as number;
       isr = isrMask(record, first, isrAt, size);
-      if (isr < 0) problem = 'its ISR is not a set within the replicas';
+      if (isr < 0) problem = 'its ISR has a duplicate or a broker that is not a replica';
       isrAt += size;
     }
     if (problem === null && leaders !== null && !leads(record, first, isr, leaders[n] as number)) {
@@ -91,5 +91,5 @@ function replicaBit(record: PartitionsRecord, firstReplica: number, broker: numb
 
 function epochProblem(record: PartitionsRecord, n: number): string | null {
   const negative = (record.leaderEpochs?.[n] ?? 0) < 0 || (record.partitionEpochs?.[n] ?? 0) < 0;
-  return negative ? 'epochs are whole numbers from 0' : null;
+  return negative ? 'epochs must be non-negative integers' : null;
 }

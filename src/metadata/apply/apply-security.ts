@@ -6,9 +6,9 @@ import { ReplayError } from './replay-error.ts';
 export function applyClientQuota(state: StateParts, record: RecordOf<'ClientQuota'>, offset: number): void {
   const { kind, entity, key, value } = record;
   if (entity.length === 0 || new Set(entity.map(({ type }) => type)).size < entity.length) {
-    throw new ReplayError(kind, offset, 'it names no entity, or a type twice');
+    throw new ReplayError(kind, offset, 'its entity is empty or names a type twice');
   }
-  if (value !== null && !Number.isFinite(value)) throw new ReplayError(kind, offset, `${value} is no limit`);
+  if (value !== null && !Number.isFinite(value)) throw new ReplayError(kind, offset, `${value} is not a valid quota`);
   const previous = state.clientQuotas.valuesOf(entity);
   state.onUndo(offset, () => state.clientQuotas.replace(entity, previous));
   state.clientQuotas.change(entity, key, value);
@@ -38,7 +38,7 @@ export function applyRemoveUserScramCredential(
 export function applyDelegationToken(state: StateParts, record: RecordOf<'DelegationToken'>, offset: number): void {
   const { kind, ...token } = record;
   if (token.expiryTimestampMs > token.maxTimestampMs) {
-    throw new ReplayError(kind, offset, `the token ${token.tokenId} would outlive its maximum`);
+    throw new ReplayError(kind, offset, `the token ${token.tokenId} would expire after its maximum lifetime`);
   }
   state.onUndo(offset, state.delegationTokens.restorer(token));
   state.delegationTokens.put(token);
@@ -63,7 +63,7 @@ export function applyAccessControlEntry(
   const { kind, ...acl } = record;
   if (state.acls.has(acl.id)) throw new ReplayError(kind, offset, `there is an ACL ${acl.id} already`);
   const same = state.acls.index.find(acl);
-  if (same !== null) throw new ReplayError(kind, offset, `the ACL ${same.id} says the same as ${acl.id}`);
+  if (same !== null) throw new ReplayError(kind, offset, `the ACL ${same.id} is a duplicate of ${acl.id}`);
   state.onUndo(offset, () => state.acls.remove(acl));
   state.acls.add(acl);
 }

@@ -6,7 +6,7 @@ import { ReplayError } from './replay-error.ts';
 
 export function applyTopic(state: StateParts, record: RecordOf<'Topic'>, offset: number): void {
   const { name, topicId } = record;
-  if (name === '') throw new ReplayError(record.kind, offset, 'a topic has a name');
+  if (name === '') throw new ReplayError(record.kind, offset, 'the topic name is empty');
   if (state.topics.byName(name) !== undefined) throw new ReplayError(record.kind, offset, `topic ${name} exists`);
   if (state.topics.byId(topicId) !== undefined)
     throw new ReplayError(record.kind, offset, `topic id ${topicId} is taken`);

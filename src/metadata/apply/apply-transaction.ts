@@ -6,7 +6,7 @@ import { undoFrom } from './undo.ts';
 
 export function applyBeginTransaction(state: StateParts, { kind }: RecordOf<'BeginTransaction'>, offset: number): void {
   if (state.openTransactionOffset !== null) {
-    const reason = `the transaction that began at ${state.openTransactionOffset} is open`;
+    const reason = `the transaction that began at ${state.openTransactionOffset} is still open`;
     throw new ReplayError(kind, offset, reason);
   }
   // Recorded as if a transaction were already open: an abort undoes everything from the marker on.

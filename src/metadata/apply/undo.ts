@@ -22,7 +22,7 @@ function reverse(state: StateParts, entry: UndoEntry, endOffset: number): void {
     case 'aborted':
       assert(
         endOffset <= entry.beginOffset,
-        'undo-log invariant 1: a roll back goes to a stable offset, which no transaction spans',
+        'undo-log invariant 1: a rollback must go to a stable offset outside any transaction',
       );
       return;
     case 'topicAdded':
@@ -50,7 +50,7 @@ function reverse(state: StateParts, entry: UndoEntry, endOffset: number): void {
 function shrinkTo(state: StateParts, previous: Topic): void {
   const topic = must(
     state.topics.byId(previous.id),
-    'undo-log invariant 1: a topic that grew is there until its removal is undone',
+    'undo-log invariant 1: the topic whose new partitions are being undone does not exist',
   );
   for (const extent of topic.extents) {
     const kept = Math.max(0, Math.min(extent.count, previous.partitionCount - extent.firstPartition));
@@ -63,7 +63,7 @@ function shrinkTo(state: StateParts, previous: Topic): void {
 
 function reviveTopic(state: StateParts, topic: Topic, configs: ReadonlyMap<string, string>): void {
   const pending = state.pendingRemovals.pop();
-  assert(pending?.topic === topic, 'undo-log invariant 1: the newest removal is undone first');
+  assert(pending?.topic === topic, 'undo-log invariant 1: the newest removal must be undone first');
   state.topics.add(topic);
   for (const extent of topic.extents) state.partitions.revive(extent.firstRow, extent.count);
   state.configs.replace('TOPIC', topic.name, configs);

@@ -9,7 +9,7 @@ export const MAX_REPLICAS = 32;
 
 /** The mask of a full list of `count` replicas. */
 export function fullMask(count: number): number {
-  assert(count >= 0 && count <= MAX_REPLICAS, 'a partition has at most 32 replicas');
+  assert(count >= 0 && count <= MAX_REPLICAS, 'a partition may have at most 32 replicas');
   return count === MAX_REPLICAS ? 0xffff_ffff : ((1 << count) - 1) >>> 0;
 }
 

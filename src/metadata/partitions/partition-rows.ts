@@ -239,7 +239,7 @@ export class PartitionRows {
   }
 
   #scan(fromRow: number, maxRows: number, out: Int32Array, scanChunk: ChunkScan): ScanStep {
-    assert(out.length > 0, 'a scan needs room for a row');
+    assert(out.length > 0, 'a scan needs space for at least one row');
     const limit = Math.min(this.end, fromRow + maxRows);
     let row = fromRow;
     let found = 0;

@@ -341,7 +341,7 @@ export class PartitionTable extends PartitionRows {
         const flags = chunk.flags[i] as number;
         assert(
           ((flags & ROW_LIVE) !== 0) !== live,
-          'partition-table invariant 3: only live rows are killed, only killed ones revived',
+          'partition-table invariant 3: only a live row can be killed, and only a killed one revived',
         );
         chunk.flags[i] = flags ^ ROW_LIVE;
       }

@@ -16,7 +16,7 @@ type Partition = Omit<PartitionRecord, 'kind' | 'topicId'>;
 /** Why a partition cannot have these replicas, as text, whether or not one of them could lead now. */
 export function replicaListProblem(brokers: BrokerLookup, replicas: readonly number[]): string | null {
   if (replicas.length === 0) return 'the replica list is empty';
-  if (replicas.length > MAX_REPLICAS) return `${replicas.length} replicas are more than the most, ${MAX_REPLICAS}`;
+  if (replicas.length > MAX_REPLICAS) return `${replicas.length} replicas exceed the maximum of ${MAX_REPLICAS}`;
   for (const [index, broker] of replicas.entries()) {
     const registration = brokers.get(broker);
     if (registration === undefined) return `broker ${broker} is not registered`;
@@ -39,12 +39,12 @@ export function moveProblem(
   if (problem !== null) return failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: ${problem}`);
   const factor = partition.replicas.length - partition.removingReplicas.length;
   if (!allowsOtherFactor && target.length !== factor) {
-    const message = `partition ${name} has ${factor} replica(s) and would get ${target.length}; allow another replication factor`;
+    const message = `partition ${name} has ${factor} replica(s) and would get ${target.length}; allow a change of the replication factor`;
     return failure('INVALID_REPLICATION_FACTOR', message);
   }
   const count = target.length + replicasToRemove(partition, target).length;
   if (count <= MAX_REPLICAS) return null;
-  const message = `partition ${name}: ${count} replicas, old and new, are more than the most, ${MAX_REPLICAS}; go there in two steps`;
+  const message = `partition ${name}: its ${count} old and new replicas exceed the maximum of ${MAX_REPLICAS}; reassign it in two steps`;
   return failure('INVALID_REPLICA_ASSIGNMENT', message);
 }
 

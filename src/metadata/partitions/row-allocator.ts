@@ -40,7 +40,7 @@ export class RowAllocator {
     const available = this.#byStart.get(start);
     assert(
       available !== undefined && available >= count,
-      'row-allocator invariant 1: the run found is free and long enough',
+      'row-allocator invariant 1: the chosen run must be free and long enough',
     );
     this.#drop(start, available);
     if (available > count) this.#add(start + count, available - count);

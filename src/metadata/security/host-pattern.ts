@@ -16,7 +16,7 @@ export function hostFits(pattern: string, address: string): boolean {
 
 /** Why a text with a `/` is not a range of addresses, or null if it is one. */
 export function rangeProblem(text: string): string | null {
-  return rangeOf(text) === null ? `'${text}' is no range of addresses, such as 10.0.0.0/8 or 2001:db8::/32` : null;
+  return rangeOf(text) === null ? `'${text}' is not an address range such as 10.0.0.0/8 or 2001:db8::/32` : null;
 }
 
 /** An IPv6 address in the only form that Kafka's brokers compare: eight groups without `::`. Other texts are returned unchanged. */

@@ -47,8 +47,8 @@ export class NameLookups {
 
   #begin(host: string): Promise<readonly string[]> {
     if (this.#underWay.size >= this.#maxNames) {
-      const why = `the name service has ${this.#maxNames} names to answer for already`;
-      return Promise.reject(new QuorateError('OVERLOADED', `${host} is not looked up: ${why}`));
+      const why = `${this.#maxNames} name lookups are in progress already`;
+      return Promise.reject(new QuorateError('OVERLOADED', `cannot look up ${host}: ${why}`));
     }
     const addresses = this.#lookUpOnce(host);
     // Prevents an unhandled rejection if the callers no longer wait.
@@ -75,7 +75,7 @@ export class NameLookups {
 
 /** The problem to report while a name is looked up. */
 export function isLookedUp(host: string): string {
-  return `the name service does not answer for ${host}`;
+  return `the lookup of ${host} has not returned`;
 }
 
 /** Shared by all connections of this process, like its threads. */
@@ -86,6 +86,6 @@ async function askSystem(name: string): Promise<readonly string[]> {
 }
 
 function whyNone(host: string, code: unknown, thrown: unknown): string {
-  if (code === 'ENOTFOUND') return `the name ${host} is not known here; correct it, or the name service`;
+  if (code === 'ENOTFOUND') return `the host name ${host} cannot be resolved; check the name and the DNS configuration`;
   return code === 'EAI_AGAIN' ? isLookedUp(host) : `the name ${host} has no address (${messageOf(thrown)})`;
 }

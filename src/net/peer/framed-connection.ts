@@ -59,7 +59,7 @@ export class FramedConnection {
     this.#greeting = greeting;
     this.#times = times;
     let lastError: string | null = null;
-    this.#timer = setTimeout(() => this.#end(lastError ?? 'no answer in time'), timeoutMs);
+    this.#timer = setTimeout(() => this.#end(lastError ?? 'no response in time'), timeoutMs);
     const waits = (why: string | null): void => {
       lastError = why;
     };
@@ -158,7 +158,7 @@ export class FramedConnection {
   #probe(): void {
     const { keepaliveIntervalMs, keepaliveTimeoutMs } = this.#times;
     const silentMs = performance.now() - this.#heardMs;
-    if (silentMs >= keepaliveIntervalMs + keepaliveTimeoutMs) this.#end('it gives no sign of life');
+    if (silentMs >= keepaliveIntervalMs + keepaliveTimeoutMs) this.#end('the peer does not respond to pings');
     else if (silentMs >= keepaliveIntervalMs / 2) this.#frames?.send('ping', NOTHING);
   }
 

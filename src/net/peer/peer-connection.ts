@@ -57,10 +57,10 @@ export class PeerConnection {
     } else if (state === connectivityState.TRANSIENT_FAILURE || state === connectivityState.SHUTDOWN) {
       // Only a call gets the error of a failed TLS handshake. It fails at once.
       if (this.#hasTls) this.#open('epoch', deadline);
-      else this.#end(this.#channel.lookupError ?? 'nobody answers');
+      else this.#end(this.#channel.lookupError ?? 'the peer does not respond');
     } else {
       this.#channel.onceNot(state, deadline, (error) => {
-        if (error) this.#end(this.#channel.lookupError ?? 'no answer in time');
+        if (error) this.#end(this.#channel.lookupError ?? 'no response in time');
         else this.#awaitReady(deadline);
       });
     }

@@ -59,7 +59,7 @@ export class PeerTransport implements Transport {
 
   /** Sets the receiver of everything that arrives. Call this once, before the first request. */
   attach(inbox: RaftInbox): void {
-    assert(this.#inbox === null, 'a transport has one inbox');
+    assert(this.#inbox === null, 'the transport already has an inbox');
     this.#inbox = inbox;
     this.incoming.attach(inbox);
   }

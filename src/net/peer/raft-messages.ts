@@ -217,7 +217,7 @@ const piece: ValueCodec<Body<FetchSnapshotResponse, ResponseHead>> = mapped<
   }),
   ({ content: found }) => {
     if (found.kind === 'none') return { snapshotId: null, position: 0, sizeBytes: 0, bytes: new Uint8Array() };
-    assert(found.kind === 'bytes', 'raft messages: the driver has read the piece of the snapshot');
+    assert(found.kind === 'bytes', 'raft messages: the driver must read a snapshot chunk before it is sent');
     return found;
   },
 );

@@ -102,10 +102,10 @@ export class RaftStreams {
   serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters): void {
     const inbox = this.#inbox;
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
-    if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller does not take part in the quorum now'));
+    if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller is not taking part in the quorum at the moment'));
     else if (this.#isCutOff) refuse(CUT_OFF);
     else if (!limiters.streams.tryAdmit(this.#open.size))
-      refuse(failure('OVERLOADED', `${limiters.streams.limit} streams of controllers are served already`));
+      refuse(failure('OVERLOADED', `the limit of ${limiters.streams.limit} streams from controllers is reached`));
     else
       this.#accept({
         name,
@@ -170,7 +170,7 @@ export class RaftStreams {
       write(stream, encodeUnknownRequestFrame(correlationId));
     } else {
       const replyTo = this.#nextReplyTo++ as ReplyTo;
-      assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo is given out once');
+      assert(!this.#waiting.has(replyTo), 'raft streams 1: a ReplyTo must not be used twice');
       this.#waiting.set(replyTo, { stream, correlationId });
       stream.inFlight.add(replyTo);
       stream.lastRequest = message;

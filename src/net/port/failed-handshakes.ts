@@ -29,7 +29,7 @@ export class FailedHandshakes {
   }
 
   noteTlsOnPlainPort(socket: Socket): void {
-    this.#end(socket, 'TLS_ON_PLAIN_PORT', 'a client speaks TLS to this listener, which has none');
+    this.#end(socket, 'TLS_ON_PLAIN_PORT', 'a client tried TLS, but this listener is plaintext');
   }
 
   #end(socket: Socket, code: string, message: string): void {
@@ -48,13 +48,13 @@ function advice(code: string, error: Error): string {
     case 'ERR_SSL_HTTP_REQUEST':
     case 'ERR_SSL_WRONG_VERSION_NUMBER':
     case 'ERR_SSL_PACKET_LENGTH_TOO_LONG':
-      return 'a client speaks plain text to this listener, which has TLS';
+      return 'a client sent plaintext, but this listener requires TLS';
     case 'ERR_SSL_TLSV1_ALERT_UNKNOWN_CA':
     case 'ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE':
     case 'ERR_SSL_SSLV3_ALERT_CERTIFICATE_EXPIRED':
-      return `a client does not believe the certificate of this node (${messageOf(error)})`;
+      return `a client does not trust the certificate of this node (${messageOf(error)})`;
     case 'ECONNRESET':
-      return 'the other side broke off the handshake: a probe of the port, or a client that does not believe the certificate of this node';
+      return 'the client aborted the handshake: it is a port probe, or does not trust the certificate of this node';
     default:
       return messageOf(error);
   }

@@ -46,15 +46,15 @@ const CERTIFICATE_PROBLEMS: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'its certificate has expired',
   CERT_NOT_YET_VALID: 'its certificate is not valid yet (are the clocks right?)',
   INVALID_PURPOSE:
-    'its certificate is for servers only, and those who connect need one for clients (extended key usage)',
+    'its certificate is for servers only, but a client certificate is needed (extended key usage)',
 };
 
 /** Why a client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it is accepted. */
 export function certificateProblemOf(socket: TLSSocket): string | null {
   if (socket.authorized) return null;
-  if (Object.keys(socket.getPeerCertificate()).length === 0) return 'it showed no certificate';
+  if (Object.keys(socket.getPeerCertificate()).length === 0) return 'it presented no certificate';
   const code = String(socket.authorizationError);
-  return CERTIFICATE_PROBLEMS[code] ?? `its certificate is of another authority (${code})`;
+  return CERTIFICATE_PROBLEMS[code] ?? `its certificate is not from a trusted authority (${code})`;
 }
 
 function contextOptions(context: SecureContextOptions): SecureContextOptions {

@@ -20,7 +20,7 @@ export async function authenticateOn(socket: Socket, user: SaslUser): Promise<vo
   const { body } = decodeResponse('SaslHandshake', 1, await asked(socket, handshake));
   if (body.errorCode !== 0) {
     const known = body.mechanisms.length === 0 ? 'none' : body.mechanisms.join(', ');
-    throw refused(`the controller does not take passwords by ${user.mechanism}; it takes: ${known}`);
+    throw refused(`the controller does not accept the mechanism ${user.mechanism}; it accepts: ${known}`);
   }
   await authenticate(user, async (message) => {
     const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
@@ -46,7 +46,7 @@ function asked(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
       stop();
       reject(new QuorateError('UNREACHABLE', why));
     };
-    const gone = (): void => fail('the other side ended the connection: does its listener take passwords?');
+    const gone = (): void => fail('the other side closed the connection: is SASL enabled on its listener?');
     let length: number | null = null;
     const read = (): void => {
       if (length === null) {
@@ -54,7 +54,7 @@ function asked(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
         if (head === null) return;
         length = head.length < SIZE_BYTES ? 0 : head.readInt32BE();
         if (length < SIZE_BYTES || length > MAX_RESPONSE_BYTES) {
-          fail('the other side does not take passwords');
+          fail('the other side does not accept passwords');
           return;
         }
       }

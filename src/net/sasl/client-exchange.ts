@@ -30,7 +30,7 @@ async function proveByScram(mechanism: ScramMechanism, name: string, password: s
   const [, nonce = '', salt = '', count = ''] = /^r=([^,]+),s=([^,]+),i=(\d{1,9})(?:,|$)/.exec(first) ?? [];
   const iterations = Number(count);
   if (!nonce.startsWith(clientNonce) || nonce === clientNonce || !(iterations >= 1 && iterations <= MAX_ITERATIONS))
-    throw unknownServer(`what it answered is no message of ${mechanism}`);
+    throw unknownServer(`its response is not a valid ${mechanism} message`);
   const key = await salted(mechanism, password, Buffer.from(salt, 'base64'), iterations);
   const withoutProof = `c=${Buffer.from(HEADER).toString('base64')},r=${nonce}`;
   const authMessage = `${bare},${first},${withoutProof}`;
@@ -40,9 +40,9 @@ async function proveByScram(mechanism: ScramMechanism, name: string, password: s
   const shown = Buffer.from(/^v=([^,]+)/.exec(last)?.[1] ?? '', 'base64');
   const expected = signed(serverKey, authMessage);
   if (shown.length !== expected.length || !timingSafeEqual(shown, expected))
-    throw unknownServer('it does not know the password itself');
+    throw unknownServer('it could not prove that it knows the password');
 }
 
 function unknownServer(why: string): QuorateError {
-  return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `the other side is no controller of this cluster: ${why}`);
+  return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `the other side is not a controller of this cluster: ${why}`);
 }

@@ -8,15 +8,15 @@ export function plainExchange(passwordsOf: (user: string) => readonly string[]):
     const parts = textOf(message)?.split('\0') ?? [];
     const [authorizedAs, user, password] = parts;
     if (parts.length !== 3 || authorizedAs === undefined || user === undefined || password === undefined)
-      return { kind: 'refused', user: null, why: 'what it sent is no message of PLAIN' };
+      return { kind: 'refused', user: null, why: 'it sent an invalid PLAIN message' };
     const refused = (why: string): SaslStep => ({ kind: 'refused', user, why });
-    if (user === '' || password === '') return refused('the name of the user or the password is empty');
+    if (user === '' || password === '') return refused('the user name or the password is empty');
     const wanted = passwordsOf(user);
     // Always compared, so that the response time does not reveal whether the user exists.
     const isRight = (wanted.length === 0 ? [''] : wanted).some((each) => areEqual(password, each));
     if (wanted.length === 0) return refused('there is no such user for PLAIN');
     if (!isRight) return refused('the password is wrong');
-    if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act for another user');
+    if (authorizedAs !== '' && authorizedAs !== user) return refused('it wants to act as another user');
     return { kind: 'accepted', bytes: new Uint8Array(), identity: { user, validForMs: null } };
   };
   return { next };

@@ -62,9 +62,9 @@ export class ScramExchange implements SaslExchange {
       FIRST.exec(text) ?? [];
     const name = nameOf(saslName);
     if (name === null || name === '')
-      return { kind: 'refused', user: null, why: `what it sent is no first message of ${this.#mechanism}` };
+      return { kind: 'refused', user: null, why: `it sent an invalid first ${this.#mechanism} message` };
     if (authorizedAs !== '' && nameOf(authorizedAs) !== name)
-      return { kind: 'refused', user: name, why: 'it wants to act for another user' };
+      return { kind: 'refused', user: name, why: 'it wants to act as another user' };
     const isToken = `${extensions},`.includes(`${TOKEN_EXTENSION},`);
     const secret = this.#find(name, this.#mechanism, isToken)?.secret ?? secretOfUnknownUser(name, this.#mechanism);
     const nonce = clientNonce + this.#serverNonce;
@@ -76,7 +76,7 @@ export class ScramExchange implements SaslExchange {
   #verify(text: string, { name, isToken, secret, nonce, header, messages }: Asked): SaslStep {
     const refused = (why: string): SaslStep => ({ kind: 'refused', user: name, why });
     const [, withoutProof = '', binding = '', repeated = '', proofText = ''] = FINAL.exec(text) ?? [];
-    if (withoutProof === '') return refused(`what it sent is no last message of ${this.#mechanism}`);
+    if (withoutProof === '') return refused(`it sent an invalid final ${this.#mechanism} message`);
     if (repeated !== nonce || Buffer.from(binding, 'base64').toString() !== header)
       return refused('its proof belongs to another exchange');
     const [hash] = SCRAM_HASHES[this.#mechanism];

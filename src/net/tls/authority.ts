@@ -77,17 +77,17 @@ export class Authority {
     const certificate = certificateFrom(own.certificate, names.certificate);
     const key = keyFrom(own.key, names.key);
     if (!certificate.ca)
-      throw refused(`${names.certificate} is no authority: a certificate that it signs is not believed`);
+      throw refused(`${names.certificate} is not a certificate authority, so certificates signed with it would not be trusted`);
     if (!certificate.checkPrivateKey(key)) throw refused(`${names.key} is not the key of ${names.certificate}`);
     if (key.asymmetricKeyType !== 'rsa') {
       throw refused(`${names.key} is a key of type ${key.asymmetricKeyType}; certs issue works with RSA ones only`);
     }
     const [from, to] = [new Date(certificate.validFrom), new Date(certificate.validTo)];
     if (nowMs < from.getTime())
-      throw refused(`${names.certificate} is valid from ${from.toISOString()} on: is the clock right?`);
+      throw refused(`${names.certificate} is not valid before ${from.toISOString()}: is the clock right?`);
     if (nowMs > to.getTime()) {
-      const todo = 'make a new authority (certs init --dir) and bring it to every machine';
-      throw refused(`${names.certificate} has expired at ${to.toISOString()}: ${todo}`);
+      const todo = 'create a new authority (certs init --dir) and copy it to every machine';
+      throw refused(`${names.certificate} expired at ${to.toISOString()}: ${todo}`);
     }
     const plain = key.export({ type: 'pkcs8', format: 'pem' }).toString();
     return new Authority({ certificate: certificate.toString(), key: plain }, newKeys);
@@ -141,7 +141,7 @@ function signAs(
   certificate.sign(key, forge.md.sha256.create());
   const [name, signed] = [authority.tbsCertificate.value[SUBJECT], certificate.tbsCertificate.value];
   if (typeof name === 'string' || name === undefined || typeof signed === 'string')
-    throw new Error('a certificate without a name for its issuer');
+    throw new Error('the certificate has no issuer name');
   signed[ISSUER] = name;
   const digest = forge.md.sha256.create();
   digest.update(forge.asn1.toDer(certificate.tbsCertificate).getBytes());
@@ -163,7 +163,7 @@ function certificateFrom(pem: string, name: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch (thrown) {
-    throw refused(`${name} is no certificate in PEM form`, thrown);
+    throw refused(`${name} is not a certificate in PEM form`, thrown);
   }
 }
 
@@ -172,7 +172,7 @@ function keyFrom(pem: string, name: string): KeyObject {
     return createPrivateKey(pem);
   } catch (thrown) {
     if (pem.includes('ENCRYPTED')) throw refused(`${name} is encrypted: decrypt it first (openssl pkey)`, thrown);
-    throw refused(`${name} is no private key in PEM form`, thrown);
+    throw refused(`${name} is not a private key in PEM form`, thrown);
   }
 }
 

@@ -23,7 +23,7 @@ export function readKeyStore(bytes: Buffer, file: string, password: string | nul
   if (read === null) return null;
   const content = parse(file, () => read(bytes, password));
   if (content === null) {
-    const why = password === null ? 'it has a password, which is not given' : 'the password is wrong';
+    const why = password === null ? 'it needs a password, but none is given' : 'the password is wrong';
     throw refused(`the key store ${file} cannot be read: ${why}, or the file is damaged`);
   }
   const [first] = content.keys;
@@ -34,7 +34,7 @@ export function readKeyStore(bytes: Buffer, file: string, password: string | nul
       if (first === undefined) throw refused(`the key store ${file} has no private key: is it a trust store?`);
       const key = parse(file, () => first.decrypt(keyPassword ?? password ?? ''));
       if (key !== null) return key.export({ type: 'pkcs8', format: 'pem' }).toString();
-      const why = keyPassword === null ? 'it has a password of its own, which is not given' : 'its password is wrong';
+      const why = keyPassword === null ? 'it needs its own password, but none is given' : 'its password is wrong';
       throw refused(`the key in ${file} cannot be read: ${why} (ssl.key.password, or keyPassword in cluster.yaml)`);
     },
   };

@@ -137,7 +137,7 @@ function readKey(key: string, file: string, password: string | null): KeyObject 
     return createPrivateKey(password === null ? { key } : { key, passphrase: password });
   } catch {
     // The system's message may contain the key.
-    const why = password === null ? 'or it has a password, which is not given' : 'or its password is another one';
+    const why = password === null ? 'or the key needs a password and none is given' : 'or the password is wrong';
     throw refused(`${nameOf(file)} holds no private key in PEM form, ${why}`);
   }
 }
@@ -164,9 +164,9 @@ function checkPurpose(certificate: X509Certificate, file: string, purpose: 'serv
   if (usages === undefined || usages.includes(USAGES[purpose])) return;
   const why =
     purpose === 'server'
-      ? 'is not for servers, so nobody who connects would believe it'
-      : 'is for servers only, as public authorities issue them, and controllers with mtls also show it when they connect to each other';
-  const todo = 'take one that is good for both (extended key usage), such as `quorate certs init` makes';
+      ? 'is not valid for servers, so clients would not trust it'
+      : 'is for servers only, as is usual for public authorities, but controllers with mtls also use it as a client certificate';
+  const todo = 'use one that is valid for both servers and clients (extended key usage), such as those from `quorate certs init`';
   throw refused(`the certificate in ${nameOf(file)} ${why}: ${todo}`);
 }
 

@@ -11,7 +11,7 @@ import { learnLeader } from '../transitions.ts';
 export function handleBeginQuorumEpoch(core: Core, replyTo: ReplyTo, request: BeginQuorumEpochRequest): void {
   if (rejectIfStaleOrMisdirected(core, replyTo, request, request.voter)) return;
   const { epoch, replica, leaderEndpoints } = request;
-  learnLeader(core, epoch, replica.id, leaderEndpoints, 'the leader made itself known');
+  learnLeader(core, epoch, replica.id, leaderEndpoints, 'the leader announced itself');
   const { role } = core;
   // The leader's own endpoints are the newest; those known before may be from before it moved.
   if (role.kind === 'follower' && role.leaderId === replica.id && leaderEndpoints.length > 0)

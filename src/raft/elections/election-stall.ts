@@ -15,8 +15,8 @@ export function reportElectionStall(core: Core, role: Prospective): void {
 /** After lost elections. A majority answered before each of them, so the voters are there but too slow. */
 export function reportSlowElections(core: Core): void {
   if (!core.backoff.noteLost(core.nowMs)) return;
-  const what = 'this controller loses one election after the other, although a majority of the voters answers';
-  const cause = 'the machines, disks or network of the controllers are too slow for the time-outs';
+  const what = 'this controller keeps losing elections, although a majority of the voters responds';
+  const cause = 'the machines, disks or network of the controllers are too slow for the timeouts';
   const todo = 'give them more processor time, or raise electionTimeoutMs and fetchTimeoutMs on all controllers';
   core.outbox.emit({ kind: 'standstill', why: `${what}: ${cause}; ${todo}` });
 }
@@ -26,8 +26,8 @@ function whyEmptyOnesWait(core: Core, role: Prospective): string | null {
   if (known !== null) {
     if (!isLeaderlessForLong(core)) return null;
     const log = `controller ${placeOf(core, known.id)} has a log of this cluster that ends at offset ${known.end.offset}`;
-    const what = `this directory is empty, and ${log}: empty controllers elect no leader beside it, or all that it has would be forgotten`;
-    return `${what}. Start the others on their old directories; if those are lost, go on from controller ${known.id}: ${WHAT_TO_DO}`;
+    const what = `this directory is empty, but ${log}: the empty controllers elect no leader, because that log would be lost`;
+    return `${what}. Start the others on their old directories; if those are lost, recover from controller ${known.id}: ${WHAT_TO_DO}`;
   }
   const unheard = votersUnheard(core, role);
   // Machines that are started together do not come up at the same moment.
@@ -35,18 +35,18 @@ function whyEmptyOnesWait(core: Core, role: Prospective): string | null {
   if (!role.tally.isWon() || unheard.length === 0 || isEarly) return null;
   const they = unheard.map((id) => placeOf(core, id)).join(' and ');
   const seconds = core.options.firstLeaderWaitMs / 1000;
-  const what = `this directory is empty, as on the first day of a cluster or on a new disk, and controller ${they} has not said that it is empty too`;
-  return `${what}. When it has been silent for ${seconds} s, the empty ones elect a first leader without it. If it has a log of this cluster, start it before`;
+  const what = `this directory is empty, as in a new cluster or on a new disk, and controller ${they} has not confirmed that it is empty too`;
+  return `${what}. If it stays silent for ${seconds} s, the empty controllers elect a first leader without it. If it has a log of this cluster, start it before then`;
 }
 
 function whyNoMajority(core: Core): string | null {
   const others = core.voters.filter(({ id }) => core.otherLogs.onOtherDisks.has(id));
   if (core.voters.length - others.length >= majorityOf(core.voters.length) || !isLeaderlessForLong(core)) return null;
   const they = others.map(({ id, directoryId }) => `${placeOf(core, id)} not on ${directoryId}`).join(', ');
-  const what = `controllers run on other directories than those that vote with this one (${they}): there is no majority that could elect a leader`;
-  const formedAgain = core.foreignLeader === null ? '' : ', and they have formed the cluster anew';
-  const kept = `What this directory has stays as it is, up to offset ${core.log.end}`;
-  return `${what}${formedAgain}. ${kept}. Start them on their old directories; if those are lost, go on from this one: ${WHAT_TO_DO}`;
+  const what = `some controllers run on other directories than this one has in its voter set (${they}), so no majority can elect a leader`;
+  const formedAgain = core.foreignLeader === null ? '' : ', and they have formed a new cluster';
+  const kept = `The log in this directory is kept unchanged, up to offset ${core.log.end}`;
+  return `${what}${formedAgain}. ${kept}. Start them on their old directories; if those are lost, recover from this one: ${WHAT_TO_DO}`;
 }
 
 function isLeaderlessForLong({ nowMs, otherLogs, leaderRespondedMs, options }: Core): boolean {

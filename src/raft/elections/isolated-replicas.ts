@@ -41,7 +41,7 @@ export function maybeResignForIsolated(core: Core): boolean {
   const epoch = core.isolated.take(core.nowMs);
   if (epoch === null || epoch <= core.epoch) return false;
   sometimes('raft: leader goes beyond the epoch of a stranded replica');
-  const why = `a replica is in epoch ${epoch} and cannot come back from there`;
+  const why = `a replica is stuck in the newer epoch ${epoch}`;
   enterUnattached(core, blankQuorumState(epoch), because('higher-epoch', why));
   return true;
 }

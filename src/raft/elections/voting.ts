@@ -31,7 +31,7 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
     enterUnattached(
       core,
       blankQuorumState(epoch),
-      because('higher-epoch', `node ${replica.id} stands in a newer epoch`),
+      because('higher-epoch', `node ${replica.id} is a candidate in a newer epoch`),
     );
   }
   if (preVote && isSecondLeader(core, replica.id)) {

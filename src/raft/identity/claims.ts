@@ -36,7 +36,7 @@ export function rejectIfImplausible(core: Core, replyTo: ReplyTo, request: RaftR
   if (!isPlausibleEpoch(core.epoch, epoch)) {
     sometimes('raft: request of an impossible epoch refused');
     core.refuse(replyTo, request, 'INVALID_REQUEST');
-    report(`it claims epoch ${epoch}, which no quorum gets to`);
+    report(`it claims epoch ${epoch}, which is impossibly high`);
     return true;
   }
   if (!raisesEpoch(core, request) || core.voters.length === 0 || isVoterIn(core.voters, replica)) return false;
@@ -44,7 +44,7 @@ export function rejectIfImplausible(core: Core, replyTo: ReplyTo, request: RaftR
   sometimes('raft: epoch of no voter ignored, the leader lives');
   if (core.role.kind === 'leader') core.isolated.note(epoch, core.nowMs);
   core.refuse(replyTo, request, 'VOTER_NOT_FOUND');
-  report('it begins a newer epoch, and is no voter as far as this node knows: it is not heard while the leader lives');
+  report('it starts a newer epoch but is not a known voter, so it is ignored while the leader is alive');
   return true;
 }
 
@@ -70,20 +70,20 @@ export function handleLateResponse(core: Core, from: NodeId, response: RaftRespo
 
 export function reportBadResponse(core: Core, from: NodeId, problem: string): void {
   const { clusterId } = core.options;
-  const why = `its answer is ignored: ${problem}`;
+  const why = `its response is ignored: ${problem}`;
   core.outbox.emit({ kind: 'refusedReplica', replica: { id: from, directoryId: null }, clusterId, why });
 }
 
 function problemOfResponse(core: Core, response: RaftResponse): string | null {
   const { epoch } = response;
-  if (!isPlausibleEpoch(core.epoch, epoch)) return `it claims epoch ${epoch}, which no quorum gets to`;
+  if (!isPlausibleEpoch(core.epoch, epoch)) return `it claims epoch ${epoch}, which is impossibly high`;
   if (response.kind !== 'Fetch') return null;
   const { content } = response;
   const named =
     content.kind === 'diverging' ? content.endOffset : content.kind === 'snapshot' ? content.snapshotId : null;
-  if (named !== null && named.epoch > epoch) return `it names epoch ${named.epoch}, and is itself in epoch ${epoch}`;
+  if (named !== null && named.epoch > epoch) return `it refers to epoch ${named.epoch}, which is newer than its own epoch ${epoch}`;
   const isInvalid = content.kind === 'batches' && content.batches.some(({ control }) => control?.some(isWithoutVoters));
-  return isInvalid ? 'its log says that nobody votes, or somebody twice' : null;
+  return isInvalid ? 'its log has a voter set that is empty or has a duplicate' : null;
 }
 
 function isWithoutVoters(record: ControlRecord): boolean {

@@ -65,8 +65,8 @@ export function rejectIfFromAnotherLog(
 export function refuseAnotherLog(core: Core, replyTo: ReplyTo, request: RaftRequest): void {
   core.refuse(replyTo, request, 'INVALID_VOTER_KEY');
   const what =
-    'it has another log under this cluster id: one of the two clusters was formed anew, on empty directories';
-  const why = `${what}. Nothing of either is changed by the other. Topics that are missing in one may be in the other: ${WHAT_TO_DO}`;
+    'it has a different log with the same cluster id: one of the two clusters was formed again on empty directories';
+  const why = `${what}. Neither cluster changes the other. Topics that are missing in one may be in the other: ${WHAT_TO_DO}`;
   core.reportRefused(request, why);
 }
 
@@ -79,6 +79,6 @@ export function isForeignLeader({ foreignLeader }: Core, id: NodeId, epoch: Epoc
 export function leaveForeignLeader(core: Core, role: Follower): void {
   sometimes('raft: leader of another log left');
   core.foreignLeader = { id: role.leaderId, epoch: core.epoch };
-  const why = `leader ${role.leaderId} has another log under the same cluster id`;
+  const why = `leader ${role.leaderId} has a different log with the same cluster id`;
   enterUnattached(core, core.quorumState, because('foreign-leader', why));
 }

@@ -50,7 +50,7 @@ export function claimIncarnation(
     sometimes('raft: second process of a replica refused');
     const forMs = replica.duplicates.note(nowMs);
     if (forMs > REPORT_AFTER * fetchTimeoutMs) {
-      const why = `two processes run as node ${replica.id} with directory ${replica.directoryId}, one of them on a copy: stop it`;
+      const why = `two processes run as node ${replica.id} with directory ${replica.directoryId}: stop the one that runs on a copy`;
       core.reportRefused(request, why);
     }
     return false;

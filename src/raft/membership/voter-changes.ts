@@ -88,7 +88,7 @@ function problemNow(core: Core, leader: Leader): Failure | null {
   if (leader.handOver !== null)
     return failure('NOT_CONTROLLER', 'leadership is being handed over; ask the next leader');
   if (history.kraftVersion < 1)
-    return failure('UNSUPPORTED_VERSION', `kraft.version is ${history.kraftVersion}; voters change from 1 on`);
+    return failure('UNSUPPORTED_VERSION', `kraft.version is ${history.kraftVersion}, but changing the voters needs level 1 or later`);
   if (leader.highWatermark === null)
     return failure('REQUEST_TIMED_OUT', 'this leader does not know yet what is committed; try again in a moment');
   if ((history.votersOffset ?? -1) >= leader.highWatermark) {
@@ -114,7 +114,7 @@ function problemOfNew(core: Core, leader: Leader, voter: Voter & { readonly dire
   if (!isReachable(voter.endpoints))
     return failure(
       'INVALID_REQUEST',
-      `node ${id} has no endpoint, or one without host or port: voters could not reach it`,
+      `node ${id} has no endpoint with a host and a port, so the voters could not reach it`,
     );
   const { kraftVersion } = core.log.history;
   const { min, max } = voter.kraftVersion;
@@ -122,10 +122,10 @@ function problemOfNew(core: Core, leader: Leader, voter: Voter & { readonly dire
   if (!isFeatureLevel(min) || !isFeatureLevel(max))
     return failure(
       'INVALID_REQUEST',
-      `node ${id}: kraft.version ${range} is no range; its ends are 0 to ${MAX_FEATURE_LEVEL}`,
+      `node ${id}: the kraft.version range ${range} is invalid; its ends must be from 0 to ${MAX_FEATURE_LEVEL}`,
     );
   if (kraftVersion < min || kraftVersion > max) {
-    return failure('INVALID_REQUEST', `node ${id} can run at kraft.version ${range}; the quorum is at ${kraftVersion}`);
+    return failure('INVALID_REQUEST', `node ${id} supports kraft.version ${range}, but the quorum is at ${kraftVersion}`);
   }
   return problemOfProgress(core, leader, id, directoryId);
 }
@@ -135,7 +135,7 @@ function problemOfProgress(core: Core, leader: Leader, id: NodeId, directoryId: 
   const replica = leader.replicas.of(id, directoryId);
   const name = `node ${id} with directory ${directoryId}`;
   if (replica === undefined || !isLive(core, replica.lastFetchMs)) {
-    const what = `${name} has not fetched from this leader lately`;
+    const what = `${name} has not fetched from this leader recently`;
     return failure('REQUEST_TIMED_OUT', `${what}; start it, and add it once it follows (see quorum describe)`);
   }
   if (replica.lastCaughtUpMs === null || !isLive(core, replica.lastCaughtUpMs)) {
@@ -150,7 +150,7 @@ function problemOfRemoval(
   { id, directoryId }: { readonly id: NodeId; readonly directoryId: Uuid },
 ): Failure | null {
   const known = voterWithId(core.voters, id);
-  if (known === undefined) return failure('VOTER_NOT_FOUND', `node ${id} is no voter`);
+  if (known === undefined) return failure('VOTER_NOT_FOUND', `node ${id} is not a voter`);
   if ((known.directoryId ?? directoryId) !== directoryId)
     return failure('VOTER_NOT_FOUND', `voter ${id} has directory ${known.directoryId}, not ${directoryId}`);
   if (core.voters.length === 1)
@@ -165,8 +165,8 @@ function tooFewLive(core: Core, leader: Leader, voters: VoterSet): Failure | nul
   if (live.length >= needed) return null;
   sometimes('raft: voter change refused, too few are live');
   const silent = voters.filter((voter) => !live.includes(voter)).map(({ id }) => id);
-  const sum = `of the ${voters.length} voters there would be, ${needed} are needed, and ${live.length} are heard of`;
-  return failure('UNSAFE_VOTER_CHANGE', `${sum} (silent: ${silent.join(', ')}): nothing could be committed any more`);
+  const sum = `the new set of ${voters.length} voters needs ${needed} for a majority, but only ${live.length} are reachable`;
+  return failure('UNSAFE_VOTER_CHANGE', `${sum} (unreachable: ${silent.join(', ')}), so nothing could be committed`);
 }
 
 function isVoterLive(core: Core, leader: Leader, voter: Voter): boolean {
@@ -195,7 +195,7 @@ export function transferLeadership(core: Core, to: NodeId | null, dryRun: boolea
   if (problem !== null) return refused(problem);
   const next = to ?? bestSuccessor(core, leader);
   if (next === null) {
-    const what = `no other voter has caught up with node ${self.id}: none could take over`;
+    const what = `no other voter has caught up with node ${self.id}, so leadership cannot be transferred`;
     return refused(failure('INELIGIBLE_REPLICA', `${what}; see quorum describe`));
   }
   if (!dryRun) {
@@ -207,11 +207,11 @@ export function transferLeadership(core: Core, to: NodeId | null, dryRun: boolea
 
 /** A voter that is behind would not be elected, and another one would lead instead. */
 function problemOfSuccessor(core: Core, leader: Leader, to: NodeId): Failure | null {
-  if (to === core.options.self.id) return failure('INVALID_REQUEST', `node ${to} leads already`);
+  if (to === core.options.self.id) return failure('INVALID_REQUEST', `node ${to} is already the leader`);
   const voter = voterWithId(core.voters, to);
-  if (voter === undefined) return failure('VOTER_NOT_FOUND', `node ${to} is no voter`);
+  if (voter === undefined) return failure('VOTER_NOT_FOUND', `node ${to} is not a voter`);
   if (!isVoterLive(core, leader, voter))
-    return failure('INELIGIBLE_REPLICA', `node ${to} has not fetched lately: it could not take over`);
+    return failure('INELIGIBLE_REPLICA', `node ${to} has not fetched recently, so it cannot take over`);
   if (hasCaughtUp(core, leader, voter)) return null;
   const behind = core.log.end - (leader.replicas.ofVoter(voter)?.endOffset ?? 0);
   return failure('INELIGIBLE_REPLICA', `node ${to} is ${behind} records behind: wait until it has caught up`);

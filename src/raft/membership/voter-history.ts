@@ -85,7 +85,7 @@ export class VoterHistory {
     const last = this.#entries.at(-1);
     assert(
       last === undefined || offset >= last.offset,
-      `voter-history invariant 1: offset ${offset} after ${last?.offset}`,
+      `voter-history invariant 1: offset ${offset} cannot follow ${last?.offset}`,
     );
     this.#entries.push({ offset, record });
     this.#derive();

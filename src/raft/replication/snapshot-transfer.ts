@@ -137,12 +137,12 @@ export function takeSnapshot(
   }
   assert(
     role.kind !== 'leader',
-    `snapshot-transfer invariant 3: a snapshot at ${snapshotId.offset} replaces the leader's log`,
+    `snapshot-transfer invariant 3: a leader cannot replace its log with the snapshot at ${snapshotId.offset}`,
   );
   const committed = core.highWatermark ?? 0;
   assert(
     snapshotId.offset >= committed,
-    `snapshot-transfer invariant 3: ${snapshotId.offset} is below ${committed}, committed`,
+    `snapshot-transfer invariant 3: the snapshot at ${snapshotId.offset} is below the committed offset ${committed}`,
   );
   sometimes('raft: snapshot has replaced the log');
   log.resetTo(snapshotId, controlRecords);

@@ -96,15 +96,15 @@ export type DecodedBatch =
 export function sealBatch(batch: UnsealedBatch, pool?: ArrayPool): Uint8Array {
   assert(
     batch.recordCount >= 1 && batch.offsetSpan >= batch.recordCount,
-    'batch invariant 2: a record takes at least one offset',
+    'batch invariant 2: a record must take at least one offset',
   );
   assert(
     batch.offsetSpan <= MAX_UINT32 && batch.epoch <= MAX_UINT32,
-    'batch invariant 2: span and epoch fit their fields',
+    'batch invariant 2: the offset span and the epoch must fit their fields',
   );
   const length = BATCH_HEADER_BYTES + batch.payload.length;
   const bytes = pool?.bytes(length) ?? new Uint8Array(length);
-  assert(bytes.length <= MAX_STORED_BATCH_BYTES, 'a batch is not larger than any reader accepts');
+  assert(bytes.length <= MAX_STORED_BATCH_BYTES, 'the batch is larger than readers accept');
   bytes.set(batch.payload, BATCH_HEADER_BYTES);
   setUint32(bytes, 4, bytes.length);
   setSafe(bytes, 8, batch.durableEndOffset);
@@ -149,11 +149,11 @@ export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | str
   if (bytes.length - at < BATCH_HEADER_BYTES) return 'a batch header is cut off';
   const length = getUint32(bytes, at + 4);
   const flags = getUint16(bytes, at + 54);
-  if (length <= BATCH_HEADER_BYTES || length > MAX_STORED_BATCH_BYTES) return `no batch has ${length} bytes`;
+  if (length <= BATCH_HEADER_BYTES || length > MAX_STORED_BATCH_BYTES) return `the batch length ${length} is invalid`;
   if (getUint32(bytes, at) !== crc32c(bytes, at + 4, at + BATCH_HEADER_BYTES))
     return 'the checksum of a batch header is wrong';
   const foreign = foreignFlags(flags);
-  if (foreign !== null) return `not known to this release: ${foreign}`;
+  if (foreign !== null) return `this release does not support ${foreign}`;
   const durableEndOffset = getSafe(bytes, at + 8);
   const baseOffset = getSafe(bytes, at + 24);
   const appendTimeMs = getSafe(bytes, at + 44);
@@ -163,7 +163,7 @@ export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | str
   if (durableEndOffset < 0 || baseOffset < 0 || appendTimeMs < 0 || !Number.isSafeInteger(endOffset)) {
     return 'a batch header holds a number beyond 2^53';
   }
-  if (recordCount < 1 || offsetSpan < recordCount) return `${recordCount} records in ${offsetSpan} offsets`;
+  if (recordCount < 1 || offsetSpan < recordCount) return `a batch cannot have ${recordCount} records in ${offsetSpan} offsets`;
   return {
     length,
     durableEndOffset: durableEndOffset as Offset,
@@ -201,7 +201,7 @@ export function chains(bodyCrc: number, next: BatchHeader): boolean {
 /** Why a batch cannot follow `before`; null: it can. */
 export function mismatch(header: BatchHeader, before: Predecessor): string | null {
   if (header.baseOffset !== before.endOffset)
-    return `a batch of offset ${header.baseOffset} where ${before.endOffset} belongs`;
+    return `a batch starts at offset ${header.baseOffset} instead of ${before.endOffset}`;
   if (header.epoch < before.epoch) return `epoch ${header.epoch} follows a later one`;
   if (!chains(before.bodyCrc, header)) return 'a batch does not follow the one before it';
   return null;
@@ -244,12 +244,12 @@ export function stampDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): vo
  */
 export function decodeBatch(bytes: Uint8Array): DecodedBatch {
   const header = readBatchHeader(bytes);
-  if (header.length !== bytes.length) throw malformed(`a batch of ${header.length} bytes`, 0, bytes);
+  if (header.length !== bytes.length) throw malformed(`the batch header has the wrong length, ${header.length} bytes`, 0, bytes);
   if (header.control) return { kind: 'control', records: decodeControl(bytes, header), header };
   const records = decodeRecords(bytes.subarray(BATCH_HEADER_BYTES));
   const span = totalOffsetSpan(records);
   if (records.length !== header.recordCount || span !== header.endOffset - header.baseOffset) {
-    throw malformed(`a batch header promises other records than ${records.length} in ${span} offsets`, 0, bytes);
+    throw malformed(`the batch header does not match its ${records.length} records in ${span} offsets`, 0, bytes);
   }
   const { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion } = header;
   return { kind: 'records', batch: { baseOffset, endOffset, epoch, appendTimeMs, metadataVersion, records }, header };
@@ -267,7 +267,7 @@ function decodeControl(bytes: Uint8Array, header: BatchHeader): AnyControlRecord
   const records = decodeControlRecords(bytes.subarray(BATCH_HEADER_BYTES));
   const span = header.endOffset - header.baseOffset;
   if (records.length !== header.recordCount || records.length !== span) {
-    throw malformed(`a control batch header promises other records than ${records.length}`, 0, bytes);
+    throw malformed(`the control batch header does not match its ${records.length} records`, 0, bytes);
   }
   return records;
 }
@@ -277,7 +277,7 @@ function malformed(what: string, at: number, bytes: Uint8Array): QuorateError {
 }
 
 function setSafe(bytes: Uint8Array, at: number, value: number): void {
-  if (!Number.isSafeInteger(value) || value < 0) broken(`batch invariant 2: not a number the log can hold: ${value}`);
+  if (!Number.isSafeInteger(value) || value < 0) broken(`batch invariant 2: the number ${value} is out of range for the log`);
   setUint32(bytes, at, value >>> 0);
   setUint32(bytes, at + 4, Math.floor(value / 0x1_0000_0000));
 }

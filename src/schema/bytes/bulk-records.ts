@@ -27,9 +27,9 @@ type Isr = { readonly counts: Uint8Array; readonly brokers: Int32Array };
 /** Writes the fields of a PartitionsRecord. */
 export function writePartitions(writer: ByteWriter, record: Omit<PartitionsRecord, 'kind'>): void {
   const { count, replicationFactor } = record;
-  assert(count > 0 && replicationFactor > 0, 'a bulk record has at least one partition with one replica');
-  assert(record.replicas.length === count * replicationFactor, 'the replica column has its length');
-  assert(record.directories.length === record.replicas.length, 'every replica has a directory');
+  assert(count > 0 && replicationFactor > 0, 'a bulk record must have at least one partition with one replica');
+  assert(record.replicas.length === count * replicationFactor, 'the replica column has the wrong length');
+  assert(record.directories.length === record.replicas.length, 'every replica must have a directory');
   assertColumns(count, record.isr, [record.leaders, record.leaderEpochs, record.partitionEpochs, record.recovering]);
   writer.uuid(1, record.topicId);
   writer.unsigned(2, record.firstPartition);
@@ -66,7 +66,7 @@ export function readPartitions(reader: ByteReader): PartitionsRecord {
   if (count === 0 || replicationFactor === 0) reader.fail('a bulk record has no partitions');
   if (firstPartition + count - 1 > MAX_INT32) reader.fail('partition numbers are out of range');
   if (directoryIds.length === 0 || directoryIds.length > MAX_DICTIONARY)
-    reader.fail('the directory ids are too few or too many');
+    reader.fail('a bulk record has too few or too many directory ids');
   const cells = count * replicationFactor;
   const replicas = columns[5] ?? reader.fail('a bulk record has no replicas');
   checkColumn(reader, replicas, cells);
@@ -104,9 +104,9 @@ function readDirectories(
 /** Writes the fields of a PartitionChangesRecord. */
 export function writePartitionChanges(writer: ByteWriter, record: Omit<PartitionChangesRecord, 'kind'>): void {
   const count = record.partitions.length;
-  assert(count > 0, 'a bulk record has at least one change');
-  assert(record.topicIds.length === record.topicCounts.length, 'every topic has a count');
-  assert(sumOf(record.topicCounts) === count, 'every change has a topic');
+  assert(count > 0, 'a bulk record must have at least one change');
+  assert(record.topicIds.length === record.topicCounts.length, 'every topic must have a count');
+  assert(sumOf(record.topicCounts) === count, 'every change must have a topic');
   assertColumns(count, record.isr, [record.leaders, record.recovery]);
   for (const id of record.topicIds) writer.uuid(1, id);
   writeUnsigneds(writer, 2, record.topicCounts);
@@ -153,7 +153,7 @@ function gapsOf(partitions: Int32Array, topicCounts: Uint32Array): Int32Array {
     const end = row + (topicCounts[topic] as number);
     for (let before = -1; row < end; row++) {
       const partition = partitions[row] as number;
-      assert(partition > before, 'partition numbers ascend within a topic');
+      assert(partition > before, 'partition numbers must ascend within a topic');
       gaps[row] = partition - before - 1;
       before = partition;
     }
@@ -178,9 +178,9 @@ function closeGaps(column: Int32Array, topicCounts: Uint32Array): boolean {
 // --- columns that both have -----------------------------------------------------------------------------------------
 
 function assertColumns(count: number, isr: Isr | null, others: readonly (ArrayLike<number> | null)[]): void {
-  for (const column of others) assert(column === null || column.length === count, 'every column has its length');
+  for (const column of others) assert(column === null || column.length === count, 'a column has the wrong length');
   if (isr === null) return;
-  assert(isr.counts.length === count && sumOf(isr.counts) === isr.brokers.length, 'the ISR columns agree');
+  assert(isr.counts.length === count && sumOf(isr.counts) === isr.brokers.length, 'the ISR columns do not match');
 }
 
 function writeIsr(writer: ByteWriter, countsField: number, brokersField: number, isr: Isr | null): void {
@@ -190,7 +190,7 @@ function writeIsr(writer: ByteWriter, countsField: number, brokersField: number,
 }
 
 function readIsr(reader: ByteReader, counts: Extent | null, brokers: Extent | null, count: number): Isr | null {
-  if (counts === null) return brokers === null ? null : reader.fail('ISRs without counts', brokers.start);
+  if (counts === null) return brokers === null ? null : reader.fail('a bulk record has ISR members but no ISR counts', brokers.start);
   const sizes = readBytes(reader, counts, count);
   const total = sumOf(sizes);
   const extent = brokers ?? { start: counts.end, end: counts.end };
@@ -208,6 +208,6 @@ function readOptional(reader: ByteReader, extent: Extent | null, count: number, 
 function readFlags(reader: ByteReader, extent: Extent | null, count: number, third: number): Uint8Array | null {
   if (extent === null) return null;
   const flags = readBytes(reader, extent, count);
-  if (!flags.every((flag) => flag <= 1 || flag === third)) reader.fail('a flag has no meaning', extent.start);
+  if (!flags.every((flag) => flag <= 1 || flag === third)) reader.fail('a bulk record has an unknown flag', extent.start);
   return flags;
 }

@@ -63,7 +63,7 @@ export class ByteReader {
         this.#advance(4);
         return;
       default:
-        this.fail(`wire type ${this.#wireType} does not exist here`);
+        this.fail(`wire type ${this.#wireType} is not supported`);
     }
   }
 
@@ -134,13 +134,13 @@ export class ByteReader {
   string(): string {
     const { start, end } = this.extent();
     this.position = end;
-    return readUtf8(this.bytes, start, end) ?? this.fail('a text is not UTF-8', start);
+    return readUtf8(this.bytes, start, end) ?? this.fail('a string is not valid UTF-8', start);
   }
 
   /** `known`: a cache for uuids that occur often. */
   uuid(known: KnownUuids | null = null): Uuid {
     const { start, end } = this.extent();
-    if (end - start !== 16) this.fail(`a uuid has 16 bytes, this has ${end - start}`, start);
+    if (end - start !== 16) this.fail(`a uuid must have 16 bytes, not ${end - start}`, start);
     this.position = end;
     return known === null ? uuidFromBytes(this.bytes, start) : known.read(this.bytes, start);
   }

@@ -104,7 +104,7 @@ export class ByteWriter {
     this.reserve(value.length * 3);
     const end = writeUtf8(value, this.bytes, this.length);
     if (end < 0) {
-      throw new QuorateError('INVALID_REQUEST', 'a text is not valid Unicode (it holds half of a surrogate pair)');
+      throw new QuorateError('INVALID_REQUEST', 'a string has a lone surrogate and is not valid Unicode');
     }
     this.length = end;
     this.end(start);
@@ -163,5 +163,5 @@ export class ByteWriter {
 
 /** A separate function, so that its callers build the message only when they fail. */
 function notANumber(value: number): never {
-  throw new InvariantError(`not a number the log can hold: ${value}`);
+  throw new InvariantError(`the number ${value} is out of range for the log`);
 }

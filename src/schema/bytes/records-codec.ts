@@ -72,9 +72,9 @@ export class RecordsCodec<T extends Named> {
     const field = reader.nextField();
     if (field === 0) reader.fail('a record is empty');
     const codec = this.#codecs[field];
-    if (codec === undefined) reader.fail(`record kind ${field} is no ${this.#what} record that this release knows`);
+    if (codec === undefined) reader.fail(`this release knows no ${this.#what} record of kind ${field}`);
     const record = reader.nested(codec.read);
-    if (reader.nextField() !== 0) reader.fail('a record has more than one content');
+    if (reader.nextField() !== 0) reader.fail('a record has more than one body');
     return record as T;
   }
 }

@@ -59,7 +59,7 @@ export class SnapshotEncoder {
 
   /** The first bytes of the file. */
   start(): Uint8Array {
-    assert(this.#state === 'new', 'a snapshot starts once');
+    assert(this.#state === 'new', 'the snapshot has already started');
     this.#state = 'open';
     const { lastContainedLogTimestampMs, endOffset, clusterId = null, kraftVersion, voters } = this.#head;
     const records: AnyControlRecord[] = [{ kind: 'SnapshotHeader', lastContainedLogTimestampMs, endOffset, clusterId }];
@@ -70,13 +70,13 @@ export class SnapshotEncoder {
 
   /** The bytes of one batch with these records, at least one. */
   add(records: readonly MetadataRecord[]): Uint8Array {
-    assert(this.#state === 'open', 'records go between start and finish');
+    assert(this.#state === 'open', 'records can be added only between start and finish');
     return this.#seal(encodeRecords(records), totalOffsetSpan(records), records.length, false);
   }
 
   /** The last bytes of the file. */
   finish(): Uint8Array {
-    assert(this.#state === 'open', 'a snapshot finishes once');
+    assert(this.#state === 'open', 'the snapshot has already finished');
     this.#state = 'finished';
     return this.#control([{ kind: 'SnapshotFooter' }]);
   }
@@ -184,7 +184,7 @@ export class SnapshotDecoder {
     }
     const epoch = before?.epoch ?? this.#epoch;
     if (epoch !== null && header.epoch !== epoch)
-      this.#fail(`a batch of epoch ${header.epoch} in a snapshot of ${epoch}`);
+      this.#fail(`a batch has epoch ${header.epoch}, but the snapshot has epoch ${epoch}`);
     this.#before = header;
     if (this.#wanted === 'head' && before !== null && !header.control) return null;
     const decoded = decodeBatch(bytes);
@@ -194,7 +194,7 @@ export class SnapshotDecoder {
     }
     if (before === null) return { kind: 'head', head: this.#head(decoded.records) };
     if (decoded.records.length !== 1 || decoded.records[0]?.kind !== 'SnapshotFooter') {
-      this.#fail('a control batch that is neither header nor footer');
+      this.#fail('a control batch is neither the header nor the footer');
     }
     this.#finished = true;
     return null;
@@ -208,7 +208,7 @@ export class SnapshotDecoder {
     for (const record of rest) {
       if (record.kind === 'KRaftVersion' && kraftVersion === null) kraftVersion = record;
       else if (record.kind === 'Voters' && voters === null) voters = record;
-      else this.#fail(`a ${record.kind} record has no place in a snapshot header`);
+      else this.#fail(`a ${record.kind} record is not allowed in a snapshot header`);
     }
     const { lastContainedLogTimestampMs, endOffset, clusterId } = first;
     return {

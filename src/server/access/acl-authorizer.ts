@@ -101,8 +101,8 @@ export class AclAuthorizer {
 function refusalOf({ name, subject }: Principal, host: string, need: Need): string {
   const { operation, resourceType, resourceName } = need;
   const what = resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
-  const who = name ?? `the certificate of ${subject}, which no principal rule names,`;
-  return `no ACL allows ${who} at ${host} the operation ${operation} on ${what}, or one denies it (see quorate acls list)`;
+  const who = name ?? `the certificate of ${subject}, which matches no principal rule,`;
+  return `${who} at ${host} is not allowed the operation ${operation} on ${what}: no ACL allows it, or one denies it (see quorate acls list)`;
 }
 
 /** The need for a role, if the request is not a command. null: it only contains commands, which are checked one by one. */

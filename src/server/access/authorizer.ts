@@ -46,7 +46,7 @@ export interface AuthorizerOptions {
   readonly wanted?: string;
 }
 
-const CERTIFICATE = 'Show one of an authority of this listener (caFile in security.listeners of the controllers)';
+const CERTIFICATE = 'Use a certificate from an authority of this listener (caFile in security.listeners of the controllers)';
 
 export class Authorizer {
   readonly #principals: Principals;
@@ -67,12 +67,12 @@ export class Authorizer {
     if (user !== null) return this.#known(connection, host, this.#principals.named(`User:${user}`));
     if (certificate !== null) return this.#known(connection, host, this.#principals.of(certificate));
     if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
-    return this.#unauthenticated(connection, certificateProblem ?? 'it showed no certificate');
+    return this.#unauthenticated(connection, certificateProblem ?? 'it presented no certificate');
   }
 
   /** A client without a principal: all its requests are refused. */
   #unauthenticated(connection: Connection, problem: string): Caller {
-    const why = `this client is not let in: ${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
+    const why = `this client is rejected: ${problem}. ${this.#options.wanted ?? CERTIFICATE}`;
     const refused = (): Failure => this.#refuse(connection.peer, null, problem, why);
     return {
       name: null,

@@ -26,7 +26,7 @@ export interface CallerOptions {
 }
 
 const ROLES_WITH_SECRETS: readonly Role[] = ['controller', 'broker', 'admin'];
-const OUTDATED = 'the user of this connection was removed, or has another password now; log in again';
+const OUTDATED = 'the user of this connection was removed, or its password has changed; log in again';
 
 export class PrincipalCaller implements Caller {
   readonly name: string | null;
@@ -128,9 +128,9 @@ function missingRole({ name, subject, roles }: Principal, what: string, role: Ro
   const fits = (one: Role): boolean => roles.has(one) || (one === 'readOnly' && roles.size > 0);
   if (fits(role) || (orRole !== undefined && fits(orRole))) return null;
   const whose = subject === '' ? 'a certificate without a subject' : `the certificate of ${subject}`;
-  const who = name === null ? `${whose}, which no principal rule names,` : name;
+  const who = name === null ? `${whose}, which matches no principal rule,` : name;
   const has = roles.size === 0 ? 'has no role' : `has the role ${[...roles].join(', ')}`;
-  return `${who} ${has}, and ${what} needs ${role} (security.roles of the controllers)`;
+  return `${who} ${has}, but ${what} needs ${role} (security.roles of the controllers)`;
 }
 
 /** Why a broker's certificate does not match the broker in a command. */
@@ -142,7 +142,7 @@ function wrongBroker({ name, brokerId: boundId }: Principal, command: Command): 
     case 'AllocateProducerIds':
     case 'AssignReplicasToDirs':
       if (boundId === null || boundId === command.brokerId) return null;
-      return `${name} speaks for broker ${boundId}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
+      return `${name} may act only for broker ${boundId}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
     default:
       return null;
   }

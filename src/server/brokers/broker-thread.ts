@@ -37,7 +37,7 @@ export class BrokerThread {
   ask<K extends BrokerQuery>(login: BrokerLogin, query: K, asked: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
     const result = new Promise<unknown>((resolve, reject) => {
       if (this.#waiting.size >= MAX_QUERIES)
-        throw new QuorateError('OVERLOADED', `the brokers are being asked ${MAX_QUERIES} questions; try again`);
+        throw new QuorateError('OVERLOADED', `${MAX_QUERIES} requests to the brokers are in progress already; try again`);
       const id = ++this.#last;
       const askedMs = performance.now();
       const timer = setTimeout(() => this.#giveUp(id, askedMs), TIMEOUT_MS);
@@ -49,7 +49,7 @@ export class BrokerThread {
 
   #started(): Worker {
     clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#end('nobody asks'), IDLE_MS).unref();
+    this.#idle = setTimeout(() => this.#end('it is idle'), IDLE_MS).unref();
     if (this.#worker !== null) return this.#worker;
     const worker = new Worker(PROGRAM, { resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB }, execArgv: [] });
     worker.on('message', (result: WorkerResult) => this.#onResult(result));
@@ -69,9 +69,9 @@ export class BrokerThread {
 
   /** Ends the thread if it has not answered anything since: it may be stuck. */
   #giveUp(id: number, askedMs: number): void {
-    const why = `the brokers did not answer within ${TIMEOUT_MS / 1_000} s: see the page Brokers`;
+    const why = `the brokers did not respond within ${TIMEOUT_MS / 1_000} s: see the Brokers page`;
     this.#taken(id)?.reject(new QuorateError('REQUEST_TIMED_OUT', why));
-    if (this.#lastResponseMs < askedMs) this.#end('it has answered nothing for too long');
+    if (this.#lastResponseMs < askedMs) this.#end('it has not responded for too long');
   }
 
   #taken(id: number): Waiting | undefined {
@@ -86,17 +86,17 @@ export class BrokerThread {
     this.#worker = null;
     void worker?.terminate();
     for (const id of [...this.#waiting.keys()])
-      this.#taken(id)?.reject(new QuorateError('UNREACHABLE', `the thread that asks the brokers has ended: ${why}`));
+      this.#taken(id)?.reject(new QuorateError('UNREACHABLE', `the thread that queries the brokers has ended: ${why}`));
   }
 }
 
 /** Messages that say what to do, in place of the brokers' own. */
 const WORDS: Readonly<Partial<Record<string, string>>> = {
   SASL_AUTHENTICATION_FAILED:
-    'the brokers reject the user and the password with which you have logged in to the console: create the user with quorate users add',
-  TOPIC_AUTHORIZATION_FAILED: 'you have no right to read this topic: an ACL has to allow it (see the page Access)',
-  GROUP_AUTHORIZATION_FAILED: 'you have no right to see this group: an ACL has to allow it (see the page Access)',
-  CLUSTER_AUTHORIZATION_FAILED: 'you have no right to see this: an ACL has to allow Describe on the cluster',
+    'the brokers reject the user name and password of your console login: create the user with quorate users add',
+  TOPIC_AUTHORIZATION_FAILED: 'you are not allowed to read this topic: an ACL must allow it (see the Access page)',
+  GROUP_AUTHORIZATION_FAILED: 'you are not allowed to see this group: an ACL must allow it (see the Access page)',
+  CLUSTER_AUTHORIZATION_FAILED: 'you are not allowed to see this: an ACL must allow Describe on the cluster',
 };
 
 function errorOf({ code, message }: { readonly code: string | null; readonly message: string }): QuorateError {

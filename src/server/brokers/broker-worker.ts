@@ -62,11 +62,11 @@ function failureOf(thrown: unknown): { readonly code: string | null; readonly me
   if (isLoginFailure(thrown)) return { code: 'SASL_AUTHENTICATION_FAILED', message: 'the brokers reject the login' };
   const rejection = causes.find(({ apiId }) => apiId !== undefined);
   if (rejection !== undefined)
-    return { code: rejection.apiId ?? null, message: `the brokers answer: ${rejection.message}` };
+    return { code: rejection.apiId ?? null, message: `the brokers respond: ${rejection.message}` };
   // The innermost cause says most.
   return {
     code: null,
-    message: `the brokers could not be asked, or their answer not be read: ${causes.at(-1)?.message ?? String(thrown)}`,
+    message: `the request to the brokers failed: ${causes.at(-1)?.message ?? String(thrown)}`,
   };
 }
 

@@ -139,7 +139,7 @@ function byTopic(searches: readonly Search[]): readonly (readonly [Search, reado
 
 function failureOf(errorCode: number | undefined): LogEndFailure {
   if (errorCode === TOPIC_AUTHORIZATION_FAILED)
-    return { reason: 'the login lacks the right to read this topic', isPermanent: true };
+    return { reason: 'the login is not allowed to read this topic', isPermanent: true };
   if (!errorCode) return { reason: 'the broker left it out of its response', isPermanent: false };
   if (OTHER_METADATA.has(errorCode))
     return { reason: 'the broker has not loaded this metadata yet', isPermanent: false };

@@ -121,7 +121,7 @@ function reasonOf(
     const replicas = failed.find((one) => one.brokerId === brokerId)?.replicas;
     return replicas === undefined ? null : `a log directory has failed, with ${counted(replicas, 'replica')} in it`;
   }
-  if (session === null) return 'the active controller knows why';
+  if (session === null) return 'only the active controller knows why';
   const why = session.fencedReason ?? 'it was fenced a moment ago';
   return inControlledShutdown || why === WAS_SHUT_DOWN ? `${why}; ${part(REMEDIES.start)}` : why;
 }

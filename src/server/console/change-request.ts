@@ -72,7 +72,7 @@ export function readChange(body: unknown): ChangeRequest {
     throw new QuorateError('INVALID_ARGUMENT', problems.join('; '));
   }
   if (parsed.data.kind === 'elect-leaders' && parsed.data.topic === null && parsed.data.partition !== null) {
-    throw new QuorateError('INVALID_ARGUMENT', 'topic: a partition is one of a topic, so give that as well');
+    throw new QuorateError('INVALID_ARGUMENT', 'topic: a partition is given without its topic; give the topic as well');
   }
   return parsed.data;
 }

@@ -96,6 +96,6 @@ async function resultOf<T extends object>(call: (done: (result: T | Failure) => 
 
 /** Throws the failure in a reply about one thing. */
 export function unlessFailed<T extends object>(result: T | undefined): Exclude<T, Failure> {
-  if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the answer is empty');
+  if (result === undefined) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'the response is empty');
   return succeeded(result);
 }

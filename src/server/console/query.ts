@@ -12,7 +12,7 @@ export class Query {
   constructor(search: URLSearchParams, names: readonly string[]) {
     this.#search = search;
     for (const name of search.keys()) {
-      const allowed = names.length === 0 ? '; there are none here' : `; allowed: ${names.join(', ')}`;
+      const allowed = names.length === 0 ? '; this route takes no parameters' : `; allowed: ${names.join(', ')}`;
       if (!names.includes(name)) throw wrong(`there is no parameter '${name}'${didYouMean(name, names) || allowed}`);
       if (search.getAll(name).length > 1) throw wrong(`the parameter ${name} is given twice`);
     }
@@ -28,7 +28,7 @@ export class Query {
     const text = this.text(name);
     if (text === '') return null;
     const found = allowed.find((one) => one === text);
-    if (found === undefined) throw wrong(`${name} is one of ${allowed.join(', ')}, not '${text}'`);
+    if (found === undefined) throw wrong(`${name} must be one of ${allowed.join(', ')}, not '${text}'`);
     return found;
   }
 
@@ -38,7 +38,7 @@ export class Query {
     if (text === '') return null;
     const number = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
     if (!(number >= min && number <= max))
-      throw wrong(`${name} is a whole number from ${min} to ${max}, not '${text}'`);
+      throw wrong(`${name} must be a whole number from ${min} to ${max}, not '${text}'`);
     return number;
   }
 

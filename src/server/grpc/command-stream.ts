@@ -193,7 +193,7 @@ export class CommandStream {
   #tooMany(): Failure | null {
     const { commands } = this.#shared;
     if (commands.tryAdmit(this.#inFlight)) return null;
-    const message = `${commands.limit} commands are in flight on this stream already; wait for answers before sending more`;
+    const message = `${commands.limit} commands are in flight on this stream already; wait for responses before sending more`;
     return failure('OVERLOADED', message);
   }
 
@@ -225,7 +225,7 @@ export class CommandStream {
     if (result.kind !== 'reply' || !isRead(result.reply)) return null;
     if (this.responseBytes + size <= maxWaitingResponseBytes) return null;
     this.#shared.responseBytes.noteRefused();
-    return failure('OVERLOADED', `${maxWaitingResponseBytes} bytes of answers wait to be read on this stream already`);
+    return failure('OVERLOADED', `${maxWaitingResponseBytes} bytes of responses are unread on this stream already`);
   }
 
   /** Sends all ready answers in as few frames as possible. */

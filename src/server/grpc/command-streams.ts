@@ -29,7 +29,7 @@ export class CommandStreams {
   /** Serves one stream of `Commands` or `Session`. If `caller` is null, everybody may do everything. */
   serve(name: CommandStreamName, call: CommandCall, caller: Caller | null, account: Account): void {
     if (!this.#streams.tryAdmit(this.#open.size)) {
-      const message = `${this.#streams.limit} command streams are served already; send commands on fewer`;
+      const message = `the limit of ${this.#streams.limit} command streams is reached; use fewer streams`;
       call.emit('error', failedCall(failure('OVERLOADED', message)));
       return;
     }

@@ -50,7 +50,7 @@ export class Health {
 
   watch(call: Watcher): void {
     if (!this.#limiter.tryAdmit(this.#watchers.size))
-      throw new QuorateError('OVERLOADED', `${this.#limiter.limit} health watchers are served already`);
+      throw new QuorateError('OVERLOADED', `the limit of ${this.#limiter.limit} health watchers is reached`);
     const { length } = call.request;
     if (length > MAX_KEPT_REQUEST_BYTES)
       refuse(`a request to watch has ${length} bytes, at most ${MAX_KEPT_REQUEST_BYTES} are allowed`);

@@ -60,7 +60,7 @@ export function meteredInjector(
   const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
   // grpc-js has no public way to its HTTP/2 streams.
   const servers: Map<Http2Server, unknown> = Reflect.get(server, 'http2Servers');
-  const http2 = must([...servers.keys()][0], 'grpc-js has an HTTP/2 server for each injector');
+  const http2 = must([...servers.keys()][0], 'grpc-js did not create an HTTP/2 server for the connection injector');
   return (socket) => {
     const account = accountOf(socket);
     http2.once('session', (session) =>

@@ -86,7 +86,7 @@ function responseTo(asked: Request, files: readonly DescribedFile[]): Reflection
   if (asked.fileContainingExtension !== null || asked.extensionNumbersOfType !== null)
     return notFound('this schema has no extensions');
   if (fileName === null && symbol === null)
-    return { kind: 'error', code: Status.INVALID_ARGUMENT, message: 'the request asks for nothing' };
+    return { kind: 'error', code: Status.INVALID_ARGUMENT, message: 'the reflection request is empty' };
   const file = files.find(({ name, symbols }) => (symbol === null ? name === fileName : symbols.includes(symbol)));
   if (file === undefined)
     return notFound(`${symbol === null ? `file '${fileName}'` : `symbol '${symbol}'`} is not known`);

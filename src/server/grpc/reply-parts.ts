@@ -113,7 +113,7 @@ function varint(value: number): Uint8Array {
 
 /** The error that replaces an answer which is too large to be sent. If the command was carried out, the text says so, so that it is not repeated. */
 export function responseTooLarge(reply: Reply | null, bytes: number, limit: number): Failure {
-  const what = `the answer has ${bytes} bytes, the limit is ${limit}; ask for less at a time`;
+  const what = `the response has ${bytes} bytes, but the limit is ${limit}; ask for less at a time`;
   if (reply === null || isRead(reply)) return failure('MESSAGE_TOO_LARGE', what);
-  return failure('MESSAGE_TOO_LARGE', `the command was carried out, but what became of it cannot be told: ${what}`);
+  return failure('MESSAGE_TOO_LARGE', `the command was applied, but its result cannot be sent: ${what}`);
 }

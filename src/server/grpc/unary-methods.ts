@@ -105,7 +105,7 @@ export class UnaryMethods {
           this.#fail(call, result.failure, result.leader);
           return;
         }
-        assert(result.reply.kind === kind, 'a reply has the kind of its command');
+        assert(result.reply.kind === kind, 'the reply is not of the same kind as its command');
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
       const principal = caller?.name ?? null;
@@ -147,7 +147,7 @@ export class UnaryMethods {
     if (bytes.length > maxResponseBytes) this.#fail(call, responseTooLarge(reply, bytes.length, maxResponseBytes));
     else if ((reply === null || isRead(reply)) && this.#unreadBytes + bytes.length > limit) {
       this.#responseBytes.noteRefused();
-      this.#fail(call, failure('OVERLOADED', `${limit} bytes of answers wait to be taken on this listener already`));
+      this.#fail(call, failure('OVERLOADED', `${limit} bytes of responses are unread on this listener already`));
     } else {
       this.#inFlight--;
       this.#send(call, bytes);

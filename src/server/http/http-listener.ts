@@ -123,7 +123,7 @@ export class HttpListener {
 
   #receive(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
-    const client = must(this.#clients.get(socket), 'every connection comes from `take`');
+    const client = must(this.#clients.get(socket), 'the connection was not accepted by this listener');
     const account = accountOf(socket);
     if (++client.requests > MAX_PIPELINED) {
       account.close();
@@ -162,7 +162,7 @@ export class HttpListener {
       if (parameters === null || (route.path === REST && isKnownPath)) continue;
       isKnownPath = true;
       if (route.method !== method) continue;
-      const client = must(this.#clients.get(request.socket), 'every connection comes from `take`');
+      const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
       const { caller, login } = await this.#authenticate(client, request.headers.authorization);
       const refused = route.role && caller?.refusalOf(`${route.method} ${route.path}`, route.role);
       if (refused) {
@@ -174,7 +174,7 @@ export class HttpListener {
       const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
       return route.handle({ parameters, query: new URLSearchParams(search), body: body.json, ...sender });
     }
-    if (isKnownPath) return refusal('INVALID_ARGUMENT', `${request.method} does not work here`, 405);
+    if (isKnownPath) return refusal('INVALID_ARGUMENT', `the method ${request.method} is not allowed here`, 405);
     return nothingAt(path);
   }
 
@@ -216,19 +216,19 @@ export class HttpListener {
     for await (const chunk of request as AsyncIterable<Buffer>) {
       size += chunk.length;
       if (size > MAX_BODY_BYTES)
-        return refusal('INVALID_ARGUMENT', `a request has at most ${MAX_BODY_BYTES} bytes`, 413);
+        return refusal('INVALID_ARGUMENT', `a request may have at most ${MAX_BODY_BYTES} bytes`, 413);
       chunks.push(chunk);
     }
     try {
       return { json: JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown };
     } catch {
-      return refusal('INVALID_ARGUMENT', 'what was sent is no JSON', 400);
+      return refusal('INVALID_ARGUMENT', 'the request body is not valid JSON', 400);
     }
   }
 
   #stream({ events }: HttpEvents, response: ServerResponse): void {
     if (!this.#maxStreams.tryAdmit(this.#streams)) {
-      send(null, response, refusal('OVERLOADED', `${MAX_EVENT_STREAMS} browsers are listening already`, 503));
+      send(null, response, refusal('OVERLOADED', `the limit of ${MAX_EVENT_STREAMS} open console pages is reached`, 503));
       return;
     }
     this.#streams++;

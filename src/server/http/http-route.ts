@@ -69,6 +69,6 @@ function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw new QuorateError('INVALID_ARGUMENT', 'the path has a wrong %-escape');
+    throw new QuorateError('INVALID_ARGUMENT', 'the path has an invalid %-escape');
   }
 }

@@ -14,14 +14,14 @@ type Headers = Readonly<Record<string, string | readonly string[] | undefined>>;
 /** Why the request is refused; null: it is allowed. `names`: host names of this machine, besides addresses and localhost. */
 export function foreignChange(headers: Headers, names: ReadonlySet<string>): string | null {
   if (headers[CONSOLE_HEADER] === undefined) return `changes need the header ${CONSOLE_HEADER}`;
-  if (!/^application\/json\b/i.test(String(headers['content-type']))) return 'changes are sent as application/json';
+  if (!/^application\/json\b/i.test(String(headers['content-type']))) return 'changes must be sent as application/json';
   const host = String(headers.host ?? '');
   const { origin } = headers;
   if (origin !== undefined && hostOf(String(origin)) !== host.toLowerCase())
-    return `this request comes from a page of ${String(origin)}`;
+    return `this request comes from a page of another origin, ${String(origin)}`;
   const name = nameOf(host);
   if (isIP(name) !== 0 || name === 'localhost' || name.endsWith('.localhost') || names.has(name)) return null;
-  return `changes are rejected under the name ${name}: open the console with the address of the controller, or with a name from its configuration`;
+  return `changes are not accepted under the host name ${name}: open the console with the address of the controller, or with a name from its configuration`;
 }
 
 function hostOf(origin: string): string | null {

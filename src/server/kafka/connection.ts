@@ -165,7 +165,7 @@ export class KafkaConnection {
     this.account.hold(-this.#heldBytes);
     this.#heldBytes = 0;
     if (isLast) {
-      this.#waitFor('taken its answer');
+      this.#waitFor('read its response');
       this.#socket.destroySoon();
       return;
     }
@@ -173,7 +173,7 @@ export class KafkaConnection {
       this.#goOn();
       return;
     }
-    this.#waitFor('taken its answer');
+    this.#waitFor('read its response');
     this.#socket.once('drain', () => {
       this.#stopWaiting();
       this.#goOn();

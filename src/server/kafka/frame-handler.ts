@@ -39,7 +39,7 @@ export class FrameHandler {
   checkSize(bytes: number): boolean {
     const limit = this.#context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : this.#maxRequestBytes;
     if (bytes > 0 && bytes <= limit) return true;
-    this.#log.refuse('size', `a request of ${bytes} bytes; from 1 to ${limit} are allowed`);
+    this.#log.refuse('size', `a request has ${bytes} bytes, but only 1 to ${limit} are allowed`);
     return false;
   }
 

@@ -103,7 +103,7 @@ export class KafkaListener {
       timeoutMs,
       serve: (frame, respond) => handler.serve(frame, respond),
       tryAdmit: (bytes) => handler.checkSize(bytes),
-      tooSlow: (what) => log.refuse(what, `a client that has not ${what} in time`),
+      tooSlow: (what) => log.refuse(what, `a client has not ${what} in time`),
       leave: (left) => handler.switchToGrpc((user) => sasl?.inGrpc(left, user)),
       closed: () => {
         cancelLoginTimeout();
@@ -129,7 +129,7 @@ export class KafkaListener {
   /** At the limit, closes an idle connection in favour of the new one. */
   #enforceConnectionLimit(log: ClientLog): void {
     if (this.#limiter.tryAdmit(this.#connections.size)) return;
-    log.refuse('connections', `${this.#limiter.limit} connections are served already`);
+    log.refuse('connections', `the limit of ${this.#limiter.limit} connections is reached`);
     mostIdle([...this.#connections].map(({ account }) => account).filter(({ isOpen }) => isOpen))?.close();
   }
 

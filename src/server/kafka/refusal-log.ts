@@ -26,6 +26,6 @@ export class RefusalLog {
     if (dropped === null) return;
     this.#logged.set(key, true);
     const shown = message.length > MAX_LETTERS ? `${message.slice(0, MAX_LETTERS)}…` : message;
-    this.#log(peer, dropped === 0 ? shown : `${shown} (and ${dropped} refusals before it that are not in the log)`);
+    this.#log(peer, dropped === 0 ? shown : `${shown} (and ${dropped} earlier rejections that were not logged)`);
   }
 }

@@ -121,10 +121,10 @@ export class SaslSession {
     const fail = (errorCode: number, why: string): void =>
       this.#refuse(`a client ${why}`, () => respond({ errorCode, mechanisms }));
     if (!isSaslMechanism(mechanism) || !mechanisms.includes(mechanism)) {
-      const chosen = isSaslMechanism(mechanism) ? mechanism : 'a mechanism that is not known here';
-      fail(UNSUPPORTED_SASL_MECHANISM, `wants ${chosen}; this listener takes ${mechanisms.join(', ')}`);
+      const chosen = isSaslMechanism(mechanism) ? mechanism : 'an unknown mechanism';
+      fail(UNSUPPORTED_SASL_MECHANISM, `requested ${chosen}, but this listener accepts only ${mechanisms.join(', ')}`);
     } else if (before !== null && before.mechanism !== mechanism) {
-      fail(UNSUPPORTED_SASL_MECHANISM, `logged in by ${before.mechanism}, and wants to go on by ${mechanism}`);
+      fail(UNSUPPORTED_SASL_MECHANISM, `logged in with ${before.mechanism}, and cannot re-authenticate with ${mechanism}`);
     } else {
       this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
       respond({ errorCode: 0, mechanisms });
@@ -158,9 +158,9 @@ export class SaslSession {
       const [who, why] =
         step.kind === 'refused'
           ? [step.user, step.why]
-          : [step.identity.user, `the connection is that of ${before?.user}`];
+          : [step.identity.user, `the connection belongs to ${before?.user}`];
       const errorMessage = `the user or the password is wrong, or the user has no password for ${mechanism}`;
-      this.#refuse(`${who === null ? 'a client' : `User:${who}`} was not let in by ${mechanism}: ${why}`, () =>
+      this.#refuse(`${who === null ? 'a client' : `User:${who}`} failed to log in with ${mechanism}: ${why}`, () =>
         respond({ errorCode: SASL_AUTHENTICATION_FAILED, errorMessage, authBytes: new Uint8Array() }),
       );
       return;
@@ -195,7 +195,7 @@ export const saslHandshake: Handler<'SaslHandshake'> = ({ body, apiVersion }, { 
 };
 
 export const saslAuthenticate: Handler<'SaslAuthenticate'> = ({ body }, { sasl }, respond) => {
-  const errorMessage = 'this listener takes no passwords';
+  const errorMessage = 'this listener does not accept passwords';
   if (sasl === null) respond({ errorCode: ILLEGAL_SASL_STATE, errorMessage, authBytes: new Uint8Array() });
   else sasl.take(body.authBytes, respond);
 };

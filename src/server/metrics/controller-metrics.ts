@@ -67,7 +67,7 @@ export const CONTROLLER_METRICS = {
   ),
   // --- how long things take
   quorate_commit_latency_seconds: histogram(
-    'Time from a command that changes something to its committed answer, at the active controller.',
+    'Time from a command that changes something to its committed result, at the active controller.',
     ({ measures }) => measures.commit,
   ),
   quorate_command_queue_seconds: histogram(
@@ -79,7 +79,7 @@ export const CONTROLLER_METRICS = {
     ({ measures }) => measures.flush,
   ),
   quorate_fetch_seconds: histogram(
-    'Time from a fetch to the answer. The leader holds a fetch until it has new records, or for timers.fetchMaxWaitMs.',
+    'Time from a fetch to its response. The leader holds a fetch until it has new records, or for timers.fetchMaxWaitMs.',
     ({ measures }) => measures.fetch,
   ),
   quorate_event_loop_delay_seconds: histogram(
@@ -114,7 +114,7 @@ export const CONTROLLER_METRICS = {
     ({ failedDirectories }) => failedDirectories.reduce((sum, { replicas }) => sum + replicas, 0),
   ),
   quorate_partitions_counted_timestamp_seconds: gauge(
-    'When the last four were counted. They are counted again when the metadata has changed.',
+    'When the partition problems were last counted. They are counted again when the metadata has changed.',
     ({ partitions }) => seconds(partitions.countedMs),
   ),
   quorate_broker_fencings_total: counter(
@@ -122,7 +122,7 @@ export const CONTROLLER_METRICS = {
     ({ measures }) => measures.brokerFencings,
   ),
   quorate_broker_fencing_causes_total: counter(
-    'The same by label cause: process-ended, listener-closed, disconnected, session-expired, requested.',
+    'Fencings by label cause: process-ended, listener-closed, disconnected, session-expired, requested.',
     ({ measures }) => FENCING_CAUSES.map((cause) => [{ cause }, measures.fencingsByCause.get(cause) ?? 0]),
   ),
   quorate_broker_fencing_seconds: histogram(
@@ -175,10 +175,10 @@ export const CONTROLLER_METRICS = {
   ),
   // --- other controllers
   quorate_peer_requests_total: counter('Requests to other controllers.', ({ traffic }) => traffic.requests),
-  quorate_peer_responses_total: counter('Answers from other controllers.', ({ traffic }) => traffic.responses),
+  quorate_peer_responses_total: counter('Responses from other controllers.', ({ traffic }) => traffic.responses),
   quorate_peer_sent_bytes_total: counter('Bytes of requests to other controllers.', ({ traffic }) => traffic.sentBytes),
   quorate_peer_received_bytes_total: counter(
-    'Bytes of answers from other controllers.',
+    'Bytes of responses from other controllers.',
     ({ traffic }) => traffic.receivedBytes,
   ),
   // --- the process

@@ -32,17 +32,17 @@ export const STRIMZI_METRICS = {
   kafka_server_raftmetrics_log_end_offset: gauge('The end of the log.', ({ raft }) => raft.logEndOffset),
   kafka_server_raftmetrics_log_end_epoch: gauge('The epoch of the last record.', ({ raft }) => raft.logEndEpoch),
   kafka_server_raftmetrics_commit_latency_avg: gauge(
-    'Average time from a command to its committed answer within 30 s, milliseconds; NaN: there was none.',
+    'Average time from a command to its committed result within 30 s, in milliseconds; NaN without commands.',
     ({ measures, recent }) => recent.average(measures.commit),
   ),
-  kafka_server_raftmetrics_commit_latency_max: gauge('The same: the longest.', ({ measures, recent }) =>
+  kafka_server_raftmetrics_commit_latency_max: gauge('The longest such time.', ({ measures, recent }) =>
     recent.quantile(measures.commit, 1),
   ),
   kafka_server_raftmetrics_election_latency_avg: gauge(
-    'Average time without a leader within 30 s, milliseconds; NaN: there was none.',
+    'Average time without a leader within 30 s, in milliseconds; NaN if there was always a leader.',
     ({ measures, recent }) => recent.average(measures.leaderless),
   ),
-  kafka_server_raftmetrics_election_latency_max: gauge('The same: the longest.', ({ measures, recent }) =>
+  kafka_server_raftmetrics_election_latency_max: gauge('The longest such time.', ({ measures, recent }) =>
     recent.quantile(measures.leaderless, 1),
   ),
   kafka_server_raftmetrics_fetch_records_rate: gauge(
@@ -71,7 +71,7 @@ export const STRIMZI_METRICS = {
     ({ traffic }) => traffic.requests,
   ),
   kafka_server_raftchannelmetrics_response_total: counter(
-    'Answers from other controllers.',
+    'Responses from other controllers.',
     ({ traffic }) => traffic.responses,
   ),
   // --- kafka.controller:type=KafkaController

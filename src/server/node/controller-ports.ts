@@ -76,7 +76,7 @@ export class ControllerPorts {
 
   /** The first port. The controller uses its certificate for HTTP and for connections to other controllers, too. */
   get first(): Listener {
-    return must(this.#listeners[0], 'a controller has a port');
+    return must(this.#listeners[0], 'the controller has no port');
   }
 
   /** The expiry of each listener's certificate, if it has one. */

@@ -57,6 +57,6 @@ export class Controller {
 
   /** Transfers leadership, closes the log and stops. */
   stop(): Promise<void> {
-    return this.#running.stop('asked by the program that embeds it');
+    return this.#running.stop('requested by the embedding program');
   }
 }

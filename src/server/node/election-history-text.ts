@@ -27,7 +27,7 @@ export function parseHistory(text: string): readonly RoleChange[] | string {
   const changes: RoleChange[] = [];
   for (const [index, line] of lines.entries()) {
     const change = parseLine(line);
-    if (typeof change === 'string') return `line ${index + 1} is no change of a role: ${change}`;
+    if (typeof change === 'string') return `line ${index + 1} is not a valid role change: ${change}`;
     changes.push(change);
   }
   return changes;

@@ -79,7 +79,7 @@ export class ElectionHistory {
     ];
     this.#disk.run('state', ops, (error) => {
       this.#isWriting = false;
-      if (error !== null && !this.#hasFailed) this.#lost(`it is not written: ${error.message}`);
+      if (error !== null && !this.#hasFailed) this.#lost(`it could not be written: ${error.message}`);
       this.#hasFailed = error !== null;
       if (this.#isStale) this.#write();
     });
@@ -94,7 +94,7 @@ export class ElectionHistory {
       if (typeof changes !== 'string') return changes.slice(-MAX_CHANGES);
       const aside = `${ELECTION_HISTORY}${CORRUPT_SUFFIX}`;
       this.#disk.runSync([{ kind: 'rename', from: ELECTION_HISTORY, to: aside }]);
-      this.#lost(`${changes}; it was put aside as ${aside}`);
+      this.#lost(`${changes}; it was moved to ${aside}`);
     } catch (thrown) {
       this.#lost(messageOf(thrown));
     }

@@ -51,12 +51,12 @@ export class Readiness {
       return active ? null : { check: applied, why: 'it has been elected and is not the active controller yet' };
     if (msSinceLeader !== null && msSinceLeader > this.#timeoutMs) {
       this.#hasCaughtUp = false;
-      return { check: hears, why: `leader ${leader.id} has not answered for ${(msSinceLeader / 1000).toFixed(1)} s` };
+      return { check: hears, why: `leader ${leader.id} has not responded for ${(msSinceLeader / 1000).toFixed(1)} s` };
     }
     if (this.#committed === null) return { check: applied, why: 'it does not know yet what is committed' };
     this.#hasCaughtUp ||= appliedOffset >= this.#committed;
     if (this.#hasCaughtUp) return null;
-    const why = `it has applied the log up to offset ${appliedOffset}, and ${this.#committed} is committed`;
+    const why = `it has applied the log up to offset ${appliedOffset}, but ${this.#committed} is committed`;
     return { check: applied, why };
   }
 }

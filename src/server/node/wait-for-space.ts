@@ -17,11 +17,11 @@ export async function onceThereIsSpace<T>(
       return attempt();
     } catch (thrown) {
       if (!(thrown instanceof QuorateError && thrown.code === 'NO_SPACE')) throw thrown;
-      const hint = 'free space on the disk of this directory; the controller then starts';
+      const hint = 'free up space on the disk of this directory; the controller then starts';
       if (isFirst) logger.log('error', 'no-space', { reason: thrown.message, hint });
     }
     // If the signal aborts the sleep, the next line handles it.
     await sleep(RETRY_MS, undefined, { signal: interrupted }).catch(() => undefined);
-    if (interrupted.aborted) throw new QuorateError('SHUTTING_DOWN', 'told to stop while it waited for space');
+    if (interrupted.aborted) throw new QuorateError('SHUTTING_DOWN', 'stopped while waiting for disk space');
   }
 }

@@ -96,7 +96,7 @@ test('quorum describe --status shows a state alarm in text and in JSON', async (
   admin.quorum = { ...QUORUM, stateAlarm: STATE_ALARM };
   const { out } = await runOn(admin, 'quorum describe --status');
   expect(out).toContain(
-    'StateAlarm:             controller 3 holds another state than the majority (1, 2) at offset 96\n',
+    'StateAlarm:             controller 3 holds a different state than the majority (1, 2) at offset 96\n',
   );
   const json = await runOn(admin, 'quorum describe --status --json');
   expect(JSON.parse(json.out)).toMatchObject({ stateAlarm: STATE_ALARM });

@@ -88,9 +88,9 @@ test('the controller exits with 5 if another process runs on a copy of its direc
     exitCode: 5,
     out: '',
     err:
-      'error: another process is running as node 2 with the same directory (id AAAAAAAAAAAAAAAAAAAAAQ): leader 3 has served it, ' +
-      'and refused this one, for 1620 ms. Was the directory copied, and is the original still in use? Let only one of the two ' +
-      'run, the one that is up to date. For a further controller, format an empty directory under a node id of its own ' +
+      'error: another process is running as node 2 with the same directory (id AAAAAAAAAAAAAAAAAAAAAQ): leader 3 has served that process ' +
+      'and rejected this one for 1620 ms. Was the directory copied while the original is still in use? Run only the ' +
+      'process that is up to date. To add a controller, format an empty directory with a new node id ' +
       '(docs/change-the-quorum.md)\n',
   });
 });
@@ -98,7 +98,7 @@ test('the controller exits with 5 if another process runs on a copy of its direc
 test("the controller reports that it runs on a copy of the leader's directory", () => {
   const effect = { kind: 'anotherProcess', leaderId: 2, refusedForMs: 1601 } as const;
   expect(anotherProcess({ nodeId: 2, directoryId: ONE_UUID }, effect).message).toContain(
-    'with the same directory (id AAAAAAAAAAAAAAAAAAAAAQ): it leads, and the others have refused this one for 1601 ms. Was',
+    'with the same directory (id AAAAAAAAAAAAAAAAAAAAAQ): that process is the leader, and the other nodes have rejected this one for 1601 ms. Was',
   );
 });
 

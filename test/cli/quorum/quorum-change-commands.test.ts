@@ -109,7 +109,7 @@ goldenTranscripts(
     admin.transferLeadership = async (to, options) => {
       if (to === 1)
         throw new QuorateError('INELIGIBLE_REPLICA', 'node 1 is 12 records behind: wait until it has caught up');
-      if (to === 9) throw new QuorateError('VOTER_NOT_FOUND', 'node 9 is no voter');
+      if (to === 9) throw new QuorateError('VOTER_NOT_FOUND', 'node 9 is not a voter');
       return transferLeadership.call(admin, to, options);
     };
     return { openAdmin: async () => admin, asked: admin.changes };

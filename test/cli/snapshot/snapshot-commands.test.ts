@@ -173,7 +173,7 @@ test('restore reports a truncated, corrupt, foreign or missing file in one line,
     writeFileSync(file, bytes);
     for (const { exitCode, err } of [await run(['snapshot', 'status', file]), await restore()]) {
       expect(exitCode).toBe(1);
-      expect(err).toMatch(/^error: CORRUPT: .*saved is not a whole snapshot.*\n$/);
+      expect(err).toMatch(/^error: CORRUPT: .*saved is not a complete snapshot.*\n$/);
     }
   }
   rmSync(file);

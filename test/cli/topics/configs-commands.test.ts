@@ -24,7 +24,7 @@ describe('the configs commands against the real controller logic', () => {
     expect(out).toBe(
       'Dynamic configs for topic t are:\n' +
         '  preallocate=true sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:preallocate=true, DEFAULT_CONFIG:log.preallocate=false}\n' +
-        '      Whether a new segment takes its whole space on disk at once. It takes true or false.\n',
+        '      Whether the disk space of a new segment is preallocated. It takes true or false.\n',
     );
   });
 

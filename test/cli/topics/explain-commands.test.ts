@@ -40,14 +40,14 @@ test('an unclean election at a terminal warns of data loss, and changes nothing 
     { openAdmin: async () => new WorldAdmin(world), inputs: 'n' },
   );
   expect(exitCode).toBe(2);
-  expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');
+  expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost permanently');
   expect(err).toContain('This cannot be undone. Go on? [y/N]');
   expect(world.endOffset).toBe(before);
 });
 
 test('an unclean election of all partitions without a terminal names those that lose records', async () => {
   const { err } = await runOn(new WorldAdmin(world), 'partitions elect --type unclean --all');
-  expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost for good');
+  expect(err).toContain('orders-0: Broker 3 would lead. Committed records that it lacks would be lost permanently');
   expect(err).not.toContain('orders-1');
 });
 

@@ -128,7 +128,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'recommends a repair for a follower whose state differs',
     { quorum: { ...QUIET, stateAlarm: STATE_ALARM } },
-    'states-differ: controller 3 holds another state than the majority (1, 2) at offset 96; repair it from the leader',
+    'states-differ: controller 3 holds a different state than the majority (1, 2) at offset 96; repair it from the leader',
   ],
   [
     "recommends a leadership transfer if the leader's state differs",

@@ -20,7 +20,7 @@ test('rejects an append that makes a list config too long, but allows smaller ap
   expect(changeSettings(one, t, { [LIST]: replicas(0, 4000) })).toBeNull();
   expect(changeSettings(one, t, { [LIST]: replicas(4000, 7500) }, 'APPEND')).toMatchObject({
     code: 'INVALID_CONFIG',
-    message: expect.stringContaining('32767 at the most'),
+    message: expect.stringContaining('at most 32767'),
   });
   expect(changeSettings(one, t, { [LIST]: replicas(4000, 4500) }, 'APPEND')).toBeNull();
   expect(changeSettings(one, t, { [LIST]: replicas(1, 4500) }, 'SUBTRACT')).toBeNull();

@@ -35,7 +35,7 @@ function askForIsr(partitionEpoch: number, members: readonly number[]): unknown 
 test('rejects an ISR change near the maximum partition epoch, to leave epochs for the controller', () => {
   expect(askForIsr(2 ** 31 - 2 ** 24, [1])).toMatchObject({
     code: 'OPERATION_NOT_ATTEMPTED',
-    message: expect.stringContaining('t-0: it was changed so often'),
+    message: expect.stringContaining('t-0: its partition epoch is too close to the maximum'),
   });
 });
 

@@ -54,16 +54,16 @@ describe('quotas', () => {
     [user('a'), 'producer_byte_rate', 1e300, /whole number of at most/],
     [user('a'), 'request_percentage', Number.NaN, /above 0/],
     [user('a'), 'request_percentage', Number.POSITIVE_INFINITY, /above 0/],
-    [user('a'), 'connection_creation_rate', 5, /there is no quota/],
+    [user('a'), 'connection_creation_rate', 5, /is not a quota of this entity type/],
     [user(''), 'producer_byte_rate', 5, /is empty/],
-    [ip('1.2.3.4'), 'producer_byte_rate', 5, /there is no quota/],
+    [ip('1.2.3.4'), 'producer_byte_rate', 5, /is not a quota of this entity type/],
     [ip('1.2.3.4'), 'connection_creation_rate', 3e9, /at most 2147483647/],
     [ip('a host'), 'connection_creation_rate', 5, /neither an address/],
     [ip('1.2.3'), 'connection_creation_rate', 5, /neither an address/],
     [ip('1.2.3.400'), 'connection_creation_rate', 5, /neither an address/],
-    [[...ip('1.2.3.4'), ...user('a')], 'connection_creation_rate', 5, /for all users/],
-    [[...user('a'), ...user('b')], 'producer_byte_rate', 5, /each type once/],
-    [[], 'producer_byte_rate', 5, /whose quota/],
+    [[...ip('1.2.3.4'), ...user('a')], 'connection_creation_rate', 5, /applies to all clients/],
+    [[...user('a'), ...user('b')], 'producer_byte_rate', 5, /each type may occur only once/],
+    [[], 'producer_byte_rate', 5, /the quota entity is empty/],
   ] as const)('for entity %j, rejects %s=%s', (entity, key, value, problem) => {
     const { records, problems } = altered([...one(entity, key, value), ...one(user('other'), 'producer_byte_rate', 7)]);
     expect(problems).toEqual([expect.stringMatching(problem), null]);

@@ -18,7 +18,7 @@ test('does not raise a feature level until every controller has fetched from thi
   const first = cluster.leader ?? 0;
   cluster.kill(first);
   cluster.until('another leader', () => cluster.leader !== null);
-  expect(() => cluster.run(RAISE)).toThrow(`controller ${first} has not been heard of`);
+  expect(() => cluster.run(RAISE)).toThrow(`controller ${first} has not contacted the leader`);
 });
 
 test('raises a feature level once all controllers have fetched', () => {

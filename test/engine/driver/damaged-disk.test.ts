@@ -105,12 +105,12 @@ describe('an outdated quorum-state file', () => {
       (disk: MemoryDisk) => {
         for (const name of disk.list(LOG_DIRECTORY)) remove(`${LOG_DIRECTORY}/${name}`)(disk);
       },
-      'quorum-state is missing, and perhaps a vote with it; a node that has never run since it was formatted is formatted anew',
+      'quorum-state is missing, so a vote may be lost; if this node has never run, format it again',
     ],
     [
       'restored from an earlier copy',
       (disk: MemoryDisk, old: Uint8Array) => disk.put(QUORUM_STATE, old),
-      'quorum-state knows of epoch 1, but the log holds records of epoch 2',
+      'quorum-state is at epoch 1, but the log has records of epoch 2',
     ],
   ])('refuses to start if the file was %s, since the node could vote twice', (_, damage, why) => {
     const node = new SingleNode();

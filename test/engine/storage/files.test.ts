@@ -148,9 +148,9 @@ describe('quorum state file', () => {
     [formatQuorumState(VOTED).replace(DIRECTORY, 'x'), 'votedDirectoryId is "x"'],
     [formatQuorumState(VOTED).replace('"votedId":2', '"votedId":-1'), 'no votedId'],
     [formatQuorumState(VOTED).replace('}', ',"x":1}'), 'it has the keys'],
-    [formatQuorumState(VOTED).replace('"votedId":2', '"votedId":3'), 'is not that of its content'],
+    [formatQuorumState(VOTED).replace('"votedId":2', '"votedId":3'), 'does not match its content'],
     [formatQuorumState(VOTED).replace('crc32c', 'crc'), 'it has the keys'],
-    [formatQuorumState(VOTED).replace('"data', ' "data'), 'is not that of its content'],
+    [formatQuorumState(VOTED).replace('"data', ' "data'), 'does not match its content'],
   ])('rejects the content %j', (text, why) => {
     expect(() => parseQuorumState(text)).toThrow(`${QUORUM_STATE} cannot be read: `);
     expect(() => parseQuorumState(text)).toThrow(why);
@@ -261,7 +261,7 @@ describe('formatting', () => {
     const disk = new MemoryDisk();
     formatDirectory(disk, request());
     disk.raw(BOOTSTRAP_CHECKPOINT)[70] = 0xee;
-    expect(() => readFormatted(disk)).toThrow(`${BOOTSTRAP_CHECKPOINT} is not a whole snapshot`);
+    expect(() => readFormatted(disk)).toThrow(`${BOOTSTRAP_CHECKPOINT} is not a complete snapshot`);
   });
 });
 

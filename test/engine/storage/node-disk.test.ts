@@ -65,7 +65,7 @@ describe('the file system adapter', () => {
     format(disk, { clusterId: 'c', nodeId: 1, directoryId: randomUuid(new SeededRandom(1)) });
     expect(readFormatted(disk).bootstrapRecords).toHaveLength(1);
     truncateSync(join(directory, BOOTSTRAP_CHECKPOINT), 2 ** 36);
-    expect(() => readFormatted(disk)).toThrow(`${BOOTSTRAP_CHECKPOINT} is not a whole snapshot`);
+    expect(() => readFormatted(disk)).toThrow(`${BOOTSTRAP_CHECKPOINT} is not a complete snapshot`);
   });
 
   it('executes operations in order', async () => {

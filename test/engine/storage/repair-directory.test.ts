@@ -140,7 +140,7 @@ test('refuses to reuse the new directory id of a finished repair, since that id 
   disk.pump();
   disk.runSync([{ kind: 'remove', path: META_PROPERTIES }]);
   expect(() => planRepair(disk, randomUuid(random))).toThrow(
-    `${plan.auditFile} is the account of a repair that was done`,
+    `${plan.auditFile} records a finished repair`,
   );
   expect(contentOf(disk, plan.asideDirectory)).toEqual(aside);
 });

@@ -141,7 +141,7 @@ describe('verifying files that startup skips or rejects', () => {
     disk.put(other, disk.raw(snapshot).slice());
     expect(new LogHarness(disk.clone(), OPTIONS).report.badSnapshots).toHaveLength(1);
     const { damage } = verifyDirectory(disk);
-    const what = 'it says that it ends at offset 20, its name says 24';
+    const what = 'its content ends at offset 20, but its name says 24';
     expect(damage).toEqual([{ path: other, position: 0, offset: null, what }]);
   });
 });

@@ -109,7 +109,7 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
     expect(body.items.map(({ value }) => value?.parts)).toEqual([['unread'], ['<b>orders</b>']]);
     const refused = await ask('messages/salaries/0', 'alice');
     expect([refused.status, refused.body.code]).toEqual([403, 'TOPIC_AUTHORIZATION_FAILED']);
-    expect(refused.body.message).toContain('you have no right to read this topic');
+    expect(refused.body.message).toContain('you are not allowed to read this topic');
   });
 
   test('shows groups with their lag, and topics with their message counts and sizes', async () => {

@@ -31,7 +31,7 @@ describe.skipIf(kafkaProblem() !== null)('mutation quotas with a real broker', (
     await tool(CONFIGS, '--alter', ...quota);
     await tool(TOPICS, '--create', '--topic', 'large', '--partitions', '30');
     const refused =
-      /ThrottlingQuotaExceededException: the user 'ANONYMOUS' may create and delete 0.01 partitions a second/;
+      /ThrottlingQuotaExceededException: the user 'ANONYMOUS' has exceeded its quota of 0.01 created or deleted partitions/;
     await expect(tool(TOPICS, '--create', '--topic', 'next', '--partitions', '1')).rejects.toThrow(refused);
     await expect(tool(TOPICS, '--delete', '--topic', 'large')).rejects.toThrow(/ThrottlingQuotaExceeded/);
     expect(await cluster.hasTopic('next')).toBe(false);

@@ -65,7 +65,7 @@ describe.skipIf(kafkaProblem() !== null)('a real broker on a controller with mtl
     await cluster.launchBroker(102, { properties: await secured('broker-103') });
     const refused = 'returned error CLUSTER_AUTHORIZATION_FAILED';
     await until(() => cluster.log('broker-102').split(refused).length > 3, 'three refusals', 90_000);
-    expect(refusals()).toEqual([expect.stringContaining('speaks for broker 103, not for broker 102')]);
+    expect(refusals()).toEqual([expect.stringContaining('may act only for broker 103, not for broker 102')]);
     expect(cluster.isRunning('broker-101')).toBe(true);
   }, 180_000);
 });

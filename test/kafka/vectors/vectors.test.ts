@@ -75,7 +75,7 @@ describe("the bytes of Kafka's own classes", () => {
     expect(new Set(REQUESTS_NOT_SERVED.map(({ name }) => name))).toEqual(new Set(NOT_SERVED.values()));
     for (const { name, bytes } of REQUESTS_NOT_SERVED)
       expect(() => decodeRequest(bytes)).toThrow(
-        expect.objectContaining({ code: 'UNSUPPORTED_VERSION', message: `${name} is not served` }),
+        expect.objectContaining({ code: 'UNSUPPORTED_VERSION', message: `${name} is not supported` }),
       );
   });
 

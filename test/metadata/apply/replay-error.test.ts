@@ -131,7 +131,7 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   [
     'an empty bulk record',
     { ...bulk, count: 0, replicas: new Int32Array(0), directories: new Uint16Array(0) },
-    '0 partitions',
+    'partition count 0',
   ],
   ['a bulk change of an unknown topic', { ...bulkChange, topicIds: [T2] }, 'no topic'],
   ['a bulk change of an unknown partition', { ...bulkChange, partitions: Int32Array.of(1) }, 'no partition 1'],
@@ -145,7 +145,7 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   [
     'a bulk change that puts a non-replica in the ISR',
     { ...bulkChange, isr: { counts: Uint8Array.of(1), brokers: Int32Array.of(9) } },
-    'replicas',
+    'not a replica',
   ],
   [
     'a bulk change with a partition in two groups',
@@ -173,7 +173,7 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
     { kind: 'Config', resourceType: 'TOPIC', resourceName: 'z', name: 'k', value: 'v' },
     'no topic',
   ],
-  ['removing metadata.version', { kind: 'FeatureLevel', name: 'metadata.version', level: 0 }, 'no level'],
+  ['removing metadata.version', { kind: 'FeatureLevel', name: 'metadata.version', level: 0 }, 'not a valid level'],
   [
     'producer ids that go backwards',
     { kind: 'ProducerIds', brokerId: 1, brokerEpoch: 1, nextProducerId: 1_000 },
@@ -199,8 +199,8 @@ for (const [name, record, reason] of refused) {
 test('rejects a transaction that begins inside another', () => {
   const state = sample();
   state.apply({ kind: 'BeginTransaction', name: null }, 5);
-  expect(() => state.apply({ kind: 'BeginTransaction', name: null }, 6)).toThrow('is open');
-  expect(() => state.freeze()).toThrow('outside of transactions');
+  expect(() => state.apply({ kind: 'BeginTransaction', name: null }, 6)).toThrow('is still open');
+  expect(() => state.freeze()).toThrow('inside a transaction');
 });
 
 test('rejects a record below the applied offset', () => {

@@ -90,7 +90,7 @@ test('fails a call to an unknown host name with a clear error', async () => {
   cleanUps.push(() => channel.close());
   const stream = streamOf(channel);
   const error = await new Promise<Error>((resolve) => stream.once('error', resolve));
-  expect(error.message).toContain('the name nowhere is not known here');
+  expect(error.message).toContain('the host name nowhere cannot be resolved');
 });
 
 test('ignores a proxy set in the environment', async () => {

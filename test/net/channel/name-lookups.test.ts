@@ -61,7 +61,7 @@ test('falls back to the last addresses if DNS fails, but reports a name that no 
   const lookups = new NameLookups(names.ask, LONG_TIMEOUT);
   const unknown = lookups.addressesOf('one');
   names.fail('EAI_AGAIN');
-  await expect(unknown).rejects.toThrow('the name service does not answer for one');
+  await expect(unknown).rejects.toThrow('the lookup of one has not returned');
   const first = lookups.addressesOf('one');
   names.respond('10.0.0.1');
   await first;
@@ -70,7 +70,7 @@ test('falls back to the last addresses if DNS fails, but reports a name that no 
   expect(await during).toEqual(['10.0.0.1']);
   const gone = lookups.addressesOf('one');
   names.fail('ENOTFOUND');
-  await expect(gone).rejects.toMatchObject({ code: 'UNREACHABLE', message: expect.stringContaining('the name one') });
+  await expect(gone).rejects.toMatchObject({ code: 'UNREACHABLE', message: expect.stringContaining('the host name one') });
 });
 
 test.each(['10.0.0.1', '::1', 'fe80::1%eth0'])('does not look up the literal address %s', async (address) => {

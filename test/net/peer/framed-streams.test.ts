@@ -48,8 +48,8 @@ test('serves the messages that an authorized client sends with its greeting', as
 });
 
 test('tells an unauthorized client why it is rejected, and serves none of its messages', async () => {
-  const { messages, reported } = await served('this client is not let in');
-  expect(reported).toContain('this client is not let in');
+  const { messages, reported } = await served('this client is rejected');
+  expect(reported).toContain('this client is rejected');
   expect(messages).toEqual([]);
 });
 

@@ -154,7 +154,7 @@ describe('a TLS port', () => {
   test('hands over a Kafka client that lacks a required certificate, along with the problem', async () => {
     const { port, taken } = await open({ tls: source, mutual: true });
     connect({ port: port.number, host: '127.0.0.1', ...trusting() }).write(KAFKA, 'latin1');
-    expect(await taken).toEqual({ handler: 'kafka', certificateProblem: 'it showed no certificate', text: KAFKA });
+    expect(await taken).toEqual({ handler: 'kafka', certificateProblem: 'it presented no certificate', text: KAFKA });
   });
 
   test(

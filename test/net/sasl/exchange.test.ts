@@ -40,7 +40,7 @@ describe('SCRAM', () => {
     ['a shorter proof', FINAL.replace(/p=.*/, 'p=dHzb'), 'the password is wrong'],
     ['the nonce of another exchange', FINAL.replace('hNlF', 'hNlG'), 'its proof belongs to another exchange'],
     ['channel binding', FINAL.replace('biws', 'cD10bHM='), 'its proof belongs to another exchange'],
-    ['nothing', '', 'what it sent is no last message of SCRAM-SHA-256'],
+    ['nothing', '', 'it sent an invalid final SCRAM-SHA-256 message'],
   ])('rejects a final message with %s', (_, text, why) => {
     const exchange = standard();
     said(exchange, `n,,n=user,r=${NONCE}`);
@@ -59,7 +59,7 @@ describe('SCRAM', () => {
   });
 
   test('rejects a client that wants to act as another user', () => {
-    const why = 'it wants to act for another user';
+    const why = 'it wants to act as another user';
     expect(said(standard(), `n,a=root,n=user,r=${NONCE}`)).toEqual({ kind: 'refused', user: 'user', why });
   });
 
@@ -103,10 +103,10 @@ describe('PLAIN', () => {
   test.each([
     ['\0alice\0Secret', 'the password is wrong'],
     ['\0bob\0secret', 'there is no such user for PLAIN'],
-    ['\0alice\0', 'the name of the user or the password is empty'],
-    ['root\0alice\0secret', 'it wants to act for another user'],
-    ['alice\0secret', 'what it sent is no message of PLAIN'],
-    ['\0alice\0sec\0ret', 'what it sent is no message of PLAIN'],
+    ['\0alice\0', 'the user name or the password is empty'],
+    ['root\0alice\0secret', 'it wants to act as another user'],
+    ['alice\0secret', 'it sent an invalid PLAIN message'],
+    ['\0alice\0sec\0ret', 'it sent an invalid PLAIN message'],
   ])('rejects %j because %s', (text, why) => {
     expect(step(text)).toMatchObject({ kind: 'refused', why });
   });
@@ -173,6 +173,6 @@ describe('client and server', () => {
         return step.kind === 'accepted' ? Buffer.from('v=AAAA') : step.bytes;
       },
     );
-    await expect(responses).rejects.toThrow('it does not know the password itself');
+    await expect(responses).rejects.toThrow('it could not prove that it knows the password');
   });
 });

@@ -53,7 +53,7 @@ test('rejects a wrong or missing password without printing it', () => {
     'the key store keytool-ec.p12 cannot be read: the password is wrong',
   );
   expect(() => read('keytool-ec.p12', 'hunter2')).not.toThrow('hunter2');
-  expect(() => read('keytool-ec.p12', null)).toThrow('it has a password, which is not given');
+  expect(() => read('keytool-ec.p12', null)).toThrow('it needs a password, but none is given');
 });
 
 describe('JKS', () => {
@@ -108,7 +108,7 @@ describe.each(['keytool-rsa.jks', 'key-password.p12'])('a key with its own passw
   });
 
   test('is rejected with a message about the password of the key, not that of the store', () => {
-    expect(() => readOwn(name)).toThrow('it has a password of its own, which is not given (ssl.key.password');
+    expect(() => readOwn(name)).toThrow('it needs its own password, but none is given (ssl.key.password');
     expect(() => readOwn(name, 'changeit', 'hunter2')).toThrow(/the key in .* its password is wrong/);
   });
 

@@ -38,9 +38,9 @@ test('reads an encrypted key, rejects a wrong password, and never prints the pas
   const files = certificates.put('secret', { certificate, key: String(createPrivateKey(key).export(options)) });
   expect(readTlsFiles({ ...files, keyPassword: 'right' }, Date.now()).certificate?.subject).toBe('CN=secret');
   expect(() => readTlsFiles({ ...files, keyPassword: 'wrong' }, Date.now())).toThrow(
-    `${files.keyFile} holds no private key in PEM form, or its password is another one`,
+    `${files.keyFile} holds no private key in PEM form, or the password is wrong`,
   );
-  expect(() => readTlsFiles(files, Date.now())).toThrow('or it has a password, which is not given');
+  expect(() => readTlsFiles(files, Date.now())).toThrow('or the key needs a password, but none is given');
 });
 
 test('reads a certificate without a subject', async () => {
@@ -57,7 +57,7 @@ test('accepts a server-only certificate for a server, but not if it is also the 
     `the certificate in ${serving.certificateFile} is for servers only`,
   );
   const asking = certificates.put('asking', await usage({ clientAuth: true }));
-  expect(() => readTlsFiles({ ...asking, purposes: ['server'] }, Date.now())).toThrow('is not for servers');
+  expect(() => readTlsFiles({ ...asking, purposes: ['server'] }, Date.now())).toThrow('is not valid for servers');
   const any = { ...(await certificates.files('any')), purposes: ['server', 'client'] } as const;
   expect(readTlsFiles(any, Date.now()).certificate?.subject).toBe('CN=any');
 });

@@ -39,7 +39,7 @@ test('the controllers log the reason when no election can finish in time', () =>
   if (leader === undefined) throw new Error('nobody leads');
   cluster.crash(leader.id);
   expect(runSlowly(cluster, { messageMs: 100, writeMs: 3_000 }, 60_000)).toBe(false);
-  expect(new Set(stalls)).toEqual(new Set([expect.stringContaining('too slow for the time-outs')]));
+  expect(new Set(stalls)).toEqual(new Set([expect.stringContaining('too slow for the timeouts')]));
 });
 
 test('doubles the election timeout after two failed elections, up to a limit, until there is a leader', () => {

@@ -122,9 +122,9 @@ describe('batches', () => {
   it('rejects a header that does not match the records', () => {
     const payload = encodeRecords([NO_OP]);
     expect(() => decodeBatch(sealed([NO_OP], { recordCount: 2, offsetSpan: 2, payload }))).toThrow(
-      'promises other records',
+      'header does not match',
     );
-    expect(() => decodeBatch(sealed([NO_OP], { offsetSpan: 2, payload }))).toThrow('promises other records');
+    expect(() => decodeBatch(sealed([NO_OP], { offsetSpan: 2, payload }))).toThrow('header does not match');
   });
 
   it('random bytes give a typed error', () => {

@@ -109,7 +109,7 @@ describe('the record codec', () => {
   });
 
   it('rejects a record of an unknown kind', () => {
-    expect(() => decodeRecords(Uint8Array.of(0x0a, 3, 0xf2, 5, 0))).toThrow('record kind 94 is no metadata record');
+    expect(() => decodeRecords(Uint8Array.of(0x0a, 3, 0xf2, 5, 0))).toThrow('knows no metadata record of kind 94');
     expect(() => decodeRecords(encodeControlRecords([{ kind: 'KRaftVersion', kraftVersion: 1 }]))).toThrow(
       QuorateError,
     );

@@ -94,7 +94,7 @@ describe('authorization by ACLs', () => {
 
   test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
     const message = callerOf('User:alice').refusal(creation('orders'))?.message;
-    expect(message).toMatch(/no ACL allows User:alice at 10.0.0.1 the operation CREATE on TOPIC orders/);
+    expect(message).toMatch(/User:alice at 10.0.0.1 is not allowed the operation CREATE on TOPIC orders/);
     expect(lines).toEqual([message]);
     allow({ operation: 'CREATE' });
     expect(mayDo('User:alice', creation('orders'))).toBe(true);
@@ -282,7 +282,7 @@ describe('authorization by ACLs', () => {
   });
 
   test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
-    expect(callerOf(null, null).refusal({ kind: 'ListTopics' })?.message).toContain('showed no certificate');
+    expect(callerOf(null, null).refusal({ kind: 'ListTopics' })?.message).toContain('presented no certificate');
     expect(callerOf('User:alice', null).refusalOf('Fetch', 'controller')).not.toBeNull();
     expect(callerOf('User:controller-1', null).refusalOf('Fetch', 'controller')).toBeNull();
   });

@@ -340,13 +340,13 @@ test('explains that a cluster of native brokers has no consumer groups', async (
 });
 
 test.each([
-  ['/api/topics?limit=0', 'limit is a whole number from 1 to 1000'],
-  ['/api/topics?only=broken', 'only is one of offline, under-replicated, under-min-isr, not-preferred, with-overrides'],
+  ['/api/topics?limit=0', 'limit must be a whole number from 1 to 1000'],
+  ['/api/topics?only=broken', 'only must be one of offline, under-replicated, under-min-isr, not-preferred, with-overrides'],
   ['/api/topics?txet=a', "there is no parameter 'txet' (did you mean text?)"],
   ['/api/topics?text=a&text=b', 'the parameter text is given twice'],
-  ['/api/log?before=-1', 'before is a whole number'],
-  ['/api/quorum?x=1', "there is no parameter 'x'; there are none here"],
-  ['/api/brokers/one', "a broker's id is a whole number, not 'one'"],
+  ['/api/log?before=-1', 'before must be a whole number'],
+  ['/api/quorum?x=1', "there is no parameter 'x'; this route takes no parameters"],
+  ['/api/brokers/one', "a broker's id must be a whole number, not 'one'"],
 ])('names the invalid parameter in %s and its allowed values', async (path, message) => {
   const { status, body } = await shown.get<ApiFailure>(path);
   expect([status, body.code]).toEqual([400, 'INVALID_ARGUMENT']);

@@ -175,8 +175,8 @@ describe('a listener with mTLS', () => {
   }
 
   test.each([
-    ['none', 'it showed no certificate'],
-    ['foreign', 'its certificate is of another authority'],
+    ['none', 'it presented no certificate'],
+    ['foreign', 'its certificate is not from a trusted authority'],
     ['expired', 'its certificate has expired'],
   ])('rejects calls and streams without a valid certificate (%s) and logs the reason once', async (name, why) => {
     const from = client(name);
@@ -191,7 +191,7 @@ describe('a listener with mTLS', () => {
       expect(error).toMatchObject({ code: Status.UNAUTHENTICATED });
       expect(error && callFailureOf(error).failure).toMatchObject({
         code: 'CLUSTER_AUTHORIZATION_FAILED',
-        message: expect.stringContaining(`this client is not let in: ${why}`),
+        message: expect.stringContaining(`this client is rejected: ${why}`),
       });
     }
     expect(refusals()).toEqual([expect.stringContaining(why)]);
@@ -203,7 +203,7 @@ describe('a listener with mTLS', () => {
     for (let attempt = 0; attempt < 3; attempt++) {
       const error = await unary(from, ADMIN_SERVICE.CreateTopics);
       expect(error).toMatchObject({ code: Status.PERMISSION_DENIED });
-      expect(error?.details).toContain('User:broker has the role broker, and CreateTopics needs admin');
+      expect(error?.details).toContain('User:broker has the role broker, but CreateTopics needs admin');
     }
     await unary(from, ADMIN_SERVICE.DeleteTopics);
     expect(refusals()).toHaveLength(2);
@@ -247,7 +247,7 @@ describe('a listener with mTLS', () => {
     const incarnationId = new Uint8Array(16).fill(1);
     const request = sent('RegisterBrokerRequest', { brokerId: 8, incarnationId });
     const error = await unary(client('broker-7'), BROKER_SERVICE.RegisterBroker, request);
-    expect(error?.details).toContain('User:broker-7 speaks for broker 7, not for broker 8');
+    expect(error?.details).toContain('User:broker-7 may act only for broker 7, not for broker 8');
   });
 
   test('answers health checks without a certificate', async () => {
@@ -307,7 +307,7 @@ describe('a listener with mTLS', () => {
     expect(await unary(plain, ADMIN_SERVICE.ListTopics)).toMatchObject({ code: Status.UNAVAILABLE });
     const handshakes = lines.filter(({ event }) => event === 'tls-handshake-failed');
     expect(handshakes).toHaveLength(1);
-    expect(handshakes[0]?.detail.message).toBe('a client speaks plain text to this listener, which has TLS');
+    expect(handshakes[0]?.detail.message).toBe('a client sent plaintext, but this listener requires TLS');
     expect(await unary(client('admin'), ADMIN_SERVICE.ListTopics)).toBeNull();
   });
 

@@ -58,7 +58,7 @@ test('says that the command was applied if its response is too large to send', a
   const { service, client } = await running({ maxResponseBytes: 200 });
   const partitions = Array.from({ length: 300 }, () => ({ topic: 't', partition: 1, failure: null }));
   service.respond = () => ({ kind: 'reply', reply: { kind: 'ElectLeaders', partitions } });
-  const done = { code: 'MESSAGE_TOO_LARGE', message: expect.stringContaining('was carried out') };
+  const done = { code: 'MESSAGE_TOO_LARGE', message: expect.stringContaining('was applied') };
 
   const { path, requestSerialize, responseDeserialize } = ADMIN_SERVICE.Commands;
   const stream = client.makeBidiStreamRequest<Buffer, Buffer>(path, requestSerialize, responseDeserialize);

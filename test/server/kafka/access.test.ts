@@ -123,7 +123,7 @@ describe('roles over the Kafka protocol', () => {
     const other = callerOf('broker-7');
     for (let i = 0; i < 3; i++)
       expect(await ask(other, 'BrokerHeartbeat', 1, heartbeat(8))).toMatchObject({ errorCode: REFUSED });
-    expect(lines).toEqual([expect.stringContaining('User:broker-7 speaks for broker 7, not for broker 8')]);
+    expect(lines).toEqual([expect.stringContaining('User:broker-7 may act only for broker 7, not for broker 8')]);
     expect(service.submitted).toHaveLength(1);
   });
 
@@ -147,9 +147,9 @@ describe('roles over the Kafka protocol', () => {
     expect(await passedOn('alice', 'alice', 'mine')).toEqual([REFUSED]);
     expect(service.submitted).toHaveLength(3);
     expect(lines).toEqual([
-      expect.stringContaining('User:bob has the role readOnly, and CreateTopics needs admin'),
-      expect.stringContaining('User:eve has no role, and CreateTopics needs admin'),
-      expect.stringContaining('User:alice has the role admin, and Envelope needs broker'),
+      expect.stringContaining('User:bob has the role readOnly, but CreateTopics needs admin'),
+      expect.stringContaining('User:eve has no role, but CreateTopics needs admin'),
+      expect.stringContaining('User:alice has the role admin, but Envelope needs broker'),
     ]);
   });
 
@@ -213,7 +213,7 @@ describe('roles over the Kafka protocol', () => {
   test('a client without a certificate learns the API versions and nothing about the cluster', async () => {
     const versions = { clientSoftwareName: 'x', clientSoftwareVersion: '1' };
     expect(await ask(unauthenticated(), 'ApiVersions', 3, versions)).toMatchObject({ errorCode: 0 });
-    const refused = { errorCode: REFUSED, errorMessage: expect.stringContaining('it showed no certificate') };
+    const refused = { errorCode: REFUSED, errorMessage: expect.stringContaining('it presented no certificate') };
     expect(await ask(unauthenticated(), 'DescribeQuorum', 2, { topics: [] })).toMatchObject(refused);
     expect(
       await ask(unauthenticated(), 'DescribeCluster', 1, { endpointType: 2 } as RequestFields<'DescribeCluster'>),

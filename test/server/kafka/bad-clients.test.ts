@@ -86,10 +86,10 @@ async function isServed(socket: Socket): Promise<void> {
 }
 
 test.each([
-  ['a size of 2 GB', sizeOnly(0x7fff_ffff), 'a request of 2147483647 bytes'],
-  ['a negative size', sizeOnly(-5), 'a request of -5 bytes'],
-  ['nothing', sizeOnly(0), 'a request of 0 bytes'],
-  ['an unknown API', framed(Uint8Array.of(77, 77, 0, 0, 0, 0, 0, 1)), 'no API has the key'],
+  ['a size of 2 GB', sizeOnly(0x7fff_ffff), 'a request has 2147483647 bytes'],
+  ['a negative size', sizeOnly(-5), 'a request has -5 bytes'],
+  ['nothing', sizeOnly(0), 'a request has 0 bytes'],
+  ['an unknown API', framed(Uint8Array.of(77, 77, 0, 0, 0, 0, 0, 1)), 'the API key 19789 is not known'],
   ['an unknown version', framed(Uint8Array.of(0, 62, 0, 99, 0, 0, 0, 1)), 'BrokerRegistration request, version 99'],
   ['half of a header', framed(Uint8Array.of(0, 1, 0)), 'a request'],
 ])('closes each connection that sends %s, logs the reason once, and serves others', async (_what, bytes, why) => {
@@ -104,7 +104,7 @@ test('disconnects a client that never finishes a request, but not an idle one', 
   const silent = await client(null);
   await isServed(silent);
   await timeOut([await client(VERSIONS.subarray(0, 9)), await client(VERSIONS.subarray(0, 2))]);
-  expect(lines).toEqual(['a client that has not sent a whole request in time']);
+  expect(lines).toEqual(['a client has not sent a whole request in time']);
   await isServed(silent);
 });
 
@@ -115,7 +115,7 @@ test('closes an idle connection for each one above the limit, and logs that once
   for (let i = 0; i < 49; i++) idle.push(await client(null));
   for (let i = 0; i < 3; i++) await isServed(await client(null));
   await Promise.all(idle.slice(0, 3).map(closed));
-  expect(lines).toEqual(['50 connections are served already']);
+  expect(lines).toEqual(['the limit of 50 connections is reached']);
   await isServed(active);
 });
 

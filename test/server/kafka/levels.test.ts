@@ -53,7 +53,7 @@ test('no 3.9.2 or 4.4.0 broker gets an unknown record as metadata.version goes f
   expect(fetchFromStart(cluster, '4.4.0').hasReplied).toBe(true);
   expect(fetchFromStart(cluster, '4.3.1')).toMatchObject({ hasReplied: false });
   const refused = fetchFromStart(cluster, '3.9.2');
-  expect(refused).toMatchObject({ hasReplied: false, why: expect.stringContaining('the log is written in 33') });
+  expect(refused).toMatchObject({ hasReplied: false, why: expect.stringContaining('the log is written at 33') });
   setLevel(cluster, 21, 'UNSAFE_DOWNGRADE');
   const why = expect.stringContaining('still has records of 33');
   const nothing = { hasReplied: true, snapshotEnd: -1, hasRecords: false, why };

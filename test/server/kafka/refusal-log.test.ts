@@ -10,12 +10,12 @@ test('limits and counts the log lines for a client that tries endless user names
     () => nowMs,
   );
   const refuse = (message: string): void => refusals.note('10.0.0.1', '10.0.0.1:1', message, message);
-  for (let at = 0; at < 1000; at++) refuse(`User:${at} was not let in`);
+  for (let at = 0; at < 1000; at++) refuse(`User:${at} failed to log in`);
   expect(lines).toHaveLength(10);
   nowMs = 1000;
-  refuse('User:0 was not let in');
+  refuse('User:0 failed to log in');
   expect(lines).toHaveLength(10);
   refuse('x'.repeat(4000));
   expect(lines).toHaveLength(11);
-  expect(lines[10]).toMatch(/^x{500}… \(and 990 refusals before it that are not in the log\)$/);
+  expect(lines[10]).toMatch(/^x{500}… \(and 990 earlier rejections that were not logged\)$/);
 });

@@ -149,8 +149,8 @@ test('a wrong password and an unknown user get the same error and a closed conne
   expect(heard[0]).toMatchObject({ errorCode: 58, errorMessage: expect.stringContaining('wrong') });
   expect(heard.every((response) => JSON.stringify(response) === JSON.stringify(heard[0]))).toBe(true);
   expect(lines).toEqual([
-    'authentication-failed: User:alice was not let in by PLAIN: the password is wrong',
-    'authentication-failed: User:nobody was not let in by PLAIN: there is no such user for PLAIN',
+    'authentication-failed: User:alice failed to log in with PLAIN: the password is wrong',
+    'authentication-failed: User:nobody failed to log in with PLAIN: there is no such user for PLAIN',
   ]);
 });
 
@@ -185,7 +185,7 @@ test('only the same user can re-authenticate an expiring session', async () => {
   expect(await quorum(socket)).toMatchObject({ errorCode: NOT_CONTROLLER });
   await choose(socket, 'PLAIN');
   expect(await report(socket, { ...ALICE, name: 'bob', password: 'bobs' })).toMatchObject({ errorCode: 58 });
-  expect(lines).toEqual([expect.stringContaining('the connection is that of alice')]);
+  expect(lines).toEqual([expect.stringContaining('the connection belongs to alice')]);
 });
 
 test('closes the connection on any other request after the session has expired', async () => {
@@ -195,7 +195,7 @@ test('closes the connection on any other request after the session has expired',
   await report(socket, ALICE);
   let response = await quorum(socket);
   while (response !== null) response = await quorum(socket);
-  expect(lines).toEqual([expect.stringContaining('has to log in again: its time is up')]);
+  expect(lines).toEqual([expect.stringContaining('must log in again: its session has expired')]);
 });
 
 test("Quorate's client can switch to gRPC only after logging in, and keeps its identity", async () => {
@@ -237,7 +237,7 @@ test('after a version 0 handshake, SASL messages have no headers and later reque
   const refused = await client();
   await choose(refused, 'PLAIN', 0);
   expect(await sent(refused, plainMessage(WRONG.name, WRONG.password))).toBeNull();
-  expect(lines).toEqual(['authentication-failed: User:alice was not let in by PLAIN: the password is wrong']);
+  expect(lines).toEqual(['authentication-failed: User:alice failed to log in with PLAIN: the password is wrong']);
 });
 
 test('closes both active and idle connections when their password is revoked', async () => {

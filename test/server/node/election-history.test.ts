@@ -56,9 +56,9 @@ test('writes a burst of changes one write at a time, without flushing', () => {
 
 const good = JSON.stringify(change(1));
 test.each([
-  ['empty', ''],
+  ['is empty', ''],
   ['is truncated', `${good}\n${good.slice(0, 40)}`],
-  ['zeros', '\0'.repeat(200)],
+  ['contains only zeros', '\0'.repeat(200)],
   ['is not JSON', 'hello\n'],
   ['has an unknown role', `${good.replace('"prospective"', '"king"')}\n`],
   ['is too large', `${good}\n`.repeat(10_000)],
@@ -67,7 +67,7 @@ test.each([
   write(disk, text);
   const { history, lines } = opened(disk);
   expect(history.changes).toEqual([]);
-  expect(lines).toEqual([['warn', 'election-history-lost', expect.stringContaining('put aside')]]);
+  expect(lines).toEqual([['warn', 'election-history-lost', expect.stringContaining('it was moved to')]]);
   expect(disk.list('')).toEqual([`${ELECTION_HISTORY}.corrupt`]);
   history.add(change(1));
   disk.pump();
@@ -82,7 +82,7 @@ test('logs a failed write once, keeps the history in memory, and writes it later
     history.add(change(n));
     disk.pump();
   }
-  expect(lines).toEqual([['warn', 'election-history-lost', 'it is not written: full']]);
+  expect(lines).toEqual([['warn', 'election-history-lost', 'it could not be written: full']]);
   disk.fault = () => null;
   history.add(change(4));
   disk.pump();

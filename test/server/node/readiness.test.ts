@@ -17,7 +17,7 @@ test('a follower is ready once it has applied what was committed at the previous
   expect(readiness.problem).not.toBeNull();
   readiness.look(status({ appliedOffset: offset(5) }), 0);
   readiness.look(status({ appliedOffset: offset(40), highWatermark: offset(200) }), 0);
-  expect(readiness.problem).toContain('offset 40, and 100 is committed');
+  expect(readiness.problem).toContain('offset 40, but 100 is committed');
   readiness.look(status({ appliedOffset: offset(201), highWatermark: offset(300) }), 0);
   expect(readiness.problem).toBeNull();
   // A transaction that takes a while holds the state back; it serves all the same.
@@ -48,7 +48,7 @@ test('a follower whose leader is silent is not ready', () => {
   for (let i = 0; i < 2; i++) readiness.look(status({}), 800);
   expect(readiness.problem).toBeNull();
   readiness.look(status({}), 1234);
-  expect(readiness.problem).toBe('leader 2 has not answered for 1.2 s');
+  expect(readiness.problem).toBe('leader 2 has not responded for 1.2 s');
 });
 
 test('lists the readiness checks up to the first that fails', () => {
@@ -67,7 +67,7 @@ test('/readyz lists the individual checks only with ?verbose', async () => {
   const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
   const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
   const get = async (query: string) => route?.handle({ ...request, query: new URLSearchParams(query) });
-  const verdict = 'not ready: leader 2 has not answered for 0.9 s\n';
+  const verdict = 'not ready: leader 2 has not responded for 0.9 s\n';
   expect(await get('')).toMatchObject({ status: 503, body: verdict });
   expect(await get('verbose')).toMatchObject({ body: `[+] knows a leader\n[-] hears from the leader\n${verdict}` });
 });

@@ -104,7 +104,7 @@ test('an mTLS port requires either a certificate or a password', async () => {
   const caFile = certificates.path('ca.crt');
   expect(await comesIn(port, { tls: await certificates.files('bob') })).toBe(true);
   expect(await comesIn(port, { tls: { caFile }, sasl: ALICE })).toBe(true);
-  expect(await comesIn(port, { tls: { caFile } })).toContain('it showed no certificate');
+  expect(await comesIn(port, { tls: { caFile } })).toContain('it presented no certificate');
 });
 
 test.each(['another password', 'removed'])(

@@ -99,7 +99,7 @@ export class StateReads {
   submit(command: ReadCommand, done: Done, parts: ReplyParts | null = null): void {
     const { options, now } = this.#context;
     if (!this.#limiter.tryAdmit(this.size)) {
-      const message = `${this.#limiter.limit} questions are waiting at this controller already; try again in a moment`;
+      const message = `${this.#limiter.limit} reads are waiting at this controller already; try again in a moment`;
       done(failed(failure('OVERLOADED', message)));
       return;
     }
@@ -245,6 +245,6 @@ function hasReached({ from }: WaitingRead, appliedThrough: Offset): boolean {
 const TOO_LATE = failed(
   failure(
     'REQUEST_TIMED_OUT',
-    'this controller could not answer in time: what it needs for that is not committed, or has not reached it',
+    'the read timed out: the records that it needs are not committed, or have not reached this controller',
   ),
 );

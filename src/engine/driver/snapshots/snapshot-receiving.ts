@@ -80,11 +80,11 @@ export class SnapshotReceiving {
     if (transfer === null || transfer.isFinishing || compareOffsetAndEpoch(transfer.file.id, id) !== 0) return;
     const { file } = transfer;
     try {
-      if (position !== file.size) throw mismatch(`a piece at byte ${position} where ${file.size} belongs`);
-      if (sizeBytes !== (transfer.sizeBytes ?? sizeBytes)) throw mismatch(`its size has become ${sizeBytes}`);
+      if (position !== file.size) throw mismatch(`a chunk starts at byte ${position} instead of ${file.size}`);
+      if (sizeBytes !== (transfer.sizeBytes ?? sizeBytes)) throw mismatch(`its size changed to ${sizeBytes}`);
       transfer.sizeBytes = sizeBytes;
       file.add(bytes);
-      if (file.size > sizeBytes) throw mismatch(`${file.size} bytes of ${sizeBytes}`);
+      if (file.size > sizeBytes) throw mismatch(`it has ${file.size} bytes instead of ${sizeBytes}`);
       if (bytes.length === 0 && file.size < sizeBytes) throw mismatch(`it ends at byte ${file.size} of ${sizeBytes}`);
       if (file.size === sizeBytes) this.#finish(transfer);
       else this.#askMs = this.#context.clock.monotonicMs();
@@ -158,5 +158,5 @@ export class SnapshotReceiving {
 }
 
 function mismatch(what: string): QuorateError {
-  return new QuorateError('MALFORMED_MESSAGE', `what the leader sends does not fit together: ${what}`);
+  return new QuorateError('MALFORMED_MESSAGE', `the snapshot from the leader is inconsistent: ${what}`);
 }

@@ -82,12 +82,12 @@ export class SnapshotStore {
     const file = this.#files.find((other) => compareOffsetAndEpoch(other.id, id) === 0);
     const name = `the snapshot ${id.offset}-${id.epoch}`;
     if (file === undefined) {
-      done(failure('SNAPSHOT_NOT_FOUND', `${name} is not here (any more)`));
+      done(failure('SNAPSHOT_NOT_FOUND', `${name} does not exist, or was deleted`));
       return;
     }
     const { sizeBytes } = file;
     if (position > sizeBytes) {
-      done(failure('POSITION_OUT_OF_RANGE', `${name} has ${sizeBytes} bytes, not ${position}`));
+      done(failure('POSITION_OUT_OF_RANGE', `${name} has only ${sizeBytes} bytes, so position ${position} is out of range`));
       return;
     }
     file.reads++;

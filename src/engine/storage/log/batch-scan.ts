@@ -57,7 +57,7 @@ export function proofOfDamage(
   facts: SegmentFacts,
 ): string | null {
   if (!facts.isLast) return ', and another segment follows';
-  if (facts.wasClosed) return ', although the log was closed in good order';
+  if (facts.wasClosed) return ', although the log was closed cleanly';
   const mark = highestMark(file, position, endOffset);
   return mark > endOffset ? `, although the log was durable up to offset ${mark}` : null;
 }

@@ -89,7 +89,7 @@ export function* walkLog(disk: DiskReader, options: WalkOptions = {}): Generator
   for (const [index, base] of bases.entries()) {
     const path = segmentPath(base);
     if (base !== before.endOffset) {
-      const what = `it begins at offset ${base}, but what is before it ends at ${before.endOffset}`;
+      const what = `it begins at offset ${base}, but the log before it ends at ${before.endOffset}`;
       yield damaged(path, 0, before.endOffset, what);
       before = { ...before, endOffset: base, bodyCrc: 0 };
     }

@@ -103,7 +103,7 @@ function pick(
 /** Why an intact header is not that of the batch that was written there (invariant 1); null: it is. */
 function misplaced(header: BatchHeader, before: Predecessor, floor: IndexedBatch): string | null {
   const isIndexed = header.baseOffset === floor.offset && floor.bodyCrc !== 0;
-  if (isIndexed && header.bodyCrc !== floor.bodyCrc) return 'another batch than the one that was written there';
+  if (isIndexed && header.bodyCrc !== floor.bodyCrc) return 'the batch is not the one that was written there';
   return mismatch(header, before);
 }
 

@@ -115,7 +115,7 @@ export class LogWriter {
 
   /** Adds a batch that follows the last one; it is written with the next group. */
   enqueue(batch: CachedBatch): void {
-    assert(this.#closing === null, 'nothing is appended to a log that is being closed');
+    assert(this.#closing === null, 'cannot append to a log that is being closed');
     this.#pending.push(batch);
   }
 
@@ -175,7 +175,7 @@ export class LogWriter {
 
   /** Flushes the waiting batches, writes the marker of a clean stop, then calls `done`. Without space, the waiting batches are dropped. */
   close(done: () => void): void {
-    assert(this.#closing === null, 'a log is closed once');
+    assert(this.#closing === null, 'the log is already closed');
     this.#closing = done;
     this.#due.flush = this.#pending.length > 0;
     this.#advance();

@@ -111,7 +111,7 @@ export class MetadataLog {
   append(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
     const { baseOffset: base, endOffset: end, epoch } = batch;
     if (base !== this.#endOffset) broken(`log invariant 1: a batch at ${base} does not follow ${this.#endOffset}`);
-    if (epoch < this.#lastEpoch) broken(`log: epoch ${epoch} follows ${this.#lastEpoch}`);
+    if (epoch < this.#lastEpoch) broken(`log: epoch ${epoch} cannot follow epoch ${this.#lastEpoch}`);
     const bytes = this.#bytesOf(batch, wallMs, metadataVersion);
     const header = readBatchHeader(bytes);
     if (!chains(this.#lastBodyCrc, header)) throw notChained(header, this.#lastBodyCrc);
@@ -138,7 +138,7 @@ export class MetadataLog {
    */
   truncate(endOffset: Offset, generation: number): void {
     const inLog = endOffset >= this.#startOffset && endOffset <= this.#endOffset;
-    assert(inLog, `log invariant 1: cannot cut ${this.#startOffset}..${this.#endOffset} to ${endOffset}`);
+    assert(inLog, `log invariant 1: cannot truncate ${this.#startOffset}..${this.#endOffset} to ${endOffset}`);
     this.#nextGeneration(generation);
     const { segments, handedEnd } = this.#writer;
     const index = segments.findLastIndex((segment) => segment.baseOffset < endOffset);
@@ -242,7 +242,7 @@ export class MetadataLog {
   }
 
   #nextGeneration(generation: number): void {
-    assert(generation > this.#generation, `log: generation ${generation} follows ${this.#generation}`);
+    assert(generation > this.#generation, `log: generation ${generation} cannot follow ${this.#generation}`);
     this.#generation = generation;
     this.#cuts++;
   }

@@ -86,7 +86,7 @@ export function recoverLog(disk: Disk, options: ResolvedLogOptions): RecoveredLo
     const why = bad.length > 0 ? `; unreadable: ${bad.map((snapshot) => snapshot.why).join('; ')}` : '';
     throw new QuorateError(
       'CORRUPT',
-      `the log starts at ${logStartOffset}, but no snapshot holds what was before${why}`,
+      `the log starts at ${logStartOffset}, but no snapshot covers the earlier records${why}`,
     );
   }
   const logEndOffset = restart ? logStartOffset : scan.endOffset;
@@ -126,11 +126,11 @@ function checkNothingLost(scan: Scan, bad: readonly BadSnapshot[], logEndOffset:
   if (lost !== undefined) {
     throw new QuorateError(
       'CORRUPT',
-      `${lost.why}. The log ends at offset ${logEndOffset}, before what that snapshot held. ${ADVICE}.`,
+      `${lost.why}. The log ends at offset ${logEndOffset}, before the end of that snapshot. ${ADVICE}.`,
     );
   }
   if (scan.segments.length === 0 && scan.markedEnd !== null && scan.markedEnd > logEndOffset) {
-    const what = `it was closed at offset ${scan.markedEnd}, but what is found ends at ${logEndOffset}`;
+    const what = `it was closed at offset ${scan.markedEnd}, but the remaining data ends at ${logEndOffset}`;
     throw new QuorateError('CORRUPT', `the log in ${LOG_DIRECTORY} has lost its segments: ${what}. ${ADVICE}.`);
   }
 }
@@ -262,7 +262,7 @@ class Scan {
       if (record.kind === 'KRaftVersion' || record.kind === 'Voters') {
         this.controlRecords.push({ offset: baseOffset + index, record });
       } else if (record.kind !== 'LeaderChange') {
-        throw corrupt(segment.path, segment.size, `a ${record.kind} record in the log`);
+        throw corrupt(segment.path, segment.size, `a ${record.kind} record is not allowed in the log`);
       }
     }
   }

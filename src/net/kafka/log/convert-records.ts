@@ -253,7 +253,7 @@ function quotaEntity(
 ): QuotaEntity {
   for (const { entityType } of parts)
     if (!QUOTA_ENTITY_TYPES.some((type) => type === entityType))
-      throw new WireError('MALFORMED_MESSAGE', `a quota is for a ${entityType}`);
+      throw new WireError('MALFORMED_MESSAGE', `the quota entity type ${entityType} is not supported`);
   return QUOTA_ENTITY_TYPES.flatMap((type) => {
     const part = parts.find(({ entityType }) => entityType === type);
     return part === undefined ? [] : [{ type, name: part.entityName }];
@@ -263,5 +263,5 @@ function quotaEntity(
 function nameOf<N extends string>(numbers: Readonly<Record<N, number>>, number: number, what: string): N {
   const name = nameOfNumber(numbers, number);
   if (name !== undefined) return name;
-  throw new WireError('MALFORMED_MESSAGE', `no ${what} has the number ${number}`);
+  throw new WireError('MALFORMED_MESSAGE', `${number} is not a known ${what}`);
 }

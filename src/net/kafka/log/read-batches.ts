@@ -31,44 +31,44 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
   const start = outer.position;
   const baseOffset = outer.int64();
   const length = outer.int32();
-  if (length < HEADER_BYTES - PREFIX_BYTES || length > outer.left) outer.fail(`no batch has ${length} bytes`, start);
+  if (length < HEADER_BYTES - PREFIX_BYTES || length > outer.left) outer.fail(`the batch length ${length} is invalid`, start);
   const reader = new WireReader(outer.bytes, outer.position, outer.position + length);
   outer.skip(length);
   const epoch = reader.int32();
   const magic = reader.int8();
-  if (magic !== MAGIC) reader.fail(`format ${magic}`);
+  if (magic !== MAGIC) reader.fail(`the batch format ${magic} is not supported`);
   if (reader.uint32() !== crc32c(reader.bytes, start + CHECKED_FROM, reader.end)) reader.fail('the checksum is wrong');
   const attributes = reader.int16();
-  if ((attributes & ~CONTROL) !== 0) reader.fail(`attributes ${attributes}`);
+  if ((attributes & ~CONTROL) !== 0) reader.fail(`the batch attributes ${attributes} are not supported`);
   const control = attributes === CONTROL;
   const lastOffsetDelta = reader.int32();
   const appendTimeMs = reader.int64();
-  if (reader.int64() !== appendTimeMs) reader.fail('records of several times');
+  if (reader.int64() !== appendTimeMs) reader.fail('the records have different timestamps');
   reader.skip(14); // no producer: id, epoch, sequence
   const count = reader.int32();
-  if (count < 1 || count !== lastOffsetDelta + 1) reader.fail(`${count} records, the last at ${lastOffsetDelta}`);
+  if (count < 1 || count !== lastOffsetDelta + 1) reader.fail(`the batch has ${count} records, but its last offset delta is ${lastOffsetDelta}`);
   const head = { baseOffset, endOffset: baseOffset + count, epoch, appendTimeMs };
   const records: unknown[] = [];
   for (let n = 0; n < count; n++) records.push(readRecordAt(reader, n, control));
-  if (reader.left > 0) reader.fail(`${reader.left} bytes after the last record`);
+  if (reader.left > 0) reader.fail(`${reader.left} bytes follow the last record`);
   return { ...head, control, records } as DecodedKafkaBatch;
 }
 
 function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaRecord | KafkaControlRecord {
   const reader = partOf(outer);
-  if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n) reader.fail(`not record ${n}`);
+  if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n) reader.fail(`record ${n} has unexpected attributes, timestamp or offset`);
   const keyLength = reader.varint();
-  if (keyLength >= 0 !== control) reader.fail(`a record with a key of ${keyLength} bytes`);
+  if (keyLength >= 0 !== control) reader.fail(`a record has the unexpected key length ${keyLength}`);
   const key = control ? reader.data(keyLength) : null;
   const value = partOf(reader);
-  if (reader.varint() !== 0 || reader.left > 0) reader.fail('a record with headers');
+  if (reader.varint() !== 0 || reader.left > 0) reader.fail('a record has headers, which are not supported');
   return key === null ? readRecord(value) : readControl(key, value);
 }
 
 /** A reader of the next part, which begins with its length. */
 function partOf(outer: WireReader): WireReader {
   const length = outer.varint();
-  if (length < 0 || length > outer.left) outer.fail(`a part of ${length} bytes`);
+  if (length < 0 || length > outer.left) outer.fail(`the length ${length} is invalid`);
   const start = outer.position;
   outer.skip(length);
   return new WireReader(outer.bytes, start, start + length);

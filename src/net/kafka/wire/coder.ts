@@ -213,7 +213,7 @@ function writeLength(writer: WireWriter, length: number, flexible: boolean): voi
 
 /** Checks a negative `length`: -1 means null, if that is allowed. */
 function nullOf(reader: WireReader, length: number, nullable: boolean): null {
-  if (length !== -1) reader.fail(`a length is ${length}`);
+  if (length !== -1) reader.fail(`the length ${length} is invalid`);
   return nullable ? null : reader.fail('null is not allowed here');
 }
 

@@ -45,13 +45,13 @@ export function decodeRequest(bytes: Uint8Array): Request {
   const header = naming('a request', null, () => readHeader(reader));
   const { apiKey, apiVersion } = header;
   if (NOT_SERVED.has(apiKey))
-    throw new WireError('UNSUPPORTED_VERSION', `${NOT_SERVED.get(apiKey)} is not served`, header);
+    throw new WireError('UNSUPPORTED_VERSION', `${NOT_SERVED.get(apiKey)} is not supported`, header);
   const api = API_NAMES.get(apiKey);
-  if (api === undefined) throw new WireError('UNSUPPORTED_VERSION', `no API has the key ${apiKey}`, header);
+  if (api === undefined) throw new WireError('UNSUPPORTED_VERSION', `the API key ${apiKey} is not known`, header);
   const coder = servedCoder(api, 'request', apiVersion, header);
   return naming(`${api} request, version ${apiVersion}`, header, () => {
     const length = reader.int16();
-    if (length < -1) reader.fail(`the client id's length is ${length}`);
+    if (length < -1) reader.fail(`the client id has the invalid length ${length}`);
     const clientId = length < 0 ? null : reader.text(length);
     if (isFlexible(api, apiVersion)) skipTags(reader);
     // Some clients send more fields than the version has. Kafka ignores them too.
@@ -133,7 +133,7 @@ function servedCoder(api: ApiName, part: 'request' | 'response', version: number
   const { versions, flexible, [part]: schema } = APIS[api];
   const [lowest, highest] = versions;
   if (version < lowest || version > highest) {
-    const served = `versions ${lowest} to ${highest} are served`;
+    const served = `only versions ${lowest} to ${highest} are supported`;
     throw new WireError('UNSUPPORTED_VERSION', `${api} ${part}, version ${version}: ${served}`, header);
   }
   return coderOf(schema, version, flexible ?? Number.POSITIVE_INFINITY);

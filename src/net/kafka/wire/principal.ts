@@ -16,7 +16,7 @@ export function decodePrincipal(bytes: Uint8Array): Principal {
   return naming('a principal', null, () => {
     const reader = new WireReader(bytes);
     const version = reader.int16();
-    if (version !== VERSION) reader.fail(`there is no version ${version}`, 0);
+    if (version !== VERSION) reader.fail(`version ${version} is not supported`, 0);
     return coderOf(PRINCIPAL, VERSION, 0).read(reader) as Principal;
   });
 }

@@ -128,12 +128,12 @@ export class WireReader {
   text(length: number): string {
     const at = this.#take(length);
     const text = readUtf8(this.bytes, at, at + length);
-    return text ?? this.fail('a text is not UTF-8', at);
+    return text ?? this.fail('a string is not valid UTF-8', at);
   }
 
   /** Checks that an array can have `count` elements of at least `minBytes` each, before memory is allocated for them. */
   expectElements(count: number, minBytes: number): void {
-    if (count > this.left / minBytes) this.fail(`${count} elements do not fit the ${this.left} bytes left`);
+    if (count > this.left / minBytes) this.fail(`${count} elements do not fit into the ${this.left} remaining bytes`);
     this.#elementsLeft -= count;
     if (this.#elementsLeft < 0) this.fail('the message has too many elements');
   }
@@ -151,6 +151,6 @@ export class WireReader {
   }
 
   #short(length: number): never {
-    return this.fail(`${length} bytes are needed, ${this.left} are left`);
+    return this.fail(`${length} bytes are needed, but only ${this.left} are left`);
   }
 }

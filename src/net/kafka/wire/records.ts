@@ -67,10 +67,10 @@ export function recordWriter<N extends RecordName>(
 /** Reads the value of a metadata record, which must end at the end of the reader. */
 export function readRecord(reader: WireReader): KafkaRecord {
   const frame = reader.uvarint();
-  if (frame !== FRAME_VERSION) reader.fail(`a record's frame has version ${frame}`);
+  if (frame !== FRAME_VERSION) reader.fail(`the record frame version ${frame} is not supported`);
   const key = reader.uvarint();
   const version = reader.uvarint();
-  const name = NAMES.get(key) ?? reader.fail(`no record has type ${key}`);
+  const name = NAMES.get(key) ?? reader.fail(`the record type ${key} is not known`);
   if (version > METADATA_RECORDS[name].versions[1]) reader.fail(`${name} has no version ${version}`);
   const fields = coderOf(METADATA_RECORDS[name].fields, version, 0).read(reader);
   if (reader.left > 0) reader.fail(`${name}: ${reader.left} bytes are left over`);
@@ -91,8 +91,8 @@ export function readControl(key: Uint8Array, value: WireReader): KafkaControlRec
   const reader = new WireReader(key);
   const version = reader.int16();
   const type = reader.int16();
-  const name = CONTROL_NAMES.get(type) ?? reader.fail(`no control record has type ${type}`, 2);
-  if (version !== 0) reader.fail(`the key of a control record has version ${version}`, 0);
+  const name = CONTROL_NAMES.get(type) ?? reader.fail(`the control record type ${type} is not known`, 2);
+  if (version !== 0) reader.fail(`the control record key version ${version} is not supported`, 0);
   const fields = coderOf(CONTROL_RECORDS[name].fields, 0, 0).read(value);
   if (value.left > 0) value.fail(`${name}: ${value.left} bytes are left over`);
   return { name, fields } as KafkaControlRecord;

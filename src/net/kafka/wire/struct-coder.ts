@@ -33,7 +33,7 @@ export function coderOf(schema: Schema, version: number, flexibleFrom: number): 
 export function elementCoder(schema: Schema, path: readonly string[], version: number, flexibleFrom: number): Coder {
   const element = path.reduce((outer, name) => {
     const { nested } = partsOf(outer[name] ?? '');
-    return nested !== null && isArray(nested) ? nested[0] : broken(`${name} is no array of structs`);
+    return nested !== null && isArray(nested) ? nested[0] : broken(`${name} is not an array of structs`);
   }, schema);
   return coderOf(element, version, flexibleFrom);
 }
@@ -75,7 +75,7 @@ function structReader(defaults: Values, plain: readonly Field[], tagged: readonl
         }
         name = field.name;
         values[name] = field.coder.read(reader);
-        if (reader.position !== end) reader.fail(`a tagged field of ${size} bytes ends elsewhere`);
+        if (reader.position !== end) reader.fail(`a tagged field does not match its declared size of ${size} bytes`);
         name = 'tagged fields';
       }
       return values;

@@ -160,8 +160,8 @@ export class WireWriter {
 
   #utf8(value: string, start: number): number {
     const size = writeUtf8(value, this.bytes, start) - start;
-    if (size < 0) throw new FieldError('a text holds half of a surrogate pair and is not valid Unicode');
-    if (size > MAX_TEXT_BYTES) throw new FieldError(`a text has ${size} bytes, at most ${MAX_TEXT_BYTES} are allowed`);
+    if (size < 0) throw new FieldError('a string has a lone surrogate and is not valid Unicode');
+    if (size > MAX_TEXT_BYTES) throw new FieldError(`a string has ${size} bytes, but at most ${MAX_TEXT_BYTES} are allowed`);
     return size;
   }
 
@@ -189,5 +189,5 @@ function varintSize(value: number): number {
 
 /** A separate function, so that its callers build no text if all is well. */
 function outOfRange(value: number, type: string): never {
-  throw new FieldError(`${value} is no ${type}`);
+  throw new FieldError(`${value} is not a valid ${type}`);
 }

@@ -23,7 +23,7 @@ export function brokerLogin(
 ): BrokerLogin {
   const active = brokers.filter(({ fenced }) => !fenced);
   if (active.length === 0)
-    throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active: start one; see the page Brokers');
+    throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active: start one (see the Brokers page)');
   if (login === 'certificate') {
     const why = 'the console cannot pass your certificate on to the brokers';
     throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `${why}: log in to the console with a password`);
@@ -37,8 +37,8 @@ export function brokerLogin(
   if (chosen === undefined) {
     const why =
       login === null
-        ? 'the brokers ask for a login, and the console does not: protect the console with passwords'
-        : 'the brokers have no listener that takes passwords (SASL_SSL or SASL_PLAINTEXT)';
+        ? 'the brokers require a login, but the console has none to pass on: protect the console with passwords'
+        : 'the brokers have no listener that accepts passwords (SASL_SSL or SASL_PLAINTEXT)';
     throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
   }
   const isEncrypted = chosen.securityProtocol.endsWith('SSL');

@@ -84,7 +84,7 @@ export class BrokerReader {
     if (found !== undefined || silent.length === 0) return found ?? null;
     throw new QuorateError(
       'BROKER_NOT_AVAILABLE',
-      `broker ${silent.join(', ')} did not answer, and no other has group '${id}'`,
+      `broker ${silent.join(', ')} did not respond, and no other broker has the group '${id}'`,
     );
   }
 

@@ -89,7 +89,7 @@ export class KafkaViews {
       const { resourceType, resourceName } = resource;
       // Only a broker itself describes its settings.
       const brokers = login.brokers.filter(({ id }) => resourceType !== 'BROKER' || `${id}` === resourceName);
-      if (brokers.length === 0) return `broker ${resourceName} does not serve`;
+      if (brokers.length === 0) return `broker ${resourceName} is not active`;
       return this.#thread.ask({ ...login, brokers }, 'configs', { resources: [resource], names: null });
     });
   }
@@ -97,7 +97,7 @@ export class KafkaViews {
   #loginOf({ login }: SessionRequest): BrokerLogin {
     const { brokers } = this.#node.driver.inspect().state;
     if (brokers.clusterKind() === 'native')
-      throw new QuorateError('UNSUPPORTED_VERSION', 'this cluster has native brokers: only Kafka brokers tell this');
+      throw new QuorateError('UNSUPPORTED_VERSION', 'this information is available only from Kafka brokers, and this cluster has native brokers');
     return brokerLogin(login, brokers.all(), this.#node.config);
   }
 }

@@ -43,7 +43,7 @@ export const incrementalAlterConfigs: Handler<'IncrementalAlterConfigs'> = ({ bo
     if (changes === null) invalid.push({ resourceType, resourceName });
     return changes === null ? [] : [{ resourceType, resourceName, configs: changes }];
   });
-  const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'there is no such operation on a setting'));
+  const ofInvalid = responses(invalid, null, failure('INVALID_REQUEST', 'the config operation is not known'));
   run(context, { kind: 'IncrementalAlterConfigs', resources, validateOnly: body.validateOnly }, (reply, problem) =>
     respond({
       responses: [...responses(resources, reply, problem), ...ofInvalid, ...unknown.map(ofUnknownType), ...ofLoggers],
@@ -154,7 +154,7 @@ function resultOf({ resourceType, resourceName }: Named, problem: Failure | null
 }
 
 function ofUnknownType(resource: Named): Response {
-  return resultOf(resource, failure('INVALID_REQUEST', 'there are no settings of resources of this type'));
+  return resultOf(resource, failure('INVALID_REQUEST', 'this resource type has no configs'));
 }
 
 /** The results in the reply. Without a reply, all resources that were `asked` for have the `problem`. */

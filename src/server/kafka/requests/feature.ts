@@ -25,7 +25,7 @@ export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, 
   };
   const command = { kind: 'UpdateFeatures', updates, validateOnly: body.validateOnly } as const;
   if (updates.length === body.featureUpdates.length) run(context, command, (_reply, problem) => respond(problem));
-  else respond(failure('INVALID_UPDATE_VERSION', 'there is no such way to change a feature'));
+  else respond(failure('INVALID_UPDATE_VERSION', 'the upgrade type is not known'));
 };
 
 /** The features in the answer to ApiVersions, which every client requests first. */
@@ -78,9 +78,9 @@ export function tooOldFor(context: Context, written: number): string | null {
   const [release = ''] = /^\d+\.\d+/.exec(version) ?? [];
   const highest = HIGHEST_METADATA_VERSIONS[release];
   if (name !== 'apache-kafka-java' || highest === undefined || highest >= written) return null;
-  const reads = `a broker of Kafka ${version} reads metadata.version ${highest} at most`;
-  if (finalizedVersion(context) > highest) return `${reads}, and the log is written in ${written}: upgrade it`;
-  return `${reads}, and the log still has records of ${written}: it can join when a snapshot has taken their place`;
+  const reads = `a broker of Kafka ${version} reads metadata.version up to ${highest}`;
+  if (finalizedVersion(context) > highest) return `${reads}, but the log is written at ${written}: upgrade the broker`;
+  return `${reads}, but the log still has records of ${written}: the broker can join once a snapshot has replaced them`;
 }
 
 /** Like {@link tooOldFor}, and logs the reason. */

@@ -48,7 +48,7 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
     return;
   }
   if (partition.fetchOffset < 0 || partition.lastFetchedEpoch < 0) {
-    context.refused('a Fetch from no place in the log');
+    context.refused('a Fetch request has a negative offset or epoch');
     sendResponse(null);
     return;
   }

@@ -67,12 +67,12 @@ export function alterLoggers(
   for (const { name, configOperation, value } of changes) {
     if (name !== ROOT)
       return failure('INVALID_CONFIG', `a controller has no logger '${name}'; its only one is ${ROOT}`);
-    if (configOperation !== SET) return failure('INVALID_REQUEST', `the level of ${ROOT} can only be set`);
+    if (configOperation !== SET) return failure('INVALID_REQUEST', `the level of ${ROOT} can be set, but not deleted or appended to`);
     const wanted = (value ?? '').toLowerCase();
     const known = node.logLevels.includes(wanted) ? wanted : OTHER_LEVELS[wanted];
     if (known === undefined) {
       const allowed = [...node.logLevels, ...Object.keys(OTHER_LEVELS)].join(', ').toUpperCase();
-      return failure('INVALID_CONFIG', `'${value}' is no log level; allowed: ${allowed}`);
+      return failure('INVALID_CONFIG', `'${value}' is not a log level; allowed: ${allowed}`);
     }
     level = known;
   }
@@ -83,5 +83,5 @@ export function alterLoggers(
 function nodeProblem({ service }: Context, nodeId: string): Failure | null {
   const own = service.status().nodeId;
   if (nodeId === String(own)) return null;
-  return failure('INVALID_REQUEST', `this is controller ${own}, and it knows no loggers of '${nodeId}'; ask that node`);
+  return failure('INVALID_REQUEST', `this is controller ${own}, which does not manage the loggers of '${nodeId}'; ask that node`);
 }

@@ -117,7 +117,7 @@ const CONTROLLER_UNREGISTRATION = 33;
 /** Controllers are not registered here. Kafka's tool gets the same answer as for an unknown one there. */
 export const unregisterController: Handler<'UnregisterController'> = ({ body }, context, respond) => {
   const level = finalizedVersion(context);
-  const tooLow = `that needs metadata.version ${CONTROLLER_UNREGISTRATION}; the cluster has ${level}`;
+  const tooLow = `unregistering a controller needs metadata.version ${CONTROLLER_UNREGISTRATION}, but the cluster has ${level}`;
   const unknown = `controller ${body.controllerId} has no registration: Quorate's controllers need none`;
   if (level < CONTROLLER_UNREGISTRATION) respond(problemOf(failure('UNSUPPORTED_VERSION', tooLow)));
   else respond(problemOf(failure('CONTROLLER_ID_NOT_REGISTERED', unknown)));

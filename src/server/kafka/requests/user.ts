@@ -42,7 +42,7 @@ function entityOf(parts: WireEntity): QuotaEntity | Failure {
   const entity: QuotaEntity[number][] = [];
   for (const { entityType, entityName } of parts) {
     const type = QUOTA_ENTITY_TYPES.find((known) => known === entityType);
-    if (type === undefined) return failure('INVALID_REQUEST', `there are no quotas for each '${entityType}'`);
+    if (type === undefined) return failure('INVALID_REQUEST', `the quota entity type '${entityType}' is not supported`);
     entity.push({ type, name: entityName });
   }
   return entity;

@@ -63,7 +63,7 @@ test('names a follower whose state differs, in the log and in the quorum descrip
   ]);
   const last = differences(small).at(-1);
   expect(last).toContain(
-    `controller ${bent} holds another state than the majority (${[leader, other].sort().join(', ')})`,
+    `controller ${bent} holds a different state than the majority (${[leader, other].sort().join(', ')})`,
   );
 });
 

@@ -157,7 +157,7 @@ it('reports CORRUPT with file and byte if truncation finds a misplaced batch', (
   expect(() => h.log.truncate(at(3), 1)).toThrow(
     expect.objectContaining({
       code: 'CORRUPT',
-      message: expect.stringMatching(/\.log is corrupt at byte \d+: .* where 1 /),
+      message: expect.stringMatching(/\.log is corrupt at byte \d+: .* instead of 1\b/),
     }),
   );
 });
@@ -320,7 +320,7 @@ it('refuses to open a log that starts after offset 0 without a snapshot', () => 
   const { h } = filled(disk, 30);
   h.log.removeBefore(at(25));
   disk.pump();
-  expect(() => new LogHarness(disk)).toThrow('no snapshot holds what was before');
+  expect(() => new LogHarness(disk)).toThrow('no snapshot covers the earlier records');
 });
 
 it('restartAt drops everything, including pending writes, and continues at the snapshot', () => {

@@ -57,7 +57,7 @@ it('rejects an intact control batch with an unknown record, naming the file and 
   const { log } = new LogHarness(disk, ONE_SEGMENT);
   const batch = { ...UNKNOWN_CONTROL, baseOffset: log.endOffset, durableEndOffset: log.endOffset };
   disk.raw(FIRST).set(sealBatch(batch), ends.at(-1));
-  const problem = `${FIRST} is corrupt at byte ${ends.at(-1)}: its records cannot be read: record kind 99`;
+  const problem = `${FIRST} is corrupt at byte ${ends.at(-1)}: its records cannot be read: this release knows no control record of kind 99`;
   expect(outcome(disk)).toContain(problem);
 });
 

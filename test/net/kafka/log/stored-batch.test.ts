@@ -134,7 +134,7 @@ it('replaces a record whose string is too long for Kafka with a no-op, and repor
   const [batch] = readBatches(bytes);
   expect(batch?.records.map(({ name }) => name)).toEqual(['ConfigRecord', 'NoOpRecord', 'RemoveTopicRecord']);
   expect(leftOut).toEqual([
-    'offset 5000000001: Config record, field value: a text has 32768 bytes, at most 32767 are allowed',
+    'offset 5000000001: Config record, field value: a string has 32768 bytes, but at most 32767 are allowed',
   ]);
 });
 

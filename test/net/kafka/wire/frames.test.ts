@@ -106,7 +106,7 @@ describe('requests', () => {
     const header = { apiKey: 18, apiVersion: 6, correlationId: 7 };
     const later = thrownBy(() => decodeRequest(Uint8Array.of(0, 18, 0, 6, 0, 0, 0, 7, 1, 2, 3)));
     expect(later).toMatchObject({ code: 'UNSUPPORTED_VERSION', header });
-    expect(later.message).toBe('ApiVersions request, version 6: versions 0 to 5 are served');
+    expect(later.message).toBe('ApiVersions request, version 6: only versions 0 to 5 are supported');
     const unknown = thrownBy(() => decodeRequest(Uint8Array.of(3, 231, 0, 0, 0, 0, 0, 9)));
     expect(unknown).toMatchObject({ code: 'UNSUPPORTED_VERSION', header: { apiKey: 999, correlationId: 9 } });
   });
@@ -136,7 +136,7 @@ describe('requests', () => {
     const bytes = encodeRequest('CreateTopics', 7, 1, null, { topics: [], timeoutMs: 5 });
     bytes.set([0xff, 0xff, 0xff, 0xff, 0x0f], 11);
     expect(thrownBy(() => decodeRequest(bytes)).message).toBe(
-      'CreateTopics request, version 7, field topics: 4294967294 elements do not fit the 2 bytes left (byte 16 of 18)',
+      'CreateTopics request, version 7, field topics: 4294967294 elements do not fit into the 2 remaining bytes (byte 16 of 18)',
     );
   });
 });
@@ -176,7 +176,7 @@ describe('responses', () => {
   it('rejects a field that cannot be encoded and names its path', () => {
     const topics = [{ name: 'a'.repeat(40_000), partitions: [] }];
     expect(thrownBy(() => encodeResponse('FetchSnapshot', 1, 1, { errorCode: 0, topics })).message).toBe(
-      'FetchSnapshot response, version 1, field topics[0].name: a text has 40000 bytes, at most 32767 are allowed',
+      'FetchSnapshot response, version 1, field topics[0].name: a string has 40000 bytes, but at most 32767 are allowed',
     );
   });
 });
@@ -187,6 +187,6 @@ describe('principals', () => {
     const bytes = encodePrincipal(principal);
     expect(decodePrincipal(bytes)).toEqual(principal);
     bytes[1] = 1;
-    expect(() => decodePrincipal(bytes)).toThrow('a principal: there is no version 1 (byte 0 of 14)');
+    expect(() => decodePrincipal(bytes)).toThrow('a principal: version 1 is not supported (byte 0 of 14)');
   });
 });

@@ -42,7 +42,7 @@ test.each([
     [broker(101, false, 'PLAINTEXT', 'SASL_SSL')],
     'protect the console with passwords',
   ],
-  ['no listener accepts passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that takes passwords'],
+  ['no listener accepts passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that accepts passwords'],
   [
     'the user logged in with a certificate',
     'certificate',
