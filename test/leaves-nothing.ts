@@ -1,14 +1,14 @@
 /**
  * Test files share a process (`isolate: false` in vitest.config.ts): no file may change what the next one finds. This fails
- * the file that does, instead of another one later. Mocks are taken back by vitest.
+ * the file that does, instead of another one later. vitest restores mocks by itself.
  */
 import { afterAll, expect } from 'vitest';
 import { until } from './e2e/until.ts';
 
-/** Servers, child processes and sockets close a moment after they were told to. */
+/** Servers, child processes and sockets close a moment after the request to close. */
 const CLOSING_MS = 30_000;
 
-/** What of the process outlasts a test file. */
+/** The process state that outlasts a test file. */
 function whatLasts(): ReadonlyMap<string, unknown> {
   const resources = process.getActiveResourcesInfo();
   const open = (kind: string): number => resources.filter((resource) => resource === kind).length;
@@ -22,7 +22,7 @@ function whatLasts(): ReadonlyMap<string, unknown> {
   ]);
 }
 
-/** Names only: values may be secrets of whoever runs the tests. */
+/** Names only, because the values may be secrets. */
 function differences(before: ReadonlyMap<string, unknown>, after: ReadonlyMap<string, unknown>): string[] {
   const names = new Set([...before.keys(), ...after.keys()]);
   return [...names].filter((name) => before.get(name) !== after.get(name));

@@ -1,5 +1,5 @@
 /**
- * Checks the health of the cluster. A no-op record goes through the quorum, so the answer proves that the disks of a majority
+ * Checks the health of the cluster. A no-op record goes through the quorum, so the response proves that the disks of a majority
  * work. It also counts partitions with problems. In a large table it counts in steps within a transaction, so that all counts
  * are from the same moment.
  */
@@ -46,7 +46,7 @@ function* countAndProbe(decision: Decision, counts: Counts): Steps {
   yield [{ kind: 'NoOp' }];
 }
 
-/** Rows of a topic are adjacent, so its setting is looked up once for many of them. */
+/** Rows of a topic are adjacent, so its config is looked up once for many of them. */
 function countRows(decision: Decision, from: number, to: number, counts: Counts): void {
   const { partitions, topics, brokers } = decision.state;
   counts.failed.addRows(decision.state, from, to);

@@ -24,7 +24,7 @@ export interface ControllerContext {
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   readonly logEnds: LogEndReports;
-  /** Asks consensus. Useful only while this controller is active. */
+  /** Queries the consensus layer. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */
   readonly isController: (id: number) => boolean;
@@ -41,7 +41,7 @@ export interface OtherController {
   readonly newestQuorateVersion: number | null;
 }
 
-/** The context of a question about the state of brokers and partitions. */
+/** The context of a query about the state of brokers and partitions. */
 export interface QueryContext extends ControllerContext {
   readonly now: Now;
   /** Whether this is the active controller. Only that one gets heartbeats. */

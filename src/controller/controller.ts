@@ -181,14 +181,14 @@ export class ControllerCore {
     return decide(this.#decision(now, nextOffset), command);
   }
 
-  /** Answers a question from the current state in one step, on any controller. */
+  /** Answers a query from the current state in one step, on any controller. */
   read(command: ReadCommand, now: Now): ReadReply | Failure {
     return runToEnd(this.ask(command, now));
   }
 
   /**
-   * Answers a question in steps, on any controller. `state`: the newest one, or a later frozen one. Questions that have short
-   * answers and need more than the state are answered in one step.
+   * Answers a query in steps, on any controller. `state`: the newest one, or a later frozen one. Queries that have short
+   * responses and need more than the state are answered in one step.
    */
   ask(command: ReadCommand, now: Now, state: StateView = this.#context.state): QuerySteps {
     const asked = { ...this.#context, state };
@@ -244,7 +244,7 @@ export class ControllerCore {
     this.#logEndElections?.noteChange(nowMs);
   }
 
-  /** Requests the log ends that an unclean election needs. The result tells when they are there; null: none is needed. */
+  /** Requests the log ends that an unclean election needs. The result reports when they have arrived; null: no log end is needed. */
   refreshLogEnds(nowMs: number): (() => boolean) | null {
     if (this.#context.state.partitions.leaderless === 0 || !canRequestLogEnds(this.#context)) return null;
     return this.#logEndElections?.refresh(nowMs) ?? null;

@@ -12,7 +12,7 @@ const FRAME = 20;
 /** The longest text in a Kafka record, in bytes. */
 const MAX_TEXT_BYTES = 32_767;
 
-/** Returns why this value of a setting cannot be sent to Kafka's brokers, or null. */
+/** Returns why this value of a config cannot be sent to Kafka's brokers, or null. */
 export function valueSizeProblem(name: string, value: string | null): Failure | null {
   if (value === null || value.length * 3 <= MAX_TEXT_BYTES) return null;
   const bytes = utf8Length(value);

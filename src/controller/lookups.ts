@@ -1,4 +1,4 @@
-/** Finds the brokers, topics and partitions that requests name, or says why there are none. */
+/** Finds the brokers, topics and partitions that requests name, or returns the error for a missing one. */
 
 import { type Failure, failure } from '../base/error.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';

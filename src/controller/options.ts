@@ -63,7 +63,7 @@ const DEFAULTS = {
   quotaBurstSeconds: 11,
   /** The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of GROUP_CONFIGS. */
   groupRanges: new Map() as ReadonlyMap<string, readonly [min: number, max: number]>,
-  /** The maximum size of an answer on the wire, in bytes. An answer that cannot fit is not collected. */
+  /** The maximum size of a response on the wire, in bytes. A response that cannot fit is not collected. */
   maxResponseBytes: 16 * 1024 * 1024,
   /** Milliseconds without an append after which a no-op record is due; 0: never [metadata.max.idle.interval.ms]. */
   noOpIntervalMs: 500,

@@ -1,9 +1,9 @@
 /**
- * Long answers are created in steps, like all long work. Each step creates a part of the answer, so only one part
+ * Long responses are created in steps, like all long work. Each step creates a part of the response, so only one part
  * has to be in memory at a time.
  *
  * Invariants:
- * 1. The parts of an answer, joined, are the complete answer.
+ * 1. The parts of a response, joined, are the complete response.
  * 2. All steps read the same state, which must not change meanwhile. A caller that does other work in between freezes it first.
  */
 import { type Failure, isFailure } from '../base/error.ts';
@@ -14,13 +14,13 @@ import type { ControllerOptions } from './options.ts';
 
 export type ReadReply = Replies[ReadKind];
 
-/** Parts of an answer; null: a pause. Returns the reason why there is no answer, or null. */
+/** Parts of a response; null: a pause. Returns the reason why there is no response, or null. */
 export type QuerySteps = Generator<ReadReply | null, Failure | null, void>;
 
-/** Items of an answer; null: a pause. */
+/** Items of a response; null: a pause. */
 export type Items<T> = Generator<T | null, Failure | null, void>;
 
-/** The context of an answer in steps. */
+/** The context of a response in steps. */
 export interface Asked extends Pick<ControllerContext, 'options' | 'isController'> {
   /** The newest state, or a frozen one. */
   readonly state: StateView;
@@ -62,14 +62,14 @@ export function* inParts<T>(items: Items<T>, partOf: (items: readonly T[]) => Re
   }
 }
 
-/** An answer that is always short. */
+/** A response that is always short. */
 export function* inOnePart(result: ReadReply | Failure): QuerySteps {
   if (isFailure(result)) return result;
   yield result;
   return null;
 }
 
-/** The complete answer. */
+/** The complete response. */
 export function runToEnd(steps: QuerySteps): ReadReply | Failure {
   const parts: ReadReply[] = [];
   for (let next = steps.next(); ; next = steps.next()) {
@@ -78,7 +78,7 @@ export function runToEnd(steps: QuerySteps): ReadReply | Failure {
   }
 }
 
-/** Joins the parts of an answer: each list contains the items of all parts. */
+/** Joins the parts of a response: each list contains the items of all parts. */
 export function joinReplies(parts: readonly ReadReply[]): ReadReply {
   const [first, ...others] = parts;
   if (first === undefined) throw new Error('a response must have at least one part');

@@ -1,9 +1,9 @@
 /**
- * Limits the size of an answer.
+ * Limits the size of a response.
  *
  * Invariants:
  * 1. It counts the minimum that each item takes on the wire, so nothing is rejected that could have been sent.
- * 2. It counts before anything is collected, so a question never takes more memory than an answer that can be sent.
+ * 2. It counts before anything is collected, so a query never takes more memory than a response that can be sent.
  */
 import { type Failure, failure } from '../base/error.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
@@ -28,24 +28,24 @@ export class ResponseSizeBudget {
     this.#maxBytes = maxBytes;
   }
 
-  /** Reserves room for a topic with its settings, but without its partitions. Returns why there is none, or null. */
+  /** Reserves space for a topic with its configs, but without its partitions. Returns the failure if it does not fit, or null. */
   reserveTopic({ name }: Topic, configs: Iterable<readonly [string, string]>): Failure | null {
     let bytes = name.length;
     for (const [key, value] of configs) bytes += PART_BYTES + key.length + value.length;
     return this.#reserve(TOPIC_BYTES + bytes);
   }
 
-  /** Reserves room for a partition, or returns why there is none. */
+  /** Reserves space for a partition. Returns the failure if it does not fit, or null. */
   reservePartition(replicas: number): Failure | null {
     return this.#reserve(PARTITION_BYTES + replicas * REPLICA_BYTES);
   }
 
-  /** Reserves room for a partition with a reassignment, or returns why there is none. */
+  /** Reserves space for a partition with a reassignment. Returns the failure if it does not fit, or null. */
   reserveReassignment(replicas: number): Failure | null {
     return this.#reserve(PARTITION_BYTES + replicas);
   }
 
-  /** Reserves room for a broker, or returns why there is none. */
+  /** Reserves space for a broker. Returns the failure if it does not fit, or null. */
   reserveBroker({ listeners, features, logDirs }: BrokerRegistration): Failure | null {
     let bytes = PART_BYTES + UUID_BYTES * (1 + logDirs.length);
     for (const { name, host } of listeners) bytes += PART_BYTES + name.length + host.length;
@@ -53,7 +53,7 @@ export class ResponseSizeBudget {
     return this.#reserve(bytes);
   }
 
-  /** Reserves room for these settings, or returns why there is none. */
+  /** Reserves space for these configs. Returns the failure if they do not fit, or null. */
   reserveConfigs(configs: readonly ConfigDescription[]): Failure | null {
     let bytes = PART_BYTES;
     for (const { name, synonyms } of configs) {
@@ -63,7 +63,7 @@ export class ResponseSizeBudget {
     return this.#reserve(bytes);
   }
 
-  /** Reserves room for an item that consists of these texts, or returns why there is none. */
+  /** Reserves space for an item that consists of these strings. Returns the failure if it does not fit, or null. */
   reserveTexts(texts: readonly string[]): Failure | null {
     let bytes = PART_BYTES;
     for (const text of texts) bytes += PART_BYTES + text.length;

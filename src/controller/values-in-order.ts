@@ -44,13 +44,13 @@ export function* valuesInOrder<V>(
   return inOrder;
 }
 
-/** An answer that consists of the wanted values of a table. */
+/** A response that consists of the wanted values of a table. */
 export interface Listing<V, Item> {
   readonly values: Iterable<V>;
   readonly isWanted: (value: V) => boolean;
   /** The sort key. */
   readonly keyOf: (value: V) => string;
-  /** The texts of a value that count towards the size of the answer. */
+  /** The texts of a value that count towards the size of the response. */
   readonly textsOf: (value: V) => readonly string[];
   readonly itemOf: (value: V) => Item;
   /** The work to describe and send an item. */

@@ -113,7 +113,7 @@ export class CowMap<V> extends Shards<V> {
   }
 }
 
-/** FNV-1a, folded. */
+/** FNV-1a, with the high bits mixed into the low ones. */
 function shardOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);

@@ -1,5 +1,5 @@
 /**
- * The tables of small entities: quotas, SCRAM credentials and delegation tokens. ACLs and settings have files of their own.
+ * The tables of small entities: quotas, SCRAM credentials and delegation tokens. ACLs and configs have files of their own.
  * An entity is an immutable value, which a write replaces. So frozen views and the undo log may keep the old one.
  */
 import { CowMap } from './cow-map.ts';
@@ -25,7 +25,7 @@ export abstract class EntityTable<Entity extends Id, Id> extends CowMap<Entity> 
   }
 }
 
-/** The values of a resource without settings, or of a client without quotas. Such entities are not stored. */
+/** The values of a resource without configs, or of a client without quotas. Such entities are not stored. */
 export const NO_VALUES: ReadonlyMap<string, never> = new Map<string, never>();
 
 /** A copy of the values with one of them changed; null deletes it. */

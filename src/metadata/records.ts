@@ -20,7 +20,7 @@ export const CONFIG_RESOURCE_TYPES = { TOPIC: 2, BROKER: 4, CLIENT_METRICS: 16, 
   number
 >;
 
-/** The most replicas in one bulk record, so that its dictionary has room for a directory per replica. */
+/** The most replicas in one bulk record, so that its dictionary has space for a directory per replica. */
 export const MAX_BULK_REPLICAS = 65_536;
 
 /** No change of leader, in the columns of {@link PartitionChangesRecord} (as in Kafka's protocol). */

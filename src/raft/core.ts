@@ -1,5 +1,5 @@
 /**
- * The state that all parts of consensus share: the durable ballot (epoch, vote, leader), the role, the shape of the log, and
+ * The state that all parts of consensus share: the durable quorum state (epoch, vote, leader), the role, the shape of the log, and
  * the outbox. Roles change only through this class.
  *
  * Invariants:
@@ -61,7 +61,7 @@ export class Core {
   foreignLeader: { readonly id: NodeId; readonly epoch: Epoch } | null = null;
   /** Replicas that cannot follow this node. Used only while it leads. */
   readonly isolated = new IsolatedReplicas();
-  /** Whether an orderly stop was requested, and whether it is complete. */
+  /** Whether a graceful stop was requested, and whether it is complete. */
   stop: 'no' | 'asked' | 'done' = 'no';
   #quorumState: QuorumState;
   #role: Role;
@@ -84,7 +84,7 @@ export class Core {
     this.locations = new Locations(options);
     this.#quorumState = restored.quorumState;
     this.#highWatermark = restored.committedOffset;
-    // Voters that start together should not stand for election together. A sole voter does not need to wait.
+    // Voters that start together should not campaign together. A sole voter does not need to wait.
     const delayMs = this.hasOtherVoters ? this.randomMs(0, options.startDelayMs) : 0;
     const electionDeadlineMs = this.mayCampaign ? nowMs + delayMs : Number.POSITIVE_INFINITY;
     this.#role = { kind: 'unattached', electionDeadlineMs, discoverAtMs: nowMs };
@@ -116,7 +116,7 @@ export class Core {
   }
 
   /**
-   * Whether this node may stand for election. A voter may. So may a removed voter, until it knows that its removal is
+   * Whether this node may campaign. A voter may. So may a removed voter, until it knows that its removal is
    * committed: it may be the only node with that record, and the others may be unable to elect a leader without it.
    */
   get mayCampaign(): boolean {
@@ -145,7 +145,7 @@ export class Core {
     return [announced, voterWithId(this.voters, id)?.endpoints ?? []];
   }
 
-  /** Changes the role, and the ballot if it differs. */
+  /** Changes the role, and the quorum state if it differs. */
   changeRole(role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
     const from = this.#role;
     assert(
@@ -169,7 +169,7 @@ export class Core {
     this.outbox.emit({ kind: 'roleChanged', from: from.kind, to: role.kind, epoch: this.epoch, leaderId, reason });
   }
 
-  /** Writes the ballot if it changed. All later messages wait until its epoch and vote are durable. */
+  /** Writes the quorum state if it changed. All later messages wait until its epoch and vote are durable. */
   changeQuorumState(next: QuorumState): void {
     const now = this.#quorumState;
     assert(
@@ -211,19 +211,19 @@ export class Core {
     return correlationId;
   }
 
-  /** Notes an answer, either from the node that was asked or from another one at its address. */
+  /** Notes a response, either from the node that was asked or from another one at its address. */
   noteResponse({ to, endpoints }: PendingRequest, { error }: ResponseHead): void {
     if (IS_ANOTHER.has(error)) this.locations.failed(to, endpoints, this.#knownPlacesOf(to));
     else this.locations.responded(to, endpoints);
   }
 
-  /** Notes that a request got no answer. The next one goes to another address, if the node may have one. */
+  /** Notes that a request got no response. The next one goes to another address, if the node may have one. */
   noteSilence({ to, endpoints, request }: PendingRequest): void {
     // A controller of an earlier release does not know this request, but is reachable all the same.
     if (request.kind !== 'ReadOffset') this.locations.failed(to, endpoints, this.#knownPlacesOf(to));
   }
 
-  /** Cancels all our unanswered requests. Reads that wait for a read offset are told so. */
+  /** Cancels all our unanswered requests. Reads that wait for a read offset fail. */
   voidRequests(): void {
     const isWaited = this.pending.has('ReadOffset');
     this.outbox.dropHeldRequests(this.pending.clear());

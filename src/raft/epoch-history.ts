@@ -1,5 +1,5 @@
 /**
- * Knows in which epoch each part of the log was written.
+ * Tracks in which epoch each part of the log was written.
  *
  * Invariants:
  * 1. Epochs and start offsets both increase strictly.

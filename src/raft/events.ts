@@ -32,7 +32,7 @@ export type RaftEvent =
   | { readonly kind: 'responseArriving'; readonly from: NodeId }
   /** The sender of this fetch reports that it is still receiving the response. */
   | { readonly kind: 'responseInTransit'; readonly fetch: RequestHead }
-  /** One of our requests got no answer: the connection was lost or could not be made, or the transport timed out. */
+  /** One of our requests got no response: the connection was lost or could not be made, or the transport timed out. */
   | { readonly kind: 'requestFailed'; readonly to: NodeId; readonly correlationId: CorrelationId }
   /** The connection to a node broke and one quick reconnect failed. This is a hint that the node is dead, not a proof. */
   | { readonly kind: 'connectionLost'; readonly to: NodeId }
@@ -44,7 +44,7 @@ export type RaftEvent =
   | { readonly kind: 'turnEnd' }
   /** The leader must step down for this reason, such as a failed apply, a slow flush or an operator's request. */
   | { readonly kind: 'resign'; readonly reason: RoleChangeReason }
-  /** Stop in an orderly way, after handing over leadership. The effects end with `shutdownComplete`. */
+  /** Stop gracefully, after handing over leadership. The effects end with `shutdownComplete`. */
   | { readonly kind: 'shutdown' };
 
 /** The content of the quorum-state file (data_version 1, KRaft's names). */
@@ -106,7 +106,7 @@ export type RaftEffect =
     }
   /** After this round began, a majority still knew of no newer leader. This confirms all earlier rounds too. */
   | { readonly kind: 'readsConfirmed'; readonly round: number }
-  /** The answer to {@link Raft.askReadOffset}: earlier reads may be answered from this offset on. null: there is no answer. */
+  /** The response to {@link Raft.askReadOffset}: earlier reads may be answered from this offset on. null: there is no response. */
   | { readonly kind: 'readOffset'; readonly offset: Offset | null }
   /** Everything before this offset is committed. Never decreases. */
   | { readonly kind: 'highWatermark'; readonly offset: Offset }

@@ -1,9 +1,9 @@
 /**
- * Resigning, and stopping in an orderly way.
+ * Resigning, and stopping gracefully.
  *
  * Invariants:
  * 1. A stopping leader accepts no more records. It hands over when everything it accepted is committed, or its time is up.
- * 2. A node that has stopped does not stand for election.
+ * 2. A node that has stopped does not campaign.
  */
 import { sometimes } from '../base/coverage.ts';
 import type { NodeId } from '../base/ids.ts';
@@ -15,7 +15,7 @@ import { because, type RoleChangeReason } from './role-change-reason.ts';
 import type { Leader, Resigned } from './roles.ts';
 import { enter, enterProspective, enterUnattached } from './transitions.ts';
 
-/** Makes the leader give up its epoch. The best of the other voters is asked to stand first. */
+/** Makes the leader give up its epoch. The best of the other voters is asked to campaign first. */
 export function resign(core: Core, leader: Leader, reason: RoleChangeReason, stopping: boolean): void {
   const others = core.otherVoters;
   const timeoutMs = stopping ? core.options.requestTimeoutMs : core.randomElectionTimeoutMs();
@@ -77,7 +77,7 @@ export function onEndQuorumEpochFailed(core: Core, to: NodeId): void {
   else role.notifyAtMs.set(to, core.nowMs + core.options.retryBackoffMs);
 }
 
-/** Begins an orderly stop. A leader hands over first. */
+/** Begins a graceful stop. A leader hands over first. */
 export function beginStop(core: Core): void {
   if (core.stop !== 'no') return;
   core.stop = 'asked';

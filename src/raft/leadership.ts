@@ -99,7 +99,7 @@ export function appendVoters(
 ): AppendResult {
   const { role } = core;
   const baseOffset = core.log.end;
-  // The leader now needs to hear from another majority, and a sole voter had nobody to hear from.
+  // The leader now needs fetches from a different majority. As a sole voter it needed none, so the timer starts now.
   if (role.kind === 'leader') restartCheckQuorum(core, role);
   appendControl(core, [{ kind: 'Voters', voters, removed }]);
   // The voters that stay may be a majority of the new set, and need not confirm the round again.
@@ -184,8 +184,8 @@ export function noteVoterHeard(core: Core, leader: Leader, id: NodeId): void {
 }
 
 /**
- * Begins a round for a read that was just answered from this leader's state. The answer may be sent once the round is
- * confirmed: by then a majority has said, later than now, that it knows of no newer leader.
+ * Begins a round for a read that was just answered from this leader's state. The response may be sent once the round is
+ * confirmed: by then a majority has confirmed, after this read, that it knows of no newer leader.
  */
 export function beginRead(core: Core): number {
   const leader = core.role;

@@ -174,7 +174,7 @@ export class LogView {
     this.#start = logStartOffset;
   }
 
-  /** What to tell a replica that wants the records from `offset` on, and whose last record has `lastFetchedEpoch`. */
+  /** The response for a replica that wants the records from `offset` on, and whose last record has `lastFetchedEpoch`. */
   validateFetch(offset: Offset, lastFetchedEpoch: Epoch): FetchVerdict {
     if (offset === 0 && this.#snapshotId !== null) return { kind: 'snapshot', snapshotId: this.#snapshotId };
     if (offset === 0 && this.#start === 0) return { kind: 'valid' };

@@ -1,4 +1,4 @@
-/** Checks every request before anything changes, and learns from the head of each answer. */
+/** Checks every request before anything changes, and learns from the head of each response. */
 import { sometimes } from '../base/coverage.ts';
 import type { ErrorCode } from '../base/error.ts';
 import { ZERO_EPOCH } from '../base/ids.ts';
@@ -15,7 +15,7 @@ export function rejectIfUnknownReplica(core: Core, replyTo: ReplyTo, request: Ra
   const { clusterId, self } = core.options;
   if (request.clusterId !== clusterId) {
     sometimes('raft: request of another cluster refused');
-    // A node of another cluster learns nothing about this quorum, and this node adopts nothing from its answers.
+    // A node of another cluster learns nothing about this quorum, and this node adopts nothing from its responses.
     const head = { error: 'INCONSISTENT_CLUSTER_ID', epoch: ZERO_EPOCH, leader: null } as const;
     core.respond(replyTo, refusalOf(request, head));
     core.reportRefused(request, `it belongs to cluster ${request.clusterId}, but this node belongs to ${clusterId}`);
@@ -65,7 +65,7 @@ export function noteLocations(core: Core, request: RaftRequest): void {
 const IGNORED_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INCONSISTENT_CLUSTER_ID', 'INVALID_VOTER_KEY']);
 
 /**
- * Adopts a newer epoch or a newly learned leader from an answer. Returns true if the rest of the answer may be used, because
+ * Adopts a newer epoch or a newly learned leader from a response. Returns true if the rest of the response may be used, because
  * it is of our epoch and nothing changed.
  */
 export function processResponseHead(core: Core, response: RaftResponse): boolean {

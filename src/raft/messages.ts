@@ -31,7 +31,7 @@ export interface RequestHead {
   readonly replica: { readonly id: NodeId; readonly directoryId: Uuid };
   /** The sender's process: a new id at each start. null: a former release does not send it. */
   readonly incarnationId: Uuid | null;
-  /** The sender's epoch. A candidate sends the epoch it stands for, a pre-vote the current one. */
+  /** The sender's epoch. A candidate sends the epoch it campaigns for, a pre-vote the current one. */
   readonly epoch: Epoch;
 }
 
@@ -55,7 +55,7 @@ export interface BeginQuorumEpochRequest extends RequestHead {
   readonly leaderEndpoints: readonly Endpoint[];
 }
 
-/** The leader resigns and names who should stand for election, best first. */
+/** The leader resigns and names the voters that should campaign, best first. */
 export interface EndQuorumEpochRequest extends RequestHead {
   readonly kind: 'EndQuorumEpoch';
   readonly preferredCandidates: readonly ReplicaKey[];
@@ -74,7 +74,7 @@ export interface FetchRequest extends RequestHead {
   readonly highWatermark: Offset | null;
   readonly maxBytes: number;
   readonly maxWaitMs: number;
-  /** The newest round of reads that this leader named in an answer; 0: none. See {@link FetchResponse.readRound}. */
+  /** The newest round of reads that this leader named in a response; 0: none. See {@link FetchResponse.readRound}. */
   readonly readRound: number;
   /** The sender's own endpoints, so that the leader can record a voter that has moved. */
   readonly endpoints: readonly Endpoint[];
@@ -101,7 +101,7 @@ export interface StateHash {
   readonly hash: string;
 }
 
-/** Pulls a part of the file of a snapshot that the leader named in its answer to a fetch. */
+/** Pulls a part of the file of a snapshot that the leader named in its response to a fetch. */
 export interface FetchSnapshotRequest extends RequestHead {
   readonly kind: 'FetchSnapshot';
   readonly snapshotId: OffsetAndEpoch;
@@ -152,10 +152,10 @@ export interface FetchResponse extends ResponseHead {
   readonly content: FetchContent;
 }
 
-/** The content of an answer without records or bytes. */
+/** The content of a response without records or bytes. */
 export const NOTHING = { kind: 'none' } as const;
 
-/** The three answers to a fetch. With an error it is `none`. */
+/** The three responses to a fetch. With an error it is `none`. */
 export type FetchContent =
   | { readonly kind: 'none' }
   | {
@@ -178,7 +178,7 @@ export interface FetchSnapshotResponse extends ResponseHead {
   readonly content: SnapshotContent;
 }
 
-/** The answer to a fetch of a snapshot. With an error it is `none`. */
+/** The response to a fetch of a snapshot. With an error it is `none`. */
 export type SnapshotContent =
   | { readonly kind: 'none' }
   | {

@@ -35,7 +35,7 @@ function defaultsFor(fetchTimeoutMs = 400, electionTimeoutMs = 150) {
     /** Whether this node, if it is not a voter, asks to become one as soon as it has caught up. */
     autoJoin: false,
 
-    /** A follower stands for election after this time without an answer from its leader. */
+    /** A follower campaigns after this time without a response from its leader. */
     fetchTimeoutMs,
     /** How long the leader may hold a fetch while it has nothing to send. The default is also the maximum. */
     fetchMaxWaitMs: fetchTimeoutMs / 4,
@@ -49,7 +49,7 @@ function defaultsFor(fetchTimeoutMs = 400, electionTimeoutMs = 150) {
     checkQuorumTimeoutMs: fetchTimeoutMs * 1.5,
     /** How often a leader announces itself to voters that do not fetch. */
     beginQuorumEpochIntervalMs: fetchTimeoutMs / 2,
-    /** A request without an answer is given up after this time. */
+    /** A request without a response is given up after this time. */
     requestTimeoutMs: (fetchTimeoutMs * 3) / 4,
     /** Pause before a failed request is repeated: short compared to the timeouts, long compared to a round trip. */
     retryBackoffMs: 20,
@@ -68,7 +68,7 @@ function defaultsFor(fetchTimeoutMs = 400, electionTimeoutMs = 150) {
     maxBatchBytes: 8 * 1024 * 1024,
     /** The most offsets that a batch may span. */
     maxBatchOffsets: 10_000,
-    /** About how many bytes of records an answer to a fetch contains; always at least one batch. */
+    /** About how many bytes of records a response to a fetch contains; always at least one batch. */
     maxFetchBytes: 8 * 1024 * 1024,
     /** Bytes of uncommitted records above which appends are rejected. */
     maxUncommittedBytes: 64 * 1024 * 1024,

@@ -71,7 +71,7 @@ export class Outbox {
     }
   }
 
-  /** Drops requests that have not left yet and whose answers would be ignored. */
+  /** Drops requests that have not left yet and whose responses would be ignored. */
   dropHeldRequests(ids: ReadonlySet<CorrelationId>): void {
     this.#held = this.#held.filter(({ message }) => message.kind === 'respond' || !ids.has(message.correlationId));
   }

@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. Every request is answered once, now or later, unless its sender is gone.
- * 2. An answer counts only for the request that it names, and only while that request is not cancelled.
+ * 2. A response counts only for the request that it names, and only while that request is not cancelled.
  */
 import { assertNever } from '../base/assert.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
@@ -107,14 +107,14 @@ export class Raft {
 
   /**
    * At a follower: asks the leader from which offset on this node may answer the reads that it has received so far. The
-   * effect `readOffset` follows in any case. Returns false if there is no leader to ask. One question at a time.
+   * effect `readOffset` follows in any case. Returns false if there is no leader to ask. One request at a time.
    */
   askReadOffset(nowMs: number): boolean {
     this.#advance(nowMs);
     return askReadOffset(this.#core);
   }
 
-  /** Whether somebody leads, and nothing says that it is gone. */
+  /** Whether there is a leader, and no sign that it is gone. */
   get hasLeader(): boolean {
     const { role } = this.#core;
     return role.kind === 'leader' || (role.kind === 'follower' && !role.leaderLost);

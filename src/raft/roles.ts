@@ -17,7 +17,7 @@ import type { RoleChangeReason } from './role-change-reason.ts';
 
 export type Role = Unattached | Prospective | Candidate | Follower | Leader | Resigned;
 
-/** Has no leader to fetch from. Looks for one; a voter stands for election after a while. */
+/** Has no leader to fetch from. Looks for one; a voter campaigns after a while. */
 export interface Unattached {
   readonly kind: 'unattached';
   /** When to pre-vote; infinite for an observer. */
@@ -35,7 +35,7 @@ export interface Prospective {
   readonly deadlineMs: number;
 }
 
-/** Stands for election in an epoch that it began. */
+/** Campaigns in an epoch that it began. */
 export interface Candidate {
   readonly kind: 'candidate';
   readonly tally: VoteTally;
@@ -52,17 +52,17 @@ export interface Follower {
   readonly kind: 'follower';
   readonly leaderId: NodeId;
   leaderEndpoints: readonly Endpoint[];
-  /** Without an answer until then, the leader counts as dead. */
+  /** Without a response until then, the leader counts as dead. */
   fetchDeadlineMs: number;
-  /** How long after that it stands for election. Random, because followers of one leader should not stand together. */
+  /** How long after that it campaigns. Random, so that the followers of one leader do not campaign together. */
   readonly electionJitterMs: number;
-  /** When to stand for another reason: a broken connection, the end of the epoch or a lost round. Infinite: never. */
+  /** When to campaign for another reason: a broken connection, the end of the epoch or a lost round. Infinite: never. */
   electionDeadlineMs: number;
   /** This other reason, or null. */
   campaignReason: RoleChangeReason | null;
   /** There was a sign that the leader is gone, and it has not answered since. */
   leaderLost: boolean;
-  /** The leader itself ended the epoch. No later answer from it changes that. */
+  /** The leader itself ended the epoch. No later response from it changes that. */
   epochEnded: boolean;
   /** The leader has answered a fetch since this role began. */
   hasFetched: boolean;
@@ -109,13 +109,13 @@ export interface HandOver {
   readonly to: NodeId | null;
 }
 
-/** A leader that has resigned. It tells the voters until all of them know. */
+/** A leader that has resigned. It notifies the voters until all of them have acknowledged. */
 export interface Resigned {
   readonly kind: 'resigned';
   readonly preferredCandidates: readonly ReplicaKey[];
-  /** Voters that have not acknowledged, and when to tell each of them (again). */
+  /** Voters that have not acknowledged, and when to notify each of them (again). */
   readonly notifyAtMs: Map<NodeId, number>;
-  /** When to give up: it then stands for election, or finishes stopping. */
+  /** When to give up: it then campaigns, or finishes stopping. */
   readonly deadlineMs: number;
   readonly stopping: boolean;
 }

@@ -40,7 +40,7 @@ export interface RaftStatus {
   readonly nextDeadlineMs: number;
 }
 
-/** A replica in the answer to DescribeQuorum. */
+/** A replica in the response to DescribeQuorum. */
 export interface ReplicaDescription {
   readonly id: NodeId;
   readonly directoryId: Uuid | null;
@@ -51,7 +51,7 @@ export interface ReplicaDescription {
   readonly endpoints: readonly Endpoint[];
 }
 
-/** The leader, the voters and the observers, and how far each is. Only a leader knows the last. */
+/** The leader, the voters and the observers, and how far each is. Only a leader knows their progress. */
 export interface QuorumDescription {
   readonly leaderId: NodeId | null;
   readonly leaderEpoch: Epoch;
@@ -85,7 +85,7 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
 
 /** How much is waiting in consensus. */
 export interface RaftLoad {
-  /** Requests of this node that have no answer yet. */
+  /** Requests of this node that have no response yet. */
   readonly requests: number;
   /** Messages that wait for a write of the quorum state. */
   readonly held: number;

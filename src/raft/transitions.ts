@@ -31,7 +31,7 @@ export function enterUnattached(
   enter(core, { kind: 'unattached', electionDeadlineMs, discoverAtMs: core.nowMs }, quorumState, reason);
 }
 
-/** A ballot for a higher epoch, without leader or vote. */
+/** A quorum state for a higher epoch, without leader or vote. */
 export function blankQuorumState(epoch: Epoch): QuorumState {
   return { leaderEpoch: epoch, leaderId: null, votedId: null, votedDirectoryId: null };
 }
@@ -49,7 +49,7 @@ export function enterProspective(core: Core, reason: RoleChangeReason): void {
   enter(core, { kind: 'prospective', tally, asksAgainUntilMs, deadlineMs }, core.quorumState, reason);
 }
 
-/** How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's own word. */
+/** How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's resignation. */
 function lossNoticeMs({ role, options }: Core, { cause }: RoleChangeReason): number {
   if (role.kind === 'follower' && role.epochEnded) return NEVER;
   return cause === 'connection-lost' ? options.lostLeaderDelayMs : 0;
@@ -120,7 +120,7 @@ export function learnLeader(core: Core, epoch: Epoch, id: NodeId, announced: rea
   const role = core.role;
   const known = core.quorumState.leaderId;
   if (!isNew && known !== null && known !== id) {
-    // This never happens within one cluster: the other node leads a cluster that was formed anew with the same id.
+    // This never happens within one cluster: the other node leads a cluster that was formed again with the same id.
     sometimes('raft: told of a second leader in an epoch');
     core.foreignLeader = { id, epoch };
     return;
@@ -139,7 +139,7 @@ export function enterLeader(core: Core, leader: Leader, reason: RoleChangeReason
   enter(core, leader, { ...core.quorumState, leaderId: core.options.self.id }, reason);
 }
 
-/** Changes the role. Requests that wait at a leader are told that it no longer leads. */
+/** Changes the role. A leader rejects the requests that wait at it. */
 export function enter(core: Core, role: Role, quorumState: QuorumState, reason: RoleChangeReason): void {
   const former = core.role.kind === 'leader' ? core.role : null;
   const parked = former?.parked.takeIf(() => true) ?? [];

@@ -1,4 +1,4 @@
-/** Long answers: made in steps from a frozen state, they say what an answer in one piece says. */
+/** A long response that is built in steps from a frozen state equals the one built at once. */
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -44,7 +44,7 @@ const query: fc.Arbitrary<ReadCommand> = fc.oneof(
   fc.constant({ kind: 'DescribeDelegationToken', owners: null } as const),
 );
 
-/** Each changes something that a question asks for. */
+/** Each changes something that a query reads. */
 const CHANGES: readonly Command[] = [
   { kind: 'DeleteTopics', topics: [{ name: 'a' }] },
   { kind: 'CreateTopics', topics: [topic('a0', { partitions: 2 })], validateOnly: false },

@@ -1,4 +1,4 @@
-/** Commands with the fields that a test does not care about filled in. */
+/** Builds commands, with defaults for the fields that a test does not care about. */
 
 import type { Failure } from '../../src/base/error.ts';
 import { SeededRandom } from '../../src/base/random.ts';
@@ -34,7 +34,7 @@ export function brokerEpochOf(world: Pick<World, 'state'>, brokerId: number): nu
   return world.state.brokers.get(brokerId)?.brokerEpoch ?? -1;
 }
 
-/** By default one that has seen everything and wants to serve. */
+/** By default, the heartbeat of a broker that has caught up and wants to be unfenced. */
 export function heartbeat(
   world: Pick<World, 'state' | 'endOffset'>,
   brokerId: number,
@@ -54,7 +54,7 @@ export function startBroker(world: World, brokerId: number, fields: Partial<Regi
   world.run(heartbeat(world, brokerId));
 }
 
-/** One of Kafka's, registered and unfenced. `newestVersion`: the highest metadata.version that it supports. */
+/** A Kafka broker, registered and unfenced. `newestVersion`: the highest metadata.version that it supports. */
 export function startKafkaBroker(world: World, brokerId: number, newestVersion = 30): void {
   const features = [
     { name: 'metadata.version', minVersion: 7, maxVersion: newestVersion },

@@ -1,4 +1,4 @@
-/** Questions whose answers could not be sent. */
+/** Queries whose responses are too large to send. */
 
 import { expect, test } from 'vitest';
 import { decodeResultFrame, encodeResultFrame } from '../../src/schema/command-frames.ts';

@@ -1,6 +1,6 @@
 /**
- * Stories of the controller: golden scripts of commands, each followed by the records and the reply it brought about. `+` begins
- * a batch; a heartbeat whose broker has all and works on has no reply here. Commands (words in brackets may be left out):
+ * Runs the controller's golden scripts: commands, each followed by its records and its reply. `+` begins a batch. The reply
+ * to a heartbeat of a broker that has caught up and keeps working is omitted. Commands (words in brackets are optional):
  *   options name=value…           first of all, if at all
  *   activate | failover | begin <id>…      begin: activate; then these brokers register, and are unfenced
  *   time <ms>                     time goes on, then everything due is done
@@ -434,7 +434,7 @@ function aclLine({ resourceType, resourceName, patternType, principal, host, ope
   return `  ${permissionType} ${principal} from ${host} ${operation} ${resourceType} ${patternType} ${resourceName}`;
 }
 
-/** Said by other lines of the story, or the same in all of them. */
+/** Omitted because other lines of the script show them, or because they never vary. */
 const HIDDEN = new Set(['incarnationId', 'listeners', 'features', 'directories']);
 const OPTION_NAMES = [
   'maxBatchOffsets',

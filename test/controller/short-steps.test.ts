@@ -1,4 +1,4 @@
-/** No step is long, however much is asked for: between steps the controller does other things. */
+/** Steps stay short however large the request is, so that the controller can do other work in between. */
 
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';

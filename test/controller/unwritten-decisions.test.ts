@@ -1,4 +1,4 @@
-/** A decision that is then not written, for want of room say, does no harm. */
+/** A decision that is never written, for example because the uncommitted tail is full, does no harm. */
 
 import { expect, test } from 'vitest';
 import type { Outcome } from '../../src/controller/outcome.ts';

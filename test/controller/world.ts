@@ -1,4 +1,4 @@
-/** A controller with its state, a clock and a log that is only counted: what a driver does, without one. */
+/** A controller with its state, a clock, and a log that only counts offsets. It takes the place of the driver. */
 import { SeededRandom } from '../../src/base/random.ts';
 import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
 import type { OtherController } from '../../src/controller/context.ts';
@@ -13,7 +13,7 @@ import type { Command } from '../../src/schema/commands/commands.ts';
 
 export const CLUSTER_ID = 'test-cluster';
 
-/** What one decision came to, applied. */
+/** The applied result of one decision. */
 export interface Done {
   readonly outcome: Outcome | TickOutcome;
   /** The batches written, markers included. */
@@ -31,7 +31,7 @@ export class World {
   endOffset = 0;
   readonly #random: SeededRandom;
 
-  /** As consensus knows them. */
+  /** The other controllers, as consensus knows them. */
   otherControllers: readonly OtherController[] = [];
 
   constructor(options: Partial<ControllerOptions> = {}, seed = 1) {
@@ -76,7 +76,7 @@ export class World {
     if (outcome.kind === 'records') {
       const batches = outcome.records.length === 0 ? [] : [outcome.records];
       for (const batch of batches) this.write(batch);
-      // Nothing written, nothing changed: most heartbeats.
+      // Most heartbeats write and change nothing.
       if (batches.length > 0) this.#check();
       return { outcome, batches, reply: outcome.reply };
     }

@@ -17,7 +17,7 @@ import { type Entry, RecordSource } from './random-records.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
 const lengths = fc.integer({ min: 1, max: 60 });
-/** Tiny chunks, so that their borders are met. */
+/** Tiny chunks, so that the tests cross chunk borders. */
 const chunkBits = 3;
 
 function fresh(undo = false): MetadataState {
@@ -43,7 +43,7 @@ function reloaded(view: StateView): MetadataState {
   return state;
 }
 
-/** As a snapshot file has it: each slice before the next one is asked for. */
+/** Consumes each slice before requesting the next, as the snapshot writer does. */
 function encoded(view: StateView): Uint8Array[] {
   const slices: Uint8Array[] = [];
   for (const slice of snapshotContent(view)) if (slice.length > 0) slices.push(encodeRecords(slice));

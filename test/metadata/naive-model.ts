@@ -1,4 +1,4 @@
-/** The metadata state a second time, as plain objects with the rules written down as simply as they can be. */
+/** A second implementation of the metadata state, with plain objects and the simplest possible rules. */
 
 import { assertNever } from '../../src/base/assert.ts';
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';

@@ -1,4 +1,4 @@
-/** Random records that fit the state they meet: what a controller could have written, without its reasons. */
+/** Generates random records that are valid for the current state, as a controller could have written them. */
 import { SeededRandom } from '../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../src/base/uuid.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
@@ -16,7 +16,7 @@ export interface Entry {
   readonly offset: number;
 }
 
-/** Broker ids, some beyond what dense counts hold. */
+/** Broker ids, some too large for the dense count arrays. */
 const BROKERS = [0, 1, 2, 3, 4, 5, 6, 300, 100_000, 2 ** 31 - 1];
 
 export class RecordSource {

@@ -1,4 +1,4 @@
-/** Whatever other processes say, in whatever role it is heard: it ends in no assertion, and no epoch comes of it that is none. */
+/** No message from another process, in any role, may fail an assertion or lead to an invalid epoch. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Epoch, MAX_EPOCH, type NodeId, type Offset, offset } from '../../src/base/ids.ts';
@@ -132,7 +132,7 @@ const responses: { readonly [K in RaftResponse['kind']]: fc.Arbitrary<RaftRespon
 
 type Said =
   | { readonly kind: 'request'; readonly request: RaftRequest }
-  /** To the oldest question of that kind. */
+  /** Responds to the oldest request of that kind. */
   | { readonly kind: 'response'; readonly response: RaftResponse }
   | { readonly kind: 'time'; readonly ms: number };
 
@@ -142,7 +142,7 @@ const said: fc.Arbitrary<Said> = fc.oneof(
   fc.record({ kind: fc.constant('time'), ms: fc.constantFrom(10, 100, 400) }),
 );
 
-/** A node with a driver that does all it is told at once. */
+/** A node whose driver carries out every effect at once. */
 class Listener {
   readonly #raft: Raft;
   readonly #asked: { readonly to: NodeId; readonly id: CorrelationId; readonly kind: RaftRequest['kind'] }[] = [];
@@ -196,7 +196,7 @@ class Listener {
 
 const LOG = { epochs: [{ epoch: 2 as Epoch, startOffset: offset(0) }], logEndOffset: offset(5) };
 
-/** By the role that each begins in. */
+/** Nodes by their initial role. */
 const BEGINNINGS: Readonly<Record<string, () => Listener>> = {
   unattached: () =>
     new Listener(raftOf(1, restored([1, 2, 3], { ...LOG, quorumState: { ...NO_STATE, leaderEpoch: 3 as Epoch } }))),

@@ -1,4 +1,4 @@
-/** Pure arithmetic against second versions that are naive enough to be believed. */
+/** Compares the arithmetic of consensus with naive implementations that are obviously correct. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../src/base/ids.ts';

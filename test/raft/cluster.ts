@@ -1,6 +1,6 @@
 /**
- * A cluster of Rafts in memory. Whoever drives it decides when a message arrives, a write becomes durable, a node
- * crashes and what time it is; nothing happens by itself.
+ * An in-memory cluster of Raft nodes. The test decides when a message arrives, when a write becomes durable, when a node
+ * crashes, and what time it is. Nothing happens by itself.
  */
 
 import { type Epoch, type NodeId, type Offset, offset } from '../../src/base/ids.ts';
@@ -19,7 +19,7 @@ export interface LogBatch {
   readonly endOffset: Offset;
   readonly epoch: Epoch;
   readonly control: readonly ControlRecord[] | null;
-  /** What tells this batch from another: the payload's text, or the kinds of the control records. */
+  /** Identifies the batch: the payload's text, or the kinds of its control records. */
   readonly text: string;
   readonly bytes: Uint8Array;
 }
@@ -28,10 +28,10 @@ export interface Message {
   readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Where a request looks for its receiver, and as whom a response's sender was asked. */
+  /** The address that a request is sent to; for a response, the address that its request was sent to. */
   readonly place: readonly Endpoint[];
   readonly as: NodeId;
-  /** Names the sender's (for a response: the asker's) life. */
+  /** The incarnation of the sender; for a response, of the node that sent the request. */
   readonly life: number;
   readonly correlationId: CorrelationId;
   readonly body: { readonly request: RaftRequest } | { readonly response: RaftResponse };
@@ -58,7 +58,7 @@ export function endpointsOf(id: NodeId): readonly Endpoint[] {
 export class TestNode {
   /** Where messages reach it. */
   readonly id: NodeId;
-  /** The id it says it has: that of another one, if its directory is a copy of that one's. */
+  /** The node id that it claims. It is another node's id if the directory is a copy. */
   readonly replicaId: NodeId;
   /** Where others reach it. */
   endpoints: readonly Endpoint[];
@@ -189,7 +189,7 @@ export class Cluster {
     this.run(node);
   }
 
-  /** Only what is durable survives, and, if `luck` says so, some of what was on its way. */
+  /** Only durable data survives, and with `luck` also some of the pending writes. */
   crash(id: NodeId, luck: (max: number) => number = () => 0): void {
     const node = this.node(id);
     const extends_ = node.disk.batches.every((batch, i) => node.log[i] === batch);
@@ -206,7 +206,7 @@ export class Cluster {
     node.log = [];
   }
 
-  /** One event and what it brings about. */
+  /** Handles one event and its effects. */
   step(node: TestNode, event: Parameters<Raft['step']>[0]): void {
     node.up.step(event, this.nowMs);
     this.run(node);
@@ -267,7 +267,7 @@ export class Cluster {
     this.step(node, { kind: 'persisted', generation: flush.generation, endOffset: flush.end });
   }
 
-  /** Hands a message over. A response to a former life goes nowhere. */
+  /** Delivers a message. A response to an earlier incarnation is dropped. */
   deliver(message: Message): void {
     this.messages = this.messages.filter((other) => other !== message);
     this.deliverCopy(message);
@@ -298,7 +298,7 @@ export class Cluster {
     this.step(sender, { kind: 'requestFailed', to: message.to, correlationId: message.correlationId });
   }
 
-  /** Carries out what a node wants done. */
+  /** Carries out a node's effects. */
   run(node: TestNode): void {
     for (const effect of node.up.takeEffects()) {
       this.#runEffect(node, effect);
@@ -362,7 +362,7 @@ function logBatchOf(batch: BatchToAppend): LogBatch {
   return { ...place, control, text: new TextDecoder().decode(bytes), bytes };
 }
 
-/** What the driver does: puts stored batches in place of a range. Three at most, so that several rounds are needed. */
+/** Replaces a range by the stored batches, as the driver does. Sends at most three, so that several rounds are needed. */
 function withBatches(node: TestNode, response: RaftResponse): RaftResponse {
   if (response.kind !== 'Fetch' || response.content.kind !== 'records') return response;
   const { fetchOffset, endOffset } = response.content;

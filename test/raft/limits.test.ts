@@ -1,4 +1,4 @@
-/** Each bound of consensus, driven over its limit: who is refused is told so by name, and the counters say it. */
+/** Exceeds each limit of consensus, and checks the error code and the counters. */
 import { expect, test } from 'vitest';
 import { type Epoch, offset } from '../../src/base/ids.ts';
 import type { RaftRequest } from '../../src/raft/messages.ts';
@@ -44,7 +44,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Its first record is not committed yet, so that questions wait. */
+/** Its first record is not committed yet, so that requests wait. */
 function newLeader(options: Partial<RaftOptionsInput>): Raft {
   const raft = raftOf(1, restored([1]), options);
   for (const version of [1, 2]) raft.step({ kind: 'statePersisted', version }, 0);

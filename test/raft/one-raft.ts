@@ -9,7 +9,7 @@ import { type PlacedControlRecord, Raft, type RestoredLog } from '../../src/raft
 import { fetchRequest as aFetch, voteRequest as aVote, fetchResponse } from '../fixtures/raft-messages.ts';
 import { endpointsOf } from './cluster.ts';
 
-/** Answers the fetch that is under way; gives what follows from it. */
+/** Responds to the pending fetch, and returns the effects. */
 type Responder = (changes: Partial<FetchResponse>) => RaftEffect[];
 
 const RANDOM = new SeededRandom(1);
@@ -55,7 +55,7 @@ export function raftOf(id: NodeId, log: RestoredLog, options: Partial<RaftOption
   return new Raft(resolved, log, new SeededRandom(id), 0);
 }
 
-/** A sole voter that leads epoch 1, with its log's begin on disk. */
+/** A sole voter that leads epoch 1, with its first records on disk. */
 export function soleLeader(options: Partial<RaftOptionsInput> = {}): Raft {
   const raft = raftOf(1, restored([1]), options);
   raft.step({ kind: 'statePersisted', version: 1 }, 0);

@@ -1,4 +1,4 @@
-/** Single promises, each on one node and by hand. */
+/** Individual guarantees of consensus, each tested on a single node. */
 import { describe, expect, test } from 'vitest';
 import { type Epoch, type Offset, offset } from '../../src/base/ids.ts';
 import type { CorrelationId } from '../../src/raft/events.ts';

@@ -177,7 +177,7 @@ export class Script {
 
   #changeVoters(leader: TestNode, name: string, { id, directoryId }: TestNode): void {
     const voter = { id, directoryId, endpoints: endpointsOf(id), kraftVersion: { min: 0, max: 1 } };
-    // Who removes a voter names it as the quorum describes it.
+    // An operator removes a voter by the id and directory that the quorum describes.
     const known = leader.up.status().voters.find((each) => each.id === id);
     const described = known === undefined ? directoryId : (known.directoryId ?? ZERO_UUID);
     const change = name.endsWith('add')
@@ -215,7 +215,7 @@ export class Script {
     world.nowMs = untilMs;
   }
 
-  /** Everything that can happen without time going on. */
+  /** Runs everything that can happen without time passing. */
   #pump(): void {
     const world = this.#world;
     for (let round = 0; round < 100; round++) {

@@ -1,9 +1,9 @@
-/** A cluster on machines, disks and a network that are slow beside the time-outs. */
+/** A cluster whose machines, disks and network are slow compared with the timeouts. */
 import type { Cluster, Message } from './cluster.ts';
 
 export interface Slowness {
   readonly messageMs: number;
-  /** For a vote to be durable. */
+  /** The time for a vote to become durable. */
   readonly writeMs: number;
 }
 

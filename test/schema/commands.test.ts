@@ -1,4 +1,4 @@
-/** What is declared of each command, compared with the .proto files and with protobufjs. */
+/** Compares the declaration of each command with the .proto files and with protobufjs. */
 import fc from 'fast-check';
 import type { Type } from 'protobufjs';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** What protobufjs makes of the .proto files: messages of others, to compare ours with. */
+/** Encodes and decodes messages with protobufjs and the .proto files, as a reference for our codec. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import protobuf from 'protobufjs';

@@ -1,4 +1,4 @@
-/** Random commands and replies, made from what is declared of them. */
+/** Random commands and replies, derived from their declarations. */
 import fc from 'fast-check';
 import { SeededRandom } from '../../src/base/random.ts';
 import { COMMANDS, type Command, declarationOf, type Reply } from '../../src/schema/commands/commands.ts';

@@ -1,6 +1,6 @@
 /**
  * Decides when a broker that was away may lead its partitions again. It must have stayed up for a while, and for longer
- * after each further crash. This is soft state, which each active controller starts anew.
+ * after each further crash. This is soft state, which each active controller starts again.
  */
 import type { ControllerOptions } from '../options.ts';
 
@@ -44,7 +44,7 @@ export class BrokerReturns {
     this.#crashes.delete(brokerId);
   }
 
-  /** Notes that an unfenced broker has gone without saying so. */
+  /** Notes that an unfenced broker has gone without a controlled shutdown. */
   noteCrash(brokerId: number, nowMs: number): void {
     this.#crashes.set(brokerId, { count: this.#crashCount(brokerId, nowMs) + 1, lastMs: nowMs });
     this.#readyMs.delete(brokerId);
@@ -79,7 +79,7 @@ export class BrokerReturns {
     return (this.#readyMs.get(brokerId) ?? NEVER) <= nowMs;
   }
 
-  /** Whether the broker has crashed repeatedly, and has not stayed up for long enough since. */
+  /** Whether the broker has crashed repeatedly, and has not stayed up long enough since. */
   isUnstable(brokerId: number, nowMs: number): boolean {
     return (this.#readyMs.get(brokerId) ?? nowMs) > nowMs && this.#crashCount(brokerId, nowMs) > 1;
   }

@@ -4,7 +4,7 @@
  *
  * Invariants:
  *  1. Silence is no evidence: a connection must have closed, or the supervisor must have seen the process end.
- *  2. The network says nothing against a broker that is connected to this controller, or whose listener holds a
+ *  2. Network failures are no evidence against a broker that is connected to this controller, or whose listener holds a
  *     connection.
  *  3. A listener that began to refuse while the broker was still connected is behind a firewall, and proves nothing.
  *  4. If most brokers are missing, the fault is probably here: no refusal is acted on at once, and missing
@@ -20,7 +20,7 @@ import { type BrokerEvidence, DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvid
 /** The connections of a dying process close within this time of each other, also through proxies. */
 const TOGETHER_MS = 500;
 const STEP_MS = 20;
-/** After a fail-over, how long a broker may take longer than most others to find the new controller. */
+/** After a fail-over, how much longer than most others a broker may take to find the new controller. */
 const STRAGGLER_MS = 40;
 /** The pause before a broker is reported again, if its fencing was not written. */
 const RETRY_MS = 1000;
@@ -57,7 +57,7 @@ interface Listener {
 /** All evidence about one broker id. */
 interface Observed {
   connections: number;
-  /** Since when it has no connection to the active controller; null: it has one, or works without one. */
+  /** When it lost its connection to the active controller; null: it has one, or works without one. */
   missingSinceMs: number | null;
   /** Its last connection was to this controller, as the active one. Otherwise it may still be looking for it. */
   wasServed: boolean;

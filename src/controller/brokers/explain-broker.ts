@@ -5,7 +5,7 @@ import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import type { QueryContext } from '../context.ts';
 
-/** What ends a state, in complete sentences. */
+/** What the operator can do about each state, in complete sentences. */
 export const REMEDIES = {
   heartbeat: 'Its next heartbeat unfences it: check that its process is running and can reach the controllers.',
   start: 'It serves again once its process is started.',
@@ -14,7 +14,7 @@ export const REMEDIES = {
   ask: 'Ask the active controller.',
 } as const;
 
-/** Why a broker is fenced that must be started again. */
+/** The fencing reason of a broker that must be started again. */
 export const WAS_SHUT_DOWN = 'it was shut down';
 
 /** Why a broker is fenced (part of a sentence), and what to do about it. */

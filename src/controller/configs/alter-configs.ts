@@ -1,10 +1,10 @@
 /**
- * AlterConfigs and IncrementalAlterConfigs: settings of topics, brokers, groups and client metrics. The first replaces all
- * settings of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing to it.
+ * AlterConfigs and IncrementalAlterConfigs: configs of topics, brokers, groups and client metrics. The first replaces all
+ * configs of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing to it.
  *
  * Invariants:
  * 1. Every stored value was checked.
- * 2. Values that are already stored are not checked again, so that a setting from an earlier release never prevents
+ * 2. Values that are already stored are not checked again, so that a config from an earlier release never prevents
  *    another change.
  * 3. While ELR is on, partitions whose ISR is large enough for the new min.insync.replicas lose their ELR in the same
  *    unit.
@@ -49,7 +49,7 @@ type AlteredResource = (AlterConfigsReply | IncrementalAlterConfigsReply)['resou
 /** How many resources one step processes. */
 const RESOURCES_PER_STEP = 500;
 
-/** Decides changes of settings. */
+/** Decides changes of configs. */
 export function alterConfigs(decision: Decision, command: Alteration): Outcome {
   const run = new ConfigAlteration(decision, command.validateOnly);
   const steps = command.kind === 'AlterConfigs' ? run.replace(command) : run.change(command);
@@ -65,7 +65,7 @@ export function mayAllowUncleanElections(command: WriteCommand): boolean {
   );
 }
 
-/** A setting and its new value; null removes it. `isLeftOut`: it has no value on purpose. */
+/** A config and its new value; null removes it. `isLeftOut`: it has no value on purpose. */
 type Wanted = Pick<ConfigRecord, 'name' | 'value'> & { readonly isLeftOut?: boolean };
 
 class ConfigAlteration {
@@ -105,7 +105,7 @@ class ConfigAlteration {
     });
   }
 
-  /** `wantedOf`: the new settings of a resource. */
+  /** `wantedOf`: the new configs of a resource. */
   *#each<R extends ConfigResource & { readonly configs: readonly { readonly name: string }[] }>(
     resources: readonly R[],
     wantedOf: (resource: R) => readonly Wanted[] | Failure,
@@ -145,7 +145,7 @@ class ConfigAlteration {
     return this.#decision.state.configs.configsOf(resourceType, resourceName);
   }
 
-  /** The value of a setting after an incremental change. */
+  /** The value of a config after an incremental change. */
   #changed(resource: ConfigResource, { name, operation, value }: ConfigChange): string | null | Failure {
     switch (operation) {
       case 'SET':
@@ -174,7 +174,7 @@ class ConfigAlteration {
   #records(resource: ConfigResource, wanted: readonly Wanted[]): readonly ConfigRecord[] | Failure {
     const { resourceType, resourceName } = resource;
     const before = this.#configsOf(resource);
-    // Settings of an unregistered broker can still be deleted.
+    // Configs of an unregistered broker can still be deleted.
     const onlyDeletes =
       resourceType === 'BROKER' && before.size > 0 && wanted.every(({ isLeftOut }) => isLeftOut === true);
     const missing = onlyDeletes ? null : resourceProblem(this.#decision, resource);
@@ -182,7 +182,7 @@ class ConfigAlteration {
     const records: ConfigRecord[] = [];
     for (const { name, value, isLeftOut } of wanted) {
       const isChanged = (before.get(name) ?? null) !== value;
-      // If a setting that names a file is written again, brokers reload the file, even if the value is the same.
+      // If a config that names a file is written again, brokers reload the file, even if the value is the same.
       const isKept = !isChanged && value !== null && resourceType !== 'BROKER';
       const problem =
         (isLeftOut === true || isKept ? null : this.#valueProblem(resource, name, value)) ??

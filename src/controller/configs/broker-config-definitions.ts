@@ -1,5 +1,5 @@
 /**
- * Settings that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and defaults
+ * Configs that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and defaults
  * are those of Kafka 4.4. Other brokers may have others.
  */
 import { sortedByKey } from '../../base/text-order.ts';
@@ -147,7 +147,7 @@ const FOR_ALL = definitionsOf({
   }),
 });
 
-/** The settings that can be set only for single brokers. */
+/** The configs that can be set only for single brokers. */
 export const SINGLE_BROKER_CONFIGS = definitionsOf({
   'cordoned.log.dirs': defineConfig(ANY_LIST, '', { what: 'Log directories that get no new replicas; * means all.' }),
   'listener.security.protocol.map': defineConfig(

@@ -1,6 +1,6 @@
 /**
- * Settings of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its settings. It checks values
- * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known settings.
+ * Configs of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its configs. It checks values
+ * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known configs.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
@@ -22,7 +22,7 @@ import {
 } from './config-types.ts';
 import { KAFKA_SEGMENT_BYTES, TOPIC_CONFIGS } from './topic-configs.ts';
 
-/** The defaults for topics without a setting of their own. */
+/** The defaults for topics without a config of their own. */
 const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
   [...TOPIC_CONFIGS].flatMap(([name, { brokerConfig, values, defaultValue, what }]) => {
     if (brokerConfig === null) return [];
@@ -30,15 +30,15 @@ const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
   }),
 );
 
-/** All known settings. */
+/** All known configs. */
 export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BROKER_CONFIGS, ...TOPIC_DEFAULTS]));
 
-/** A setting of one listener, such as listener.name.internal.max.connections. */
+/** A config of one listener, such as listener.name.internal.max.connections. */
 const LISTENER_CONFIG = /^listener\.name\.[^.]*\.(.+)$/;
-/** The listener settings that can be set for all brokers at once. */
+/** The listener configs that can be set for all brokers at once. */
 const LISTENER_LIMITS: readonly string[] = ['max.connection.creation.rate', 'max.connections', 'num.network.threads'];
 const KEY_FILES = /^ssl\.(key\.password|(key|trust)store\..+)$/;
-/** Settings that brokers read only when they start, and equivalent ones that they also read later. */
+/** Configs that brokers read only when they start, and equivalent ones that they also read later. */
 const IN_MILLISECONDS: ReadonlyMap<string, string> = new Map([
   ['log.retention.hours', 'log.retention.ms'],
   ['log.retention.minutes', 'log.retention.ms'],
@@ -46,7 +46,7 @@ const IN_MILLISECONDS: ReadonlyMap<string, string> = new Map([
   ['log.roll.jitter.hours', 'log.roll.jitter.ms'],
 ]);
 
-/** Settings for which Kafka's brokers accept other values than topics do. */
+/** Configs for which Kafka's brokers accept other values than topics do. */
 const KAFKA_VALUES: ReadonlyMap<string, ConfigValues> = new Map([
   ['log.cleanup.policy', both(listOf('compact', 'delete'), DISTINCT_LIST)],
   ['log.flush.interval.ms', long()],
@@ -78,7 +78,7 @@ export function brokerConfigProblem(
   return isSecretConfig(name) ? null : valueProblem(name, value, values);
 }
 
-/** Returns why Kafka's brokers would ignore a setting at this place, or null. `base`: its name without the prefix of a listener. */
+/** Returns why Kafka's brokers would ignore a config at this place, or null. `base`: its name without the prefix of a listener. */
 function placeProblem(name: string, base: string, isForAll: boolean): Failure | null {
   const inMs = IN_MILLISECONDS.get(name);
   if (inMs !== undefined) {

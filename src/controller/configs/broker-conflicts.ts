@@ -1,6 +1,6 @@
 /**
- * Checks whether Kafka's brokers can apply their settings together while they run. If a broker cannot, it applies none of the
- * settings for all brokers. The brokers' own files are not known here, so only stored settings are compared.
+ * Checks whether Kafka's brokers can apply their configs together while they run. If a broker cannot, it applies none of the
+ * configs for all brokers. The brokers' own files are not known here, so only stored configs are compared.
  */
 
 import { type Failure, failure } from '../../base/error.ts';
@@ -16,7 +16,7 @@ const CLEANER_THREADS = 'log.cleaner.threads';
 const CLEANER_BUFFER = 'log.cleaner.dedupe.buffer.size';
 const BUFFER_PER_THREAD = 1_048_576n;
 
-/** Returns why brokers cannot take these changes to the settings of `resourceName`, or null. */
+/** Returns why brokers cannot take these changes to the configs of `resourceName`, or null. */
 export function brokerConfigConflict(
   { brokers, configs }: ReadonlyState,
   resourceName: string,

@@ -1,4 +1,4 @@
-/** The resources that can have settings, and which settings each type has. */
+/** The resources that can have configs, and which configs each type has. */
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
@@ -10,7 +10,7 @@ import type { ConfigDefinitions } from './config-types.ts';
 import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, otherConfigProblem } from './other-configs.ts';
 import { TOPIC_CONFIGS, topicConfigProblem } from './topic-configs.ts';
 
-/** The known settings for each type of resource. Brokers may have others. */
+/** The known configs for each type of resource. Brokers may have others. */
 export const CONFIG_DEFINITIONS: Readonly<Record<ConfigResourceType, ConfigDefinitions>> = {
   TOPIC: TOPIC_CONFIGS,
   BROKER: BROKER_CONFIGS,
@@ -54,7 +54,7 @@ export function resourceProblem(
   }
 }
 
-/** The default of a list, or why items cannot be added to this setting or taken from it. */
+/** The default of a list, or why items cannot be added to this config or taken from it. */
 export function defaultListOf(type: ConfigResourceType, name: string): string | Failure {
   const known = CONFIG_DEFINITIONS[type].get(name);
   if (known?.values.type === 'LIST' && known.defaultValue !== null) return known.defaultValue;

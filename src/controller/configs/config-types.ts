@@ -1,30 +1,30 @@
 /**
- * Settings and the types of their values, with Kafka's rules for reading them from text: spaces around a value are ignored.
+ * Configs and the types of their values, with Kafka's rules for reading them from text: spaces around a value are ignored.
  * For an invalid value, each type says what is allowed.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import type { ConfigType } from '../../schema/commands/commands.ts';
 
-/** The values that a setting accepts. */
+/** The values that a config accepts. */
 export interface ConfigValues {
   readonly type: ConfigType;
   /** What is allowed, if the value is invalid; otherwise null. */
   readonly problemOf: (value: string) => string | null;
 }
 
-/** A setting of topics, brokers, groups or client metrics. */
+/** A config of topics, brokers, groups or client metrics. */
 export interface ConfigDefinition {
   readonly values: ConfigValues;
   /** null: there is no default. */
   readonly defaultValue: string | null;
   /** What it does, as a sentence. */
   readonly what: string;
-  /** The brokers' setting that applies if this one is not set; null: there is none. */
+  /** The brokers' config that applies if this one is not set; null: there is none. */
   readonly brokerConfig: string | null;
 }
 
-/** Settings by name, in ascending order. */
+/** Configs by name, in ascending order. */
 export type ConfigDefinitions = ReadonlyMap<string, ConfigDefinition>;
 
 export function defineConfig(
@@ -39,14 +39,14 @@ export function definitionsOf(definitions: Readonly<Record<string, ConfigDefinit
   return new Map(sortedByKey(Object.entries(definitions)));
 }
 
-/** Why the setting cannot have this value, or null. */
+/** Why the config cannot have this value, or null. */
 export function valueProblem(name: string, value: string, { problemOf }: ConfigValues): Failure | null {
   const wanted = problemOf(value);
   if (wanted === null) return null;
   return failure('INVALID_CONFIG', `'${value}' is not a valid value for '${name}': it must be ${wanted}`);
 }
 
-/** The failure for a setting without a value. `wayOut`: how the client gets its default instead. */
+/** The failure for a config without a value. `wayOut`: how the client gets its default instead. */
 export function missingValue(name: string, wayOut: 'delete it' | 'leave it out'): Failure {
   return failure('INVALID_CONFIG', `the config '${name}' has no value; ${wayOut} to get its default`);
 }

@@ -1,4 +1,4 @@
-/** DescribeConfigs: settings with their effective value and its source. ListConfigResources: the resources that have settings. */
+/** DescribeConfigs: configs with their effective value and its source. ListConfigResources: the resources that have configs. */
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text-order.ts';
@@ -28,7 +28,7 @@ type Context = Pick<Asked, 'state' | 'options'>;
 
 const UNKNOWN: Omit<ConfigDefinition, 'what'> = { values: TEXT, defaultValue: null, brokerConfig: null };
 
-/** The work to describe and send one setting of a resource. */
+/** The work to describe and send one config of a resource. */
 const DESCRIBE = 1_000;
 
 export function listConfigResources(asked: Asked, { types }: ListConfigResourcesCommand): QuerySteps {
@@ -43,7 +43,7 @@ export function listConfigResources(asked: Asked, { types }: ListConfigResources
   return inParts(items, (resources) => ({ kind: 'ListConfigResources', resources }));
 }
 
-/** Describes the settings of each resource. */
+/** Describes the configs of each resource. */
 export function describeConfigs(asked: Asked, command: DescribeConfigsCommand): QuerySteps {
   return inParts(describedResources(asked, command), (resources) => ({ kind: 'DescribeConfigs', resources }));
 }
@@ -84,7 +84,7 @@ function configsOf(context: Context, resource: ConfigResource): readonly ConfigD
   }
 }
 
-/** The effective settings of a topic without settings of its own. */
+/** The effective configs of a topic without configs of its own. */
 export function defaultTopicConfigs(context: Context): readonly ConfigDescription[] {
   // No topic has an empty name.
   return topicConfigs(context, '');
@@ -109,7 +109,7 @@ function topicConfigs(context: Context, topic: string): ConfigDescription[] {
   });
 }
 
-/** The value in this controller's configuration, for settings that the controller itself uses; null: Kafka's default. */
+/** The value in this controller's configuration, for configs that the controller itself uses; null: Kafka's default. */
 function ownFile({ options }: Context, name: string): string | null {
   const values: Readonly<Record<string, string>> = {
     [MIN_INSYNC_REPLICAS]: String(options.minInsyncReplicas),
@@ -124,7 +124,7 @@ function brokerConfigs(context: Context, brokerId: string): ConfigDescription[] 
   const isForAll = brokerId === DEFAULT_BROKER_RESOURCE;
   const defaults = state.configs.configsOf('BROKER', DEFAULT_BROKER_RESOURCE);
   const own = isForAll ? new Map() : state.configs.configsOf('BROKER', brokerId);
-  // Settings for single brokers are usually in the brokers' own files, which are not known here.
+  // Configs for single brokers are usually in the brokers' own files, which are not known here.
   const unset =
     state.brokers.clusterKind() === 'kafka'
       ? [...BROKER_CONFIGS.keys()].filter((name) => !SINGLE_BROKER_CONFIGS.has(name))
@@ -172,7 +172,7 @@ function clientMetricsConfigs({ state }: Context, name: string): ConfigDescripti
   );
 }
 
-/** Adds what the setting does and which values it accepts. */
+/** Adds what the config does and which values it accepts. */
 function withDocumentation(type: ConfigResourceType, config: ConfigDescription): ConfigDescription {
   const known = CONFIG_DEFINITIONS[type].get(config.name);
   return known === undefined

@@ -1,5 +1,5 @@
 /**
- * Topic settings that Kafka 4.0 removed. Topics of older clusters have them, and brokers of 3.x still use them. They can be
+ * Topic configs that Kafka 4.0 removed. Topics of older clusters have them, and brokers of 3.x still use them. They can be
  * set while such a broker is registered. Stored values stay, are shown, and can be deleted.
  */
 import { sortedByKey } from '../../base/text-order.ts';
@@ -59,7 +59,7 @@ export const FORMER_TOPIC_CONFIGS = definitionsOf({
 
 const WITH_FORMER: ConfigDefinitions = new Map(sortedByKey([...TOPIC_CONFIGS, ...FORMER_TOPIC_CONFIGS]));
 
-/** The settings that topics can have with these brokers. */
+/** The configs that topics can have with these brokers. */
 export function topicConfigsFor(brokers: BrokersView): ConfigDefinitions {
   if (brokers.clusterKind() !== 'kafka') return TOPIC_CONFIGS;
   for (const { features } of brokers.all()) {

@@ -1,5 +1,5 @@
 /**
- * Settings of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4. The
+ * Configs of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4. The
  * ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
  */
 import { didYouMean } from '../../base/closest-name.ts';
@@ -120,7 +120,7 @@ export const GROUP_CONFIGS = definitionsOf({
   }),
 });
 
-/** Settings for experts. As in Kafka, the description of a group contains them only if they are set. */
+/** Configs for experts. As in Kafka, the description of a group contains them only if they are set. */
 export const HIDDEN_GROUP_CONFIGS: ReadonlySet<string> = new Set([
   'consumer.assignor.offload.enable',
   'share.assignor.offload.enable',
@@ -132,7 +132,7 @@ export const HIDDEN_GROUP_CONFIGS: ReadonlySet<string> = new Set([
 
 const ONLY_OF_GROUPS = /^(errors\.deadletterqueue|share\.(auto|isolation|renew))\./;
 
-/** The brokers' setting for groups without a value of their own; null: there is none. */
+/** The brokers' config for groups without a value of their own; null: there is none. */
 export function brokerConfigFor(groupConfig: string): string | null {
   if (groupConfig === 'streams.assignor.name') return 'group.streams.assignors';
   return ONLY_OF_GROUPS.test(groupConfig) ? null : `group.${groupConfig}`;
@@ -173,7 +173,7 @@ export function otherConfigProblem(
   return valueProblem(name, value, range === undefined ? known.values : int(...range));
 }
 
-/** Why the settings of a group conflict: a member would be removed between two heartbeats. null: they do not. */
+/** Why the configs of a group conflict: a member would be removed between two heartbeats. null: they do not. */
 export function groupConflict(before: ReadonlyMap<string, string>, records: readonly ConfigRecord[]): Failure | null {
   const changed = new Map(records.map(({ name, value }) => [name, value]));
   const msOf = (name: string): number => {

@@ -1,4 +1,4 @@
-/** The effective value of topic settings that the controller uses: the topic's own, the brokers' default, or the static one. */
+/** The effective value of topic configs that the controller uses: the topic's own, the brokers' default, or the static one. */
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
@@ -6,11 +6,11 @@ import type { ControllerContext } from '../context.ts';
 import type { ControllerOptions } from '../options.ts';
 import type { Election, ElectionRules } from '../partitions/partition-change.ts';
 
-/** The settings that the controller itself uses. */
+/** The configs that the controller itself uses. */
 export const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
 export const UNCLEAN_LEADER_ELECTION = 'unclean.leader.election.enable';
 
-/** The source of settings: the present state, or the state after a unit. */
+/** The source of configs: the present state, or the state after a unit. */
 export interface ReplicationContext {
   readonly options: Pick<ControllerOptions, 'minInsyncReplicas' | 'uncleanLeaderElection'>;
   readonly state: { readonly configs: Pick<ConfigsView, 'valueOf'> };

@@ -1,4 +1,4 @@
-/** The settings of topics, and the values that each accepts. Names, ranges and defaults are those of Kafka 4.4. */
+/** The configs of topics, and the values that each accepts. Names, ranges and defaults are those of Kafka 4.4. */
 import { didYouMean } from '../../base/closest-name.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
@@ -167,10 +167,10 @@ export const TOPIC_CONFIGS = definitionsOf({
   }),
 });
 
-/** Valid topic settings that are not listed. Kafka's own tests use this one to create small segments. */
+/** Valid topic configs that are not listed. Kafka's own tests use this one to create small segments. */
 const UNLISTED: ReadonlyMap<string, ConfigValues> = new Map([['internal.segment.bytes', int()]]);
 
-/** Why this setting cannot be stored for a topic, or null if it can. `configs`: the available ones. */
+/** Why this config cannot be stored for a topic, or null if it can. `configs`: the available ones. */
 export function topicConfigProblem(
   name: string,
   value: string | null,

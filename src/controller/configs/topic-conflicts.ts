@@ -1,5 +1,5 @@
 /**
- * Checks whether the settings of a topic, each valid by itself, are valid together. The rules are those of Kafka 4.4, and some
+ * Checks whether the configs of a topic, each valid by itself, are valid together. The rules are those of Kafka 4.4, and some
  * also hold for the brokers' defaults. If a broker finds a conflict, it applies no changes to the topic until that is resolved.
  */
 import { type Failure, failure } from '../../base/error.ts';
@@ -9,12 +9,12 @@ import type { ControllerContext } from '../context.ts';
 import { itemsOf } from './config-types.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
-/** Returns the effective value of a topic's setting, or of the brokers' setting that is its default. */
+/** Returns the effective value of a topic's config, or of the brokers' config that is its default. */
 export type InForce = (topicConfig: string) => string;
 
-/** A setting that conflicts with another one. */
+/** A config that conflicts with another one. */
 interface Conflict {
-  /** Both are the names of topic settings. */
+  /** Both are the names of topic configs. */
   readonly name: string;
   readonly other: string;
   /** What `name` must be, compared to `other`. */
@@ -26,7 +26,7 @@ const AS_RETENTION = -2n;
 const UNLIMITED = -1n;
 const REMOTE_STORAGE = 'remote.storage.enable';
 
-/** Returns why these changes conflict with each other or with the topic's settings `before`, or null. */
+/** Returns why these changes conflict with each other or with the topic's configs `before`, or null. */
 export function topicConfigConflict(
   context: Pick<ControllerContext, 'options' | 'state'>,
   before: ReadonlyMap<string, string>,
@@ -82,7 +82,7 @@ function refusal(inForce: InForce, { name, other, wanted }: Conflict): Failure {
   );
 }
 
-/** The value of a setting as a number; `otherwise` if the stored text is not one, because it was not checked. */
+/** The value of a config as a number; `otherwise` if the stored text is not one, because it was not checked. */
 export function wholeNumber(text: string, otherwise: bigint): bigint {
   return /^[+-]?[0-9]+$/.test(text.trim()) ? BigInt(text.trim().replace(/^\+/, '')) : otherwise;
 }

@@ -18,7 +18,7 @@ export interface ChangedBroker {
 export class AcceptableReplicas {
   readonly #state: ReadonlyState;
   readonly #changed: ChangedBroker | null;
-  /** By broker: whether replicas are acceptable, by the number of their directory. null: none is. */
+  /** By broker: whether replicas are acceptable, by the number of their directory. null: no replica is. */
   readonly #known = new Map<number, Map<number, boolean> | null>();
 
   constructor(state: ReadonlyState, changed: ChangedBroker | null) {

@@ -1,5 +1,5 @@
 /**
- * Updates eligible leader replicas after changes of settings. If an ISR is large enough for a new min.insync.replicas, its
+ * Updates eligible leader replicas after changes of configs. If an ISR is large enough for a new min.insync.replicas, its
  * partition has no ELR. While the feature is off, no partition has one.
  */
 
@@ -22,7 +22,7 @@ import { lastBatch, type Scan, visitRows } from './row-scan.ts';
 const ROW_COST = 4;
 const VISIT_COST = 400;
 
-/** Decides all partitions with an ELR again, with the settings `after` the unit. */
+/** Decides all partitions with an ELR again, with the configs `after` the unit. */
 export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'valueOf'>, builder: BatchBuilder): Steps {
   const configs = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
   const { accepts: isAcceptable } = new AcceptableReplicas(decision.state, null);

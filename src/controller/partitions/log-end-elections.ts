@@ -45,7 +45,7 @@ export class LogEndElections {
     if ((state.partitions.leaderless > 0 || !logEnds.isEmpty) && canRequestLogEnds(this.#context)) this.#scanAt(nowMs);
   }
 
-  /** Starts a scan. The result tells whether a later scan has found that no election has to wait for a report. */
+  /** Starts a scan. The result reports whether a later scan has found that no election has to wait for a report. */
   refresh(nowMs: number): () => boolean {
     const before = this.#scans;
     this.#scanAt(nowMs);

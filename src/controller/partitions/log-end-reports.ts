@@ -33,9 +33,9 @@ export interface LogEndRequest {
 /** Why a broker has not reported a log end. */
 export interface LogEndFailure {
   readonly reason: string;
-  /** It does not pass by itself, like a missing login. */
+  /** The problem is permanent, like a missing login. */
   readonly isPermanent: boolean;
-  /** The broker came to the restored quorum with a copy of the metadata that had nothing newer. */
+  /** The broker joined the restored quorum with a copy of the metadata that had nothing newer. */
   readonly knowsNothingNewer?: true;
 }
 

@@ -47,7 +47,7 @@ export class RowElections {
     this.#elrEnabled = elrEnabled(context);
   }
 
-  /** Decides the first `count` of `rows`, grouped by topic. The builder must have room for all of them. */
+  /** Decides the first `count` of `rows`, grouped by topic. The builder must have space for all of them. */
   decide(rows: Int32Array, count: number): void {
     this.group(rows, count);
     for (let i = 0; i < count; i++) this.decideRow(rows[i] as number);

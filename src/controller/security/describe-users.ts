@@ -1,4 +1,4 @@
-/** Answers questions about quotas and SCRAM credentials, in steps. */
+/** Answers queries about quotas and SCRAM credentials, in steps. */
 import { failure, isFailure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import { credentialKey, entityKey } from '../../metadata/entity-tables.ts';

@@ -1,4 +1,4 @@
-/** ListTopics and DescribeTopics, in steps. The size of an answer is counted before anything is collected for it. */
+/** ListTopics and DescribeTopics, in steps. The size of a response is counted before anything is collected for it. */
 import { type Failure, isFailure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
@@ -19,7 +19,7 @@ import { valuesInOrder } from '../values-in-order.ts';
 const LOOK_UP = 1_000;
 const DESCRIBE = 2_000;
 const COUNT_PARTITION = 10;
-/** How many partitions of a topic one part of an answer contains. */
+/** How many partitions of a topic one part of a response contains. */
 const PIECE = 200;
 
 type Described = DescribeTopicsReply['topics'][number];
@@ -70,7 +70,7 @@ function* described(asked: Asked, command: DescribeTopicsCommand): Items<Describ
   return null;
 }
 
-/** Returns a failure if the topics alone are too large for an answer. */
+/** Returns a failure if the topics alone are too large for a response. */
 function allByName({ state, options }: Asked, work: StepWork): Generator<null, readonly Topic[] | Failure, void> {
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   return valuesInOrder(
@@ -81,7 +81,7 @@ function allByName({ state, options }: Asked, work: StepWork): Generator<null, r
   );
 }
 
-/** Reserves room for a topic with its partitions, or returns why there is none. */
+/** Reserves space for a topic with its partitions. Returns the failure if it does not fit, or null. */
 function* reserveTopic(
   { state }: Asked,
   budget: ResponseSizeBudget,
@@ -100,7 +100,7 @@ function* reserveTopic(
   return null;
 }
 
-/** Pieces of a large topic are separate parts of the answer; see {@link isContinued}. */
+/** Pieces of a large topic are separate parts of the response; see {@link isContinued}. */
 function* describeTopic({ state }: Asked, topic: Topic): Items<Described> {
   const { name, id: topicId } = topic;
   let configs = sortedByKey(state.configs.configsOf('TOPIC', name)).map(([key, value]) => ({ name: key, value }));

@@ -5,7 +5,7 @@
  *
  * 1. A client is throttled only while its bucket is overdrawn. So one large request always succeeds.
  * 2. A strict request then takes nothing. One of an older version takes its tokens anyway, and its client is asked to wait.
- * 3. A full bucket has no information, and may be forgotten.
+ * 3. A full bucket is the same as no bucket, so it may be forgotten.
  */
 
 import { type Failure, failure } from '../../base/error.ts';
@@ -15,7 +15,7 @@ import type { MutationClient } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 
 const KEY = 'controller_mutation_rate';
-/** The maximum in Kafka's answers: 24 days. */
+/** The maximum in Kafka's responses: 24 days. */
 const LONGEST_WAIT_MS = 2_147_483_647;
 
 /** The quota that applies to a client, and the bucket that it shares. */
@@ -69,7 +69,7 @@ export class MutationQuotas {
         return throttleMs;
       },
       take: (partitions) => {
-        // Rounded to milliseconds, so that a client that waited as long as it was told succeeds.
+        // Rounded to milliseconds, so that a client that waited for the throttle time succeeds.
         const overdrawnMs = waitMs();
         if (overdrawnMs > 0 && client.isStrict) {
           throttleMs = overdrawnMs;

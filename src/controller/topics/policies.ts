@@ -1,5 +1,5 @@
 /**
- * An operator's rules for topics and settings. The controller enforces them for every client. They replace Kafka's
+ * An operator's rules for topics and configs. The controller enforces them for every client. They replace Kafka's
  * `create.topic.policy.class.name` and `alter.config.policy.class.name`.
  */
 import { type Failure, failure } from '../../base/error.ts';
@@ -11,7 +11,7 @@ export interface Policies {
   readonly maxPartitionsPerTopic: number;
   /** A regular expression that the whole name of a new topic must match; null: any name. */
   readonly topicNamePattern: string | null;
-  /** Names of settings that no client may change. */
+  /** Names of configs that no client may change. */
   readonly fixedSettings: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export function replicationPolicy({ minReplicationFactor: min }: Policies, repli
   return violation(what, 'minReplicationFactor', 'ask for more');
 }
 
-/** Returns why a client must not change this setting, or null. */
+/** Returns why a client must not change this config, or null. */
 export function configPolicy({ fixedSettings }: Policies, name: string): Failure | null {
   if (!fixedSettings.includes(name)) return null;
   return violation(`'${name}' cannot be changed`, 'fixedSettings', 'leave it as it is');

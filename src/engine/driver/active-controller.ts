@@ -61,12 +61,12 @@ interface Caller {
   readonly deadlineMs: number;
   readonly reply: () => Reply;
   readonly done: Done;
-  /** The command timed out, and the client was told. */
+  /** The command timed out, and the client got the error. */
   hasReplied: boolean;
 }
 
 /**
- * Refusals after which a transaction waits: for room in the uncommitted tail, or for the end of a leadership that is
+ * Refusals after which a transaction waits: for space in the uncommitted tail, or for the end of a leadership that is
  * handed over once everything before is committed.
  */
 const WAITS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNCOMMITTED_TAIL_FULL', 'NOT_CONTROLLER']);
@@ -83,9 +83,9 @@ export class ActiveController {
   /** Heartbeats that would write records, and wait for the end of a transaction. */
   readonly #heldHeartbeats: CommandQueue;
   readonly #queries: LongQueries;
-  /** Questions and other commands alternate, so that neither delays the other. */
+  /** Queries and other commands alternate, so that neither delays the other. */
   #queriesFirst = false;
-  /** Commands without an answer yet: in a queue, or decided and not committed. */
+  /** Commands without a response yet: in a queue, or decided and not committed. */
   readonly #pendingCount = { commands: 0, heartbeats: 0 };
   readonly #units = new UncommittedUnits();
   readonly #decisions: DecisionLog;
@@ -307,7 +307,7 @@ export class ActiveController {
 
   #read(query: WaitingCommand<ReadCommand>, now: Now): void {
     const result = runShortQuery(this.#controller, query.command, now);
-    // There is always room: all waiting commands share one limit.
+    // This cannot overflow: all waiting commands share one limit.
     if (result === null) this.#queries.offer(query);
     else this.#respond(query, result);
   }
@@ -315,7 +315,7 @@ export class ActiveController {
   /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
   #respond({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
     const { raft, clock } = this.#context;
-    // The commit proves what was written. A broker that gets an outdated answer to a heartbeat soon sends the next one.
+    // The commit proves what was written. A broker that gets an outdated response to a heartbeat soon sends the next one.
     const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
     const waits = { endOffset: raft.logEndOffset, readRound, wrote, deadlineMs };
     this.#pending.add(waits, isFailure(reply) ? failed(reply) : { kind: 'reply', reply }, done);
@@ -439,7 +439,7 @@ export class ActiveController {
     } else if (!caller.hasReplied) {
       const result: CommandResult = refused === null ? { kind: 'reply', reply: caller.reply() } : failed(refused);
       const { deadlineMs, done } = caller;
-      // The commit of the end or abort marker proves the answer.
+      // The commit of the end or abort marker proves the response.
       const waits = { endOffset: this.#context.raft.logEndOffset, readRound: 0, wrote: refused === null, deadlineMs };
       this.#pending.add(waits, result, done);
     }
@@ -495,7 +495,7 @@ export class ActiveController {
     runEffects();
     if (result.kind === 'refused') {
       state.rollbackTo(baseOffset);
-      // Within a transaction this does not count as a refusal: the batch waits for room.
+      // Within a transaction this does not count as a refusal: the batch waits for space.
       const isNew = !transactional || records[0]?.kind === 'BeginTransaction';
       if (isNew && result.failure.code === 'UNCOMMITTED_TAIL_FULL') limiters.uncommittedBytes.noteRefused();
       return result.failure;

@@ -12,7 +12,7 @@ export interface WaitingCommand<C extends Command = Command> {
   readonly command: C;
   readonly deadlineMs: number;
   readonly done: Done;
-  /** Takes the parts of a long answer; null: the answer is sent as a whole. */
+  /** Takes the parts of a long response; null: the response is sent as a whole. */
   readonly parts: ReplyParts | null;
 }
 
@@ -66,7 +66,7 @@ export class CommandQueue<C extends Command = Command> {
   }
 }
 
-/** The answer of a node that is not the active controller. */
+/** The response of a node that is not the active controller. */
 export function notController(leader: LeaderAddress | null): { code: 'NOT_CONTROLLER'; message: string } {
   const endpoint = leader?.endpoints[0];
   const at = endpoint === undefined ? '' : ` at ${endpoint.host}:${endpoint.port}`;

@@ -20,7 +20,7 @@ export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, Recovered
   /**
    * The limits of the active controller, which is recreated with the state while the count of refusals goes on. Heartbeats
    * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
-   * bytes, but the active controller counts the refusals, because a transaction waits for room instead.
+   * bytes, but the active controller counts the refusals, because a transaction waits for space instead.
    */
   readonly limiters: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Limiter>>;
   /** The evidence about brokers' processes, which outlives the state. */

@@ -1,5 +1,5 @@
 /**
- * The levels of metadata.version and quorate.version that the other controllers support. Their fetches tell the leader, which raises a level only if
+ * The levels of metadata.version and quorate.version that the other controllers support. They report it in their fetches to the leader, which raises a level only if
  * all of them can follow. Values from an earlier epoch are dropped, since a controller may run another release by now.
  */
 
@@ -15,14 +15,14 @@ export interface MembershipDependencies extends Pick<DriverContext, 'clock' | 'r
   readonly raft: Pick<Raft, 'describe' | 'ledEpoch'>;
 }
 
-/** The version that a release supports which does not say. */
+/** The version to assume for a release that does not report one. */
 const UNSAID = 21;
 
 type Levels = Pick<FetchRequest, 'newestMetadataVersion' | 'newestQuorateVersion'>;
 
 export class ControllerLevels {
   readonly #context: MembershipDependencies;
-  /** Levels by node id: only members, and only what they said in this epoch. */
+  /** Levels by node id: only members, and only what they reported in this epoch. */
   #levels = new Map<number, Levels>();
   #epoch = 0;
 

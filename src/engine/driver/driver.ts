@@ -4,7 +4,7 @@
  *
  * The driver works in turns. Each event is posted to raft at once. The turn that follows does the bulk: it applies
  * committed batches, runs commands, answers parked fetches with everything that was appended, starts one flush for it,
- * and sends replies. So commands that arrive together share one flush and one answer to each follower.
+ * and sends replies. So commands that arrive together share one flush and one response to each follower.
  *
  * Invariants:
  * 1. Effects are carried out in the order that raft gave them, before the next event is posted.
@@ -90,7 +90,7 @@ export class Driver implements ControllerService {
   /** Why to resign, once the command that noticed the reason is finished. */
   #resignReason: RoleChangeReason | null = null;
   #stopping = false;
-  /** The observer was told that the driver has ended. */
+  /** The observer was notified that the driver has ended. */
   #ended = false;
 
   /**
@@ -249,7 +249,7 @@ export class Driver implements ControllerService {
     return { levels: features.all(), endOffset: offset(appliedEndOffset) };
   }
 
-  /** Stops in order: hands leadership over and closes the log, then calls `observer.shutdownComplete`. */
+  /** Stops gracefully: hands leadership over and closes the log, then calls `observer.shutdownComplete`. */
   shutdown(): void {
     if (this.#stopping || this.#turns.isStopped) return;
     this.#stopping = true;
@@ -516,7 +516,7 @@ export class Driver implements ControllerService {
     });
   }
 
-  /** May also be called while the log is being closed: the host waits to hear one result or the other. */
+  /** May also be called while the log is being closed: the host waits for either a clean stop or a failure. */
   #fatal(error: Error): void {
     if (this.#ended) return;
     this.#turns.stop();

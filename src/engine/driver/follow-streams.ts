@@ -6,7 +6,7 @@
  * 1. A follower gets contiguous batches, each once, and nothing at or above the stable offset; the first batch begins
  *    at its position or contains it.
  * 2. At most one read is in progress for each stream, and none while its sink is full.
- * 3. Bytes with a wrong checksum are sent to nobody: the node stops.
+ * 3. Bytes with a wrong checksum are never sent: the node stops.
  */
 
 import { sometimes } from '../../base/coverage.ts';

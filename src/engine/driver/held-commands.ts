@@ -1,4 +1,4 @@
-/** Commands that reach a controller during an election. They wait for its end, so that clients need not ask again and again who leads. */
+/** Commands that reach a controller during an election. They wait for its end, so that clients need not poll for the leader. */
 import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import type { Command } from '../../schema/commands/commands.ts';

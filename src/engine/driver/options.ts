@@ -35,7 +35,7 @@ export interface DriverObserver {
   measured?(what: Measured, ms: number): void;
   /** The node cannot go on (a bug, a failed disk, corruption), and has stopped all work. */
   fatal(error: Error): void;
-  /** An orderly shutdown has ended: leadership is handed over, the log is closed. */
+  /** A graceful shutdown has ended: leadership is handed over, the log is closed. */
   shutdownComplete(): void;
 }
 
@@ -83,7 +83,7 @@ export interface DriverOptions {
     readonly leaderImbalanceCheckIntervalMs: number;
     /** Default 1000. */
     readonly quotaWindowMs?: number;
-    /** A command without an answer by then fails: with OUTCOME_UNKNOWN if it was accepted, with REQUEST_TIMED_OUT if it was waiting. */
+    /** A command without a response by then fails: with OUTCOME_UNKNOWN if it was accepted, with REQUEST_TIMED_OUT if it was waiting. */
     readonly commandTimeoutMs: number;
   };
   /** If left out, there are no delegation tokens. */
@@ -98,7 +98,7 @@ export interface DriverOptions {
     readonly quotaWindows?: number;
     /** Default 10,000. */
     readonly maxPartitionsPerRequest?: number;
-    /** Size of one message to a follower of metadata: batches, or a piece of a snapshot. Default {@link FOLLOW_MESSAGE_BYTES}. */
+    /** Size of one message to a follower of metadata: batches, or a chunk of a snapshot. Default {@link FOLLOW_MESSAGE_BYTES}. */
     readonly followMessageBytes?: number;
     /** A new follower reads so many offsets of log instead of waiting for a snapshot. Default {@link SNAPSHOT_LOG_OFFSETS}. */
     readonly snapshotLogOffsets?: number;

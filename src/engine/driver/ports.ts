@@ -63,9 +63,9 @@ export interface Scheduler {
 
 // --- above: what the driver offers ----------------------------------------------------------------------------------
 
-/** Takes a long answer part by part, each as a reply with some of the items. The reply itself is the last part. */
+/** Takes a long response part by part, each as a reply with some of the items. The reply itself is the last part. */
 export interface ReplyParts {
-  /** The answer starts, or starts again: earlier parts are void. */
+  /** The response starts, or starts again: earlier parts are void. */
   begin(): void;
   add(part: Reply): void;
 }
@@ -73,9 +73,9 @@ export interface ReplyParts {
 /** What a node offers to the code that serves clients. */
 export interface ControllerService {
   /**
-   * Runs a command on the active controller. Any controller answers a question if it leads or follows, or if the client
+   * Runs a command on the active controller. Any controller answers a query if it leads or follows, or if the client
    * accepts what this node has applied (`local`). Calls back exactly once, never from within the call. `origin`: for
-   * the log. `parts`: takes the parts of a long answer; without it, the reply has all of it.
+   * the log. `parts`: takes the parts of a long response; without it, the reply has all of it.
    */
   submit(command: Command, done: (result: CommandResult) => void, origin?: Origin, parts?: ReplyParts): void;
   /**

@@ -158,7 +158,7 @@ export class QuorumService {
     this.#respond((leader) => done(problem === null ? null : { ...problem, leader }));
   }
 
-  /** Answers within a turn. Once a change is committed or refused, the answer stays true even if the node stops meanwhile. */
+  /** Answers within a turn. Once a change is committed or refused, the response stays true even if the node stops meanwhile. */
   #respond(give: (leader: LeaderAddress | null) => void): void {
     const leader = this.#context.leader();
     const respond = (): void => give(leader);

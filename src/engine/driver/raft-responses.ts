@@ -20,7 +20,7 @@ type Dependencies = Pick<DriverContext, 'fatal' | 'isStopped' | 'log' | 'transpo
  * it in one go, and does nothing else meanwhile. There is always at least one batch.
  */
 const CHUNK_BYTES = 1024 * 1024;
-/** Number of snapshot pieces that are read for other controllers at once. A controller that is refused soon asks again. */
+/** Number of snapshot chunks that are read for other controllers at once. A controller that is refused soon asks again. */
 const MAX_SNAPSHOT_PIECES = 64;
 
 export class RaftResponses {

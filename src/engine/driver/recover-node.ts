@@ -111,7 +111,7 @@ export function recoverNode(
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,
       ),
-      // Leaves room for the one record by which a batch may exceed the limit, and for the native encoding of the same records.
+      // Leaves space for the one record by which a batch may exceed the limit, and for the native encoding of the same records.
       maxBatchBytes: Math.floor((options.limits.maxBatchBytes * 3) / 4),
       defaultPartitions: options.defaults.partitions,
       defaultReplicationFactor: options.defaults.replicationFactor,

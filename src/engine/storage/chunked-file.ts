@@ -1,4 +1,4 @@
-/** A file read from front to back in large pieces, with one piece in memory at a time. For recovery and tools. */
+/** A file read from front to back in large chunks, with one chunk in memory at a time. For recovery and tools. */
 import type { DiskReader } from './disk.ts';
 
 /** A window that moves over a file. */
@@ -27,7 +27,7 @@ export class ChunkedFile {
     return this.#window.subarray(position - this.#start, Math.max(end, position) - this.#start);
   }
 
-  /** One piece of the file from `position` on: at least 4096 bytes, unless the file ends before that. */
+  /** One chunk of the file from `position` on: at least 4096 bytes, unless the file ends before that. */
   chunkAt(position: number): Uint8Array {
     return this.at(position, Math.min(Math.max(this.#chunkBytes, 4096), this.size - position));
   }

@@ -14,9 +14,9 @@ export type DiskOp =
   | { readonly kind: 'preallocate'; readonly path: string; readonly from: number; readonly to: number }
   | { readonly kind: 'truncate'; readonly path: string; readonly size: number }
   | { readonly kind: 'rename'; readonly from: string; readonly to: string }
-  /** Removes a file; it is no error if it does not exist. */
+  /** Removes a file; it is not an error if it does not exist. */
   | { readonly kind: 'remove'; readonly path: string }
-  /** Creates a directory; it is no error if it exists already. */
+  /** Creates a directory; it is not an error if it exists already. */
   | { readonly kind: 'makeDirectory'; readonly path: string }
   /** Makes created, renamed and removed entries of a directory durable ('' is the node's directory itself). */
   | { readonly kind: 'flushDirectory'; readonly path: string };

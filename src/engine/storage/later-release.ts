@@ -4,7 +4,7 @@ import { NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
 import { BATCH_HEADER_BYTES, type BatchHeader, foreignFormat, tryReadBatchHeader } from '../../schema/bytes/batch.ts';
 import type { DiskReader } from './disk.ts';
 
-/** Says if this release may not know the records of a batch, by its metadata.version; null: it knows them. */
+/** Why this release may not know the records of a batch, by its metadata.version; null: it knows them. */
 export function laterLevel({ metadataVersion }: BatchHeader): string | null {
   if (metadataVersion <= NEWEST_METADATA_VERSION) return null;
   return `metadata.version ${metadataVersion}; this release reads up to ${NEWEST_METADATA_VERSION}`;

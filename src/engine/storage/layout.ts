@@ -14,7 +14,7 @@ export const LOCK_FILE = '.lock';
 export const ELECTION_HISTORY = 'election-history';
 /** The epoch and vote that a voter must remember. */
 export const QUORUM_STATE: string = `${LOG_DIRECTORY}/quorum-state`;
-/** Exists from an orderly stop to the first write after it. */
+/** Exists from a graceful stop to the first write after it. */
 export const CLEAN_MARKER: string = `${LOG_DIRECTORY}/clean-shutdown`;
 
 /** Makes new, renamed and removed files of the log durable. */

@@ -48,7 +48,7 @@ export function formatMetaProperties(properties: MetaProperties): string {
   return `${text}${checksumLine(text)}`;
 }
 
-/** The text of the file in the directory of a Kafka process: Kafka writes it anew, and would keep a checksum that is wrong. */
+/** The text of the file in the directory of a Kafka process: Kafka writes it again, and would keep a checksum that is wrong. */
 export function kafkaMetaProperties({ clusterId, nodeId, directoryId }: MetaProperties): string {
   const lines = [`cluster.id=${escaped(clusterId)}`, `directory.id=${directoryId}`, `node.id=${nodeId}`, 'version=1'];
   return `${lines.join('\n')}\n`;

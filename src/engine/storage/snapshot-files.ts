@@ -92,7 +92,7 @@ export function checkSnapshot(disk: DiskReader, id: OffsetAndEpoch, chunkBytes: 
   return head;
 }
 
-/** Reads a snapshot file from start to end in pieces; throws CORRUPT with its name. For start-up. */
+/** Reads a snapshot file from start to end in chunks; throws CORRUPT with its name. For start-up. */
 export function readSnapshot(
   disk: DiskReader,
   id: OffsetAndEpoch,

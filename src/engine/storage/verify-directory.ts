@@ -54,7 +54,7 @@ export type FileFound =
   | ({ readonly kind: 'quorumState'; readonly path: string } & QuorumState)
   | ({ readonly kind: 'snapshot'; readonly path: string } & BatchesFound)
   | ({ readonly kind: 'segment'; readonly path: string } & BatchesFound)
-  /** Exists from an orderly stop to the first write after it. */
+  /** Exists from a graceful stop to the first write after it. */
   | { readonly kind: 'cleanStop'; readonly path: string; readonly endOffset: number }
   /** Being written, or left by a crash; the next start removes it. */
   | { readonly kind: 'unfinished'; readonly path: string; readonly sizeBytes: number };

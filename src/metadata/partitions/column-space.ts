@@ -33,7 +33,7 @@ export class ColumnSpace {
     return new Uint8Array(this.#memory, at, length);
   }
 
-  /** The position of `bytes` free bytes in `#memory`. If there is no room, this allocates new memory, and arrays in use keep the old one. */
+  /** The position of `bytes` free bytes in `#memory`. If there is not enough space, this allocates new memory, and arrays in use keep the old one. */
   #take(bytes: number): number {
     if (this.#used + bytes > this.#memory.byteLength) {
       this.#memory = new ArrayBuffer(Math.max(2 * this.#memory.byteLength, bytes));

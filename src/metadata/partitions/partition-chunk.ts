@@ -62,13 +62,13 @@ export function newChunk(rows: number): PartitionChunk {
   return chunkOver(new ArrayBuffer(rows * BYTES_PER_ROW), rows, new Map(), new Map());
 }
 
-/** A copy that nobody else holds. */
+/** A copy that no frozen view holds. */
 export function copyChunk(chunk: PartitionChunk): PartitionChunk {
   const buffer = chunk.leaders.buffer.slice(0) as ArrayBuffer;
   return chunkOver(buffer, chunk.leaders.length, new Map(chunk.longLists), new Map(chunk.extras));
 }
 
-/** A copy with room for more rows, which are free. */
+/** A copy with space for more rows, which are free. */
 export function grownChunk(chunk: PartitionChunk, rows: number): PartitionChunk {
   const buffer = new ArrayBuffer(rows * BYTES_PER_ROW);
   const grown = chunkOver(buffer, rows, new Map(chunk.longLists), new Map(chunk.extras));

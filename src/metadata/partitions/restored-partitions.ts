@@ -27,7 +27,7 @@ import { MAX_REPLICAS } from './isr-mask.ts';
 export const MIN_EPOCH_INCREASE = 1_000_000;
 /** Each broker opens a log for every partition that lists it. More than this could exceed its limits of files. */
 export const MAX_PARTITIONS_ON_ALL_BROKERS = 10_000;
-/** Leaves room for the elections after the restore. */
+/** Leaves epochs for the elections after the restore. */
 const MAX_RESTORED_EPOCH = 2_000_000_000;
 
 export interface RestoreOptions {

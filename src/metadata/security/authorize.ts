@@ -2,7 +2,7 @@
  * Decides by ACLs whether an operation is allowed, with Kafka's rules:
  *
  * 1. An ACL that denies wins over all that allow.
- * 2. Permission to read, write, delete or alter a resource includes describing it, and permission to alter its settings
+ * 2. Permission to read, write, delete or alter a resource includes describing it, and permission to alter its configs
  *    includes reading them. Denying one does not deny the other.
  * 3. What no ACL allows is denied.
  */

@@ -1,6 +1,6 @@
 /**
- * Finds the secrets in the metadata: values of settings that are passwords or keys, and the data to check users' passwords.
- * Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a setting, and empty
+ * Finds the secrets in the metadata: values of configs that are passwords or keys, and the data to check users' passwords.
+ * Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a config, and empty
  * keys for a user, which no password matches.
  */
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
@@ -44,7 +44,7 @@ export function secretText(record: RecordWithSecrets): string {
   return `${name} of ${whose}`;
 }
 
-/** The record that removes a setting or user whose secret is only a mark. */
+/** The record that removes a config or user whose secret is only a mark. */
 export function removalOf(record: RecordWithSecrets): MetadataRecord {
   if (record.kind === 'Config') return { ...record, value: null };
   return { kind: 'RemoveUserScramCredential', name: record.name, mechanism: record.mechanism };

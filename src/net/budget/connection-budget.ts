@@ -1,6 +1,6 @@
 /**
  * One budget of connections, memory and work for all protocols. At a limit it closes the connections that waste the
- * most, and does not reject new ones: otherwise whoever came first could lock everybody else out.
+ * most, and does not reject new ones: otherwise the first client could lock out all others.
  *
  * Invariants:
  * 1. At most `maxConnections` are open, and together they hold at most `maxBytes` after each check.

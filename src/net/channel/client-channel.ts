@@ -43,7 +43,7 @@ export class ClientChannel {
   readonly #streams = new Set<Cancellable>();
   #closed = false;
 
-  /** Connects to `address` (`host:port`) with the first call, or when {@link state} is told to. */
+  /** Connects to `address` (`host:port`) with the first call, or when {@link state} is asked to connect. */
   constructor(address: string, tls: ChannelTls, options: ChannelOptions, names: NameLookups = nameLookups) {
     const security = channelSecurity(tls, address);
     this.#way = { names, signal: this.#connecting.signal, lastError: null };

@@ -5,11 +5,11 @@ import { QuorateError } from '../../base/error.ts';
 const DEFAULT_LIMITS = {
   /** The largest message that a client may send; beyond it the call ends with RESOURCE_EXHAUSTED. */
   maxRequestBytes: 16 * 1024 * 1024,
-  /** The largest answer to a command; beyond it the answer is MESSAGE_TOO_LARGE. */
+  /** The largest answer to a command; beyond it the response is MESSAGE_TOO_LARGE. */
   maxResponseBytes: 16 * 1024 * 1024,
   /** Commands in flight on one pipelined stream; beyond it a command is answered OVERLOADED. */
   maxCommandsPerStream: 4096,
-  /** Reads in flight on one pipelined stream; the next read, and all commands behind it, wait for an answer. */
+  /** Reads in flight on one pipelined stream; the next read, and all commands behind it, wait for a response. */
   maxReadsPerStream: 16,
   /** Pipelined command streams on the whole listener; beyond it a stream ends with OVERLOADED. */
   maxCommandStreams: 10_000,
@@ -17,16 +17,16 @@ const DEFAULT_LIMITS = {
   maxUnaryCalls: 4096,
   /** Bytes that may wait for one slow reader before its stream is paused. */
   maxPendingBytes: 2 * 1024 * 1024,
-  /** Bytes of answers that may wait for one client that does not read; beyond it reads are OVERLOADED. */
+  /** Bytes of responses that may wait for one client that does not read; beyond it reads are OVERLOADED. */
   maxWaitingResponseBytes: 32 * 1024 * 1024,
   /**
-   * Requests of one controller on one stream that have no answer yet, or whose answer it has not read;
+   * Requests of one controller on one stream that have no response yet, or whose response it has not read;
    * beyond it the stream ends with OVERLOADED.
    */
   maxRaftRequestsPerStream: 64,
   /** Streams of other controllers, two for each; beyond it a stream ends with OVERLOADED. */
   maxRaftStreams: 4096,
-  /** Bytes of answers to unary calls that clients have not read yet; beyond it reads are OVERLOADED. */
+  /** Bytes of responses to unary calls that clients have not read yet; beyond it reads are OVERLOADED. */
   maxUnaryResponseBytes: 256 * 1024 * 1024,
   /** Calls at once on one connection. */
   maxCallsPerConnection: 1000,

@@ -199,7 +199,7 @@ function ownBytes(bytes: Uint8Array): Uint8Array {
 
 type Piece = Omit<Extract<FetchSnapshotResponse['content'], { readonly kind: 'bytes' }>, 'kind'>;
 
-/** The fields of a piece; `snapshotId` is null if there is no snapshot. */
+/** The fields of a chunk; `snapshotId` is null if there is no snapshot. */
 type Slots = { readonly [K in keyof Piece]: K extends 'snapshotId' ? Piece[K] | null : Piece[K] };
 
 const piece: ValueCodec<Body<FetchSnapshotResponse, ResponseHead>> = mapped<

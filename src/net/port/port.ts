@@ -31,7 +31,7 @@ export interface Arrival {
 /** Serves a connection, and owns its socket from then on. */
 export type ConnectionHandler = (arrival: Arrival) => void;
 
-/** The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client is told why. */
+/** The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client gets an explanation. */
 export type ConnectionHandlers = Partial<Record<'grpc' | 'kafka' | 'http', ConnectionHandler>>;
 
 export interface PortOptions {
@@ -150,7 +150,7 @@ export class Port {
   }
 }
 
-/** The answer to browsers and probes, which show or log it. */
+/** The response to browsers and probes, which show or log it. */
 const NO_HTTP = [
   'HTTP/1.1 400 Bad Request',
   'Content-Type: text/plain; charset=utf-8',

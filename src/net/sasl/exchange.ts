@@ -5,7 +5,7 @@ export type SaslStep =
   /** The client must continue. */
   | { readonly kind: 'challenge'; readonly bytes: Uint8Array }
   | { readonly kind: 'accepted'; readonly bytes: Uint8Array; readonly identity: Identity }
-  /** `why` is only for the log. The client is not told whether the user exists. */
+  /** `why` is only for the log. The client does not learn whether the user exists. */
   | { readonly kind: 'refused'; readonly user: string | null; readonly why: string };
 
 /** The result of a successful login. */

@@ -33,7 +33,7 @@ export function handleEndQuorumEpoch(core: Core, replyTo: ReplyTo, request: EndQ
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'EndQuorumEpoch' });
 }
 
-/** The first candidate in the list stands at once. Each later one waits longer, to leave those before it time. */
+/** The first candidate in the list campaigns at once. Each later one waits longer, to give those before it time to win. */
 function turnDelayMs(core: Core, request: EndQuorumEpochRequest): number {
   const self: NodeId = core.options.self.id;
   const { preferredCandidates: candidates } = request;

@@ -26,7 +26,7 @@ export function nextDiscoveryMs(core: Core, role: Unattached): number {
   return core.pending.size > 0 ? core.pending.earliestDeadlineMs() : role.discoverAtMs;
 }
 
-/** Reads only what the answer says about the leader. Its records come again with the first real fetch. */
+/** Reads only what the response says about the leader. Its records come again with the first real fetch. */
 export function onDiscoveryResponse(core: Core, role: Unattached, response: FetchResponse): void {
   processResponseHead(core, response);
   if (core.role === role) onDiscoveryFailed(core, role);

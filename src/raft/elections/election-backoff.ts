@@ -10,7 +10,7 @@
 /** The number of elections with their usual times. */
 const USUAL = 2;
 const MAX_FACTOR = 8;
-/** So many lost elections within this time are no accident: candidates that collide by chance rarely collide again. */
+/** This many lost elections within this time indicate a real problem: candidates that collide by chance rarely collide again. */
 const OFTEN = 3;
 const OFTEN_WITHIN_MS = 60_000;
 
@@ -33,7 +33,7 @@ export class ElectionBackoff {
     return Math.min(2 ** Math.min(Math.max(0, this.#failedEpochs - USUAL), 20), MAX_FACTOR);
   }
 
-  /** Notes that this node lost an election that it began. Returns whether this happens often. */
+  /** Notes that this node lost an election that it began. Returns whether it keeps losing. */
   noteLost(nowMs: number): boolean {
     this.#lostMs = [...this.#lostMs, nowMs].slice(-OFTEN);
     const [first = nowMs] = this.#lostMs;

@@ -6,7 +6,7 @@ import { WHAT_TO_DO } from '../identity/formed-apart.ts';
 import { majorityOf } from '../majority.ts';
 import type { Prospective } from '../roles.ts';
 
-/** After a lost pre-vote: says why, if it will be lost again and again. */
+/** After a lost pre-vote: reports the reason if every further one will be lost too. */
 export function reportElectionStall(core: Core, role: Prospective): void {
   const why = core.log.end === 0 ? whyEmptyOnesWait(core, role) : whyNoMajority(core);
   if (why !== null) core.outbox.emit({ kind: 'standstill', why });

@@ -45,7 +45,7 @@ export function pollProspective(core: Core, role: Prospective): void {
   } else askForVotes(core, role);
 }
 
-/** Returns to the previous role, and asks for pre-votes again soon. Only an answer from the leader ends the doubt. */
+/** Returns to the previous role, and asks for pre-votes again soon. Only a response from the leader ends the doubt. */
 function loseProspective(core: Core, role: Prospective, why: string): void {
   reportElectionStall(core, role);
   const { leaderId } = core.quorumState;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { majorityOf } from '../majority.ts';
 import type { VoterSet } from '../membership/voters.ts';
 
-/** `failed`: there is no answer so far, but one may still come. */
+/** `failed`: there is no response so far, but one may still come. */
 type VoteState = 'open' | 'failed' | 'granted' | 'rejected';
 
 /** Which voters granted their vote, which refused, and when to ask the others. */
@@ -19,7 +19,7 @@ export class VoteTally {
     }
   }
 
-  /** Records a voter's answer. Only the first one counts. */
+  /** Records a voter's response. Only the first one counts. */
   settle(id: NodeId, state: 'granted' | 'rejected'): void {
     if (this.#isUndecided(id)) this.#states.set(id, state);
     this.#askAtMs.delete(id);
@@ -29,7 +29,7 @@ export class VoteTally {
     this.#askAtMs.delete(id);
   }
 
-  /** Asks a voter again later, because its answer may change. Until then, it counts as open. */
+  /** Asks a voter again later, because its response may change. Until then, it counts as open. */
   askAgain(id: NodeId, againAtMs: number): void {
     if (this.#isUndecided(id)) this.#askAtMs.set(id, againAtMs);
   }

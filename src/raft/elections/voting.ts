@@ -4,8 +4,8 @@
  * Invariants:
  * 1. A node grants at most one vote per epoch, after writing it down (invariant 1 of `outbox.ts`). No other process of the same replica gets that vote.
  * 2. It does not vote for a node whose log is behind its own.
- * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no ballot, except that a higher epoch is adopted.
- *    Another process of the living leader is told that it is one.
+ * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no quorum state, except that a higher epoch is adopted.
+ *    A second process with the living leader's identity gets an error that says so.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -44,7 +44,7 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
   if (preVote && !voteGranted && core.role.kind === 'follower') notePreVoteDenied(core, core.role, replica.id);
 }
 
-/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it stands at once. */
+/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it campaigns at once. */
 function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
   if (role.campaignReason?.cause === 'connection-lost' && candidate === onlyOtherCandidate(core, role))
     role.electionDeadlineMs = core.nowMs;

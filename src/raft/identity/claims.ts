@@ -3,8 +3,8 @@
  * once; then this node continues as before.
  *
  * Invariants:
- * 1. An epoch that leaves too few for later elections is accepted only if it is little ahead of ours. So no single message can use
- *    them up.
+ * 1. An epoch close to the maximum is accepted only if it is slightly ahead of ours. So no single message can exhaust
+ *    the epochs.
  * 2. While its leader is alive, a node accepts a higher epoch only in requests from voters (section 4.2.3 of the Raft dissertation).
  *    KRaft accepts it from any node. If this node's voter set is old, the sender may be a voter after all: then the others elect it,
  *    or it asks again when the leader has fallen silent. isolated-replicas.ts helps replicas that are stuck in such an epoch.
@@ -61,7 +61,7 @@ export function validateResponse(core: Core, from: NodeId, response: RaftRespons
   return false;
 }
 
-/** Adopts a newer epoch from an answer whose request was cancelled or has timed out. The rest of the answer does not count. */
+/** Adopts a newer epoch from a response whose request was cancelled or has timed out. The rest of the response does not count. */
 export function handleLateResponse(core: Core, from: NodeId, response: RaftResponse): void {
   if (response.epoch <= core.epoch || !validateResponse(core, from, response)) return;
   sometimes('raft: newer epoch in a late answer');

@@ -1,6 +1,6 @@
 /**
  * Elects the first leader of a cluster. An empty voter cannot tell a new cluster from a lost disk that was formatted again, and a
- * majority of empty voters would form the cluster anew. So an empty voter asks the others first.
+ * majority of empty voters would form the cluster again. So an empty voter asks the others first.
  *
  * Invariants:
  * 1. An empty voter begins an epoch only when each other voter has said that it is empty too, or has been silent for `firstLeaderWaitMs`.
@@ -26,7 +26,7 @@ function endReportedBy(request: RaftRequest): OffsetAndEpoch | null {
   return request.kind === 'Fetch' ? { offset: request.fetchOffset, epoch: request.lastFetchedEpoch } : null;
 }
 
-/** Notes what the answer to a pre-vote says about the voter. */
+/** Notes what the response to a pre-vote says about the voter. */
 export function noteVoter(core: Core, from: NodeId, { error, preVote, voteGranted }: VoteResponse): void {
   if (error === 'INVALID_VOTER_KEY') core.otherLogs.onOtherDisks.add(from);
   else core.otherLogs.onOtherDisks.delete(from);

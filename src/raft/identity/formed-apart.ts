@@ -1,12 +1,12 @@
 /**
  * Keeps two logs under one cluster id apart. When a majority of the voters has lost its directories and was formatted again,
- * it may form the cluster anew. Then a controller with the old log may return. The two logs never mix: neither side truncates
+ * it may form the cluster again. Then a controller with the old log may return. The two logs never mix: neither side truncates
  * the other's log, votes for it or counts it.
  *
  * Invariants:
  * 1. A leader's log names every directory that a committed record has ever named as a voter's, among the voters or the
- *    removed voters. A follower that knows of another one has another log, and is not served.
- * 2. A follower that is told so leaves that leader, and keeps its log unchanged.
+ *    removed voters. A follower that knows any other directory has a different log, and is not served.
+ * 2. A follower that is rejected for this reason leaves that leader, and keeps its log unchanged.
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { Epoch, NodeId } from '../../base/ids.ts';

@@ -13,7 +13,7 @@
  * What this does not prevent:
  * - The leader keeps the process that it served first, even if that one runs on the copy. Records that the original acknowledged
  *   may then be on fewer disks than the leader counts.
- * - Before there is a leader, nobody compares the two. In one epoch they may vote for different candidates, or stand themselves,
+ * - Before there is a leader, nobody compares the two. In one epoch they may vote for different candidates, or campaign themselves,
  *   so two leaders of one epoch are possible while both run. (A voter does not give its own vote to both of them.)
  * - A release that sends no incarnation id is served beside the other process.
  */

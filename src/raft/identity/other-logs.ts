@@ -38,7 +38,7 @@ export class OtherLogs {
     return this.#doubtedMs.get(id) ?? this.startedMs;
   }
 
-  /** A log with committed records: its owner says so, or it is longer than leaders that committed nothing can have made it. */
+  /** A log with committed records: its owner reports that, or it is longer than leaders without a commit could have made it. */
   committed(): { readonly id: NodeId; readonly end: OffsetAndEpoch } | null {
     for (const [id, end] of this.#ends)
       if (this.#committed.has(id) || end.offset > MAX_FIRST_RECORDS * end.epoch) return { id, end };

@@ -1,6 +1,6 @@
 /**
  * Finds the endpoints of other nodes. The log has those that a voter had when its record was written, the configuration has the intended
- * ones, and a node reports its own. After a move, some of them are out of date. Which ones shows only when a node answers.
+ * ones, and a node reports its own. After a move, some of them are out of date. Only a response shows which ones still work.
  *
  * Invariants:
  * 1. Endpoints that answer are kept. If they do not answer, the next ones are tried, and the former ones again when no others are left.
@@ -17,7 +17,7 @@ type Place = readonly Endpoint[];
 interface Search {
   /** Endpoints that have not answered since others did. */
   silent: readonly Place[];
-  /** Requests without an answer. One that was given up early means nothing; several in a row do. */
+  /** Requests without a response. One that was given up early means nothing; several in a row do. */
   readonly failures: Streak;
 }
 
@@ -60,7 +60,7 @@ export class Locations {
     if (search.silent.length > 0) search.silent = search.silent.filter((other) => !sameEndpoints(other, place));
   }
 
-  /** Notes that nobody answered there, or another node did. */
+  /** Notes that there was no response at these endpoints, or that another node responded. */
   failed(id: NodeId, place: Place, known: readonly Place[]): void {
     const search = this.#getOrCreateSearch(id);
     search.failures.end();

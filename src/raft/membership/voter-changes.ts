@@ -52,7 +52,7 @@ export function changeVoters(core: Core, change: VoterChange, dryRun: boolean): 
 }
 
 /**
- * A voter is removed with its directory in the log, whatever the operator said. While the log has none, no replica with that
+ * A voter is removed with its directory in the log, whichever the operator named. While the log has none, no replica with that
  * id can rejoin by itself, because each may be the one that was meant (invariant 4).
  */
 function removedAfter({ voters, log }: Core, change: VoterChange): readonly ReplicaKey[] {

@@ -1,9 +1,9 @@
 /**
  * Reads at followers. A follower asks its leader, once for all waiting reads, up to which offset it must have
- * applied the log before it may answer them. The leader confirms its answer like its own reads.
+ * applied the log before it may answer them. The leader confirms its response like its own reads.
  *
  * Invariants:
- * 1. The leader notes the offset and begins the round after the question arrived, and after a record of this epoch is
+ * 1. The leader notes the offset and begins the round after the request arrived, and after a record of this epoch is
  *    committed. So everything that was acknowledged before is below the offset.
  * 2. The leader sends the offset only when its round is confirmed.
  */
@@ -18,7 +18,7 @@ import type { ParkedReadOffset } from '../replication/parked-requests.ts';
 import { replicaName } from '../replication/replica-progress.ts';
 import type { Leader } from '../roles.ts';
 
-/** At the leader: takes a question, which {@link respondToReadOffsets} answers. */
+/** At the leader: takes a request, which {@link respondToReadOffsets} answers. */
 export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffsetRequest): void {
   if (!leads(core, replyTo, request)) return;
   const { readOffsets } = core.role;
@@ -32,7 +32,7 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
   if (older !== undefined) core.refuse(older.replyTo, older.request, 'REQUEST_TIMED_OUT');
 }
 
-/** At the leader: answers questions that are confirmed by now (invariants 1 and 2), and rejects those whose time is up. */
+/** At the leader: answers requests that are confirmed by now (invariants 1 and 2), and rejects those whose time is up. */
 export function respondToReadOffsets(core: Core, leader: Leader): void {
   const { highWatermark, readOffsets } = leader;
   if (readOffsets.size === 0) return;

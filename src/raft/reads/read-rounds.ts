@@ -1,9 +1,9 @@
 /**
- * Rounds that confirm reads. The leader names the newest round in its answers to fetches, and each voter sends
+ * Rounds that confirm reads. The leader names the newest round in its responses to fetches, and each voter sends
  * it back in its next fetch. When a majority has done so, no other node can have led before the round began.
  *
  * Invariants:
- * 1. A read joins a round only while no answer has named the round. So every fetch that names it was sent after the read.
+ * 1. A read joins a round only while no response has named the round. So every fetch that names it was sent after the read.
  * 2. Only fetches of this leader's epoch count.
  * 3. A read never joins a confirmed round. A sole voter confirms rounds without naming them, and may have added a voter since.
  */
@@ -29,13 +29,13 @@ export class ReadRounds {
     return this.#newest;
   }
 
-  /** The round to name in an answer. No more reads join it. */
+  /** The round to name in a response. No more reads join it. */
   name(): number {
     this.#isNamed = true;
     return this.#newest;
   }
 
-  /** Whether the sender of a fetch with that round should be told of a newer one. */
+  /** Whether the sender of a fetch with that round should be notified of a newer one. */
   isAsking({ readRound }: { readonly readRound: number }): boolean {
     return this.#newest > this.#confirmed && readRound < this.#newest;
   }

@@ -4,9 +4,9 @@
  * Invariants:
  * 1. Everything before the offset of a fetch is on disk here, because the leader counts it.
  * 2. A follower appends only batches that follow its log end, with epochs that do not decrease and are not above its own. It
- *    appends either all batches of an answer or none.
+ *    appends either all batches of a response or none.
  * 3. Nothing below the high watermark is ever truncated.
- * 4. A follower adopts the leader's high watermark only from an answer that confirms its log up to the offset of the fetch.
+ * 4. A follower adopts the leader's high watermark only from a response that confirms its log up to the offset of the fetch.
  */
 
 import { assertNever, must } from '../../base/assert.ts';
@@ -64,7 +64,7 @@ export function onConnectionLost(core: Core, role: Follower): void {
   core.voidRequests();
   const { self, lostLeaderDelayMs } = core.options;
   const other = onlyOtherCandidate(core, role);
-  // Two candidates need no luck to stay apart. The first one only leaves the other time to notice the loss as well.
+  // Two candidates do not need random delays to avoid a collision. The first waits only until the other has noticed the loss too.
   const share = other !== null && self.id < other ? 0.1 : 1;
   const delayMs = other === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
   doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
@@ -116,7 +116,7 @@ export function onFetchResponse(core: Core, role: Follower, response: FetchRespo
   const { content, highWatermark, readRound } = response;
   role.readRound = readRound;
   if (content.kind === 'batches') noteFetched(core, role.leaderId, sizeOf(content.batches));
-  // Only an answer to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
+  // Only a response to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
   const isOnLeadersLog = content.kind === 'none' || content.kind === 'batches';
   if (highWatermark !== null && isOnLeadersLog)
     core.raiseHighWatermark(Math.min(highWatermark, core.log.end) as Offset);
@@ -143,7 +143,7 @@ export function refusedByLeader(core: Core, role: Follower, response: ResponseHe
   }
   if (response.error !== 'NOT_LEADER_OR_FOLLOWER') return;
   sometimes('raft: leader says that it leads no more');
-  // The leader is about to say which voter should stand first. Leave time for that message to arrive.
+  // The leader is about to name the voter that should campaign first. Leave time for that message to arrive.
   const { lostLeaderDelayMs } = core.options;
   doubtLeader(
     core,
@@ -153,7 +153,7 @@ export function refusedByLeader(core: Core, role: Follower, response: ResponseHe
   );
 }
 
-/** Returns false if the answer makes no sense and nothing was taken from it. */
+/** Returns false if the response makes no sense and nothing was taken from it. */
 function takeContent(core: Core, role: Follower, response: FetchResponse): boolean {
   const { content } = response;
   switch (content.kind) {

@@ -23,10 +23,10 @@ export interface ParkedFetch extends Parked {
   readonly recordsAtMs: number;
 }
 
-/** A follower's question from which offset on it may answer reads. */
+/** A follower's request for the offset from which it may answer reads. */
 export interface ParkedReadOffset extends Parked {
   readonly request: ReadOffsetRequest;
-  /** The answer, to be sent once its round is confirmed; null: the high watermark is not known yet in this epoch. */
+  /** The response, to be sent once its round is confirmed; null: the high watermark is not known yet in this epoch. */
   proof: { readonly offset: Offset; readonly round: number } | null;
 }
 
@@ -41,7 +41,7 @@ export class ParkedRequests<T extends Parked> {
     return this.#parked.has(replica);
   }
 
-  /** Returns the request that this one replaces, if any: it still needs an answer. */
+  /** Returns the request that this one replaces, if any: it still needs a response. */
   park(request: T): T | undefined {
     const older = this.#parked.get(request.replica);
     this.#parked.set(request.replica, request);

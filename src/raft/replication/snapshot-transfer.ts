@@ -46,7 +46,7 @@ function serveSnapshot(core: Core, leader: Leader, replyTo: ReplyTo, request: Fe
   replica.lastFetchMs = nowMs;
   if (isVoter) noteVoterHeard(core, leader, id);
   const { snapshotId, position } = request;
-  // The snapshot from formatting belongs to this node alone.
+  // The bootstrap snapshot is local to this node, and is never served.
   if (snapshotId.offset === 0) {
     core.refuse(replyTo, request, 'SNAPSHOT_NOT_FOUND');
     return;

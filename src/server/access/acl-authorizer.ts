@@ -27,7 +27,7 @@ export class AclAuthorizer {
     this.#allowsIfNoAcl = allowsIfNoAcl;
   }
 
-  /** A judge that keeps the present ACLs, for many commands in a row. */
+  /** An authorizer that keeps the present ACLs, for many commands in a row. */
   now(): AclAuthorizer {
     const source = this.#source();
     return new AclAuthorizer(() => source, this.#allowsIfNoAcl);

@@ -1,6 +1,6 @@
 /**
  * The part of a command that a client may execute, if the command is about several topics or resources. The others are
- * refused one by one, as in Kafka, and appear in the answer in the order of the request.
+ * refused one by one, as in Kafka, and appear in the response in the order of the request.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
@@ -11,7 +11,7 @@ import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema
 export interface AllowedPart {
   /** The rest of the command, which may be all of it or empty. */
   readonly command: Command;
-  /** Starts an answer. The returned function adds the refused items: to the reply, or to each part of it in order. */
+  /** Starts a response. The returned function adds the refused items: to the reply, or to each part of it in order. */
   readonly completion: () => Completion;
 }
 
@@ -59,7 +59,7 @@ export function codeOf(item: Divisible): Failure['code'] {
   return type === 'TOPIC' || type === 'GROUP' ? `${type}_AUTHORIZATION_FAILED` : 'CLUSTER_AUTHORIZATION_FAILED';
 }
 
-/** Removes the topics that the client may not see from an answer. */
+/** Removes the topics that the client may not see from a response. */
 export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string) => boolean): R {
   switch (reply.kind) {
     case 'ListTopics':
@@ -106,7 +106,7 @@ export function allowedPart(
   };
 }
 
-/** The topics or resources in a command or its answer; null: it is about all of them. */
+/** The topics or resources in a command or its response; null: it is about all of them. */
 function entriesOf(message: Command | Reply): readonly unknown[] | null {
   return (message as unknown as Readonly<Record<string, readonly unknown[] | null>>)[listOf(message)] ?? null;
 }
@@ -120,7 +120,7 @@ function listOf({ kind }: Command | Reply): string {
   return LISTS[kind as Divisible['kind']];
 }
 
-/** The answer to a command about a single item that is refused. */
+/** The response to a command about a single item that is refused. */
 function refusalOf(item: Divisible, why: Failure): Reply {
   switch (item.kind) {
     case 'CreateTopics':

@@ -36,7 +36,7 @@ type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
 /** Number of refusals that are remembered as logged. */
 const MAX_LOGGED = 1000;
 
-/** How a gate decides, if not only by roles. */
+/** How access is decided, if not only by roles. */
 export interface AuthorizerOptions {
   /** ACLs decide instead of roles. */
   readonly aclAuthorizer: AclAuthorizer | null;

@@ -1,5 +1,5 @@
 /**
- * Connections to Kafka's brokers, for one question. Requests are sent to the brokers directly: the client library's own search for
+ * Connections to Kafka's brokers, for one request. Requests are sent to the brokers directly: the client library's own search for
  * leaders fails if any partition is offline.
  */
 
@@ -12,7 +12,7 @@ export interface BrokerAddress extends Address {
 
 const CLIENT_ID = 'quorate';
 const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };
-/** Errors of single topics or partitions, such as a missing leader. The rest of the answer is still valid. */
+/** Errors of single topics or partitions, such as a missing leader. The rest of the response is still valid. */
 const PARTIAL: ReadonlySet<number> = new Set([3, 5, 6, 9, 72]);
 
 export class BrokerConnections {
@@ -61,7 +61,7 @@ export class BrokerConnections {
     throw failure;
   }
 
-  /** The answers of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the question. */
+  /** The responses of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the request. */
   async all<T>(
     ask: (broker: BrokerAddress) => Promise<T>,
   ): Promise<{ readonly answers: readonly T[]; readonly silent: readonly number[] }> {

@@ -1,5 +1,5 @@
 /**
- * Questions that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the thread that asks
+ * Requests that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the thread that asks
  * them (`broker-worker.ts`). Types only.
  */
 
@@ -20,7 +20,7 @@ export interface BrokerLogin {
   readonly users: readonly SaslUser[];
 }
 
-/** The questions are the public methods of the readers. */
+/** The requests are the public methods of the readers. */
 export type Readers = Pick<BrokerReader, keyof BrokerReader> &
   Pick<ReplicaReader, keyof ReplicaReader> &
   Pick<ConfigReader, keyof ConfigReader>;

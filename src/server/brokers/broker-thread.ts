@@ -1,6 +1,6 @@
 /**
- * The thread that asks Kafka's brokers. It starts with the first question, and ends when nobody has asked for a minute. Its questions
- * have a time limit, and its memory is limited. If it fails, the next question starts another one.
+ * The thread that asks Kafka's brokers. It starts with the first request, and ends after a minute without one. Its requests
+ * have a time limit, and its memory is limited. If it fails, the next request starts another one.
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';

@@ -1,4 +1,4 @@
-/** The thread that asks Kafka's brokers. Each question has its own connections, with the login of the user who asks. */
+/** The thread that asks Kafka's brokers. Each request has its own connections, with the login of the user who asks. */
 import type { ConnectionOptions } from 'node:tls';
 import { parentPort } from 'node:worker_threads';
 import { QuorateError } from '../../base/error.ts';
@@ -63,7 +63,7 @@ function failureOf(thrown: unknown): { readonly code: string | null; readonly me
   const rejection = causes.find(({ apiId }) => apiId !== undefined);
   if (rejection !== undefined)
     return { code: rejection.apiId ?? null, message: `the brokers respond: ${rejection.message}` };
-  // The innermost cause says most.
+  // The innermost cause is the most specific.
   return {
     code: null,
     message: `the request to the brokers failed: ${causes.at(-1)?.message ?? String(thrown)}`,

@@ -18,7 +18,7 @@ import { epochProbe } from './epoch-probe.ts';
 /** A replica on a broker's disks. */
 export interface HostedReplica {
   readonly topic: string;
-  /** null: the broker does not tell it. */
+  /** null: the broker does not report it. */
   readonly topicId: Uuid | null;
   readonly partition: number;
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../schema/commands/explanations.ts';
 import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
-// --- every answer ----------------------------------------------------------------------------------------------------
+// --- every response ----------------------------------------------------------------------------------------------------
 
 /** Which controller answered, and how old its state is. Any controller answers from its own state. */
 export interface AsOf {
@@ -21,7 +21,7 @@ export interface AsOf {
   readonly epoch: number;
   /** null: this node knows no leader. */
   readonly leaderId: number | null;
-  /** The answer contains every committed record below this offset. */
+  /** The response contains every committed record below this offset. */
   readonly appliedOffset: number;
   /** Time since the last contact with the leader; 0 on the leader; null: unknown. */
   readonly msSinceLeader: number | null;
@@ -40,7 +40,7 @@ export interface Page<T> extends WithCommandLine {
   readonly items: readonly T[];
 }
 
-/** The body of every answer whose status is not 200. */
+/** The body of every response whose status is not 200. */
 export interface ApiFailure {
   readonly code: string;
   readonly message: string;

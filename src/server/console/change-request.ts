@@ -25,7 +25,7 @@ const acl = z.strictObject({
   permissionType: nameIn(ACL_PERMISSION_TYPES),
 });
 
-/** A change of one kind. With `dryRun`, the answer only says what would happen. */
+/** A change of one kind. With `dryRun`, the response only says what would happen. */
 function change<Kind extends string, Fields extends z.ZodRawShape>(kind: Kind, fields: Fields) {
   return z.strictObject({ kind: z.literal(kind), ...fields, dryRun: z.boolean() });
 }

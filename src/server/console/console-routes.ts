@@ -1,4 +1,4 @@
-/** The paths of the console's API. `api.ts` describes the answers. */
+/** The paths of the console's API. `api.ts` describes the responses. */
 
 import { QuorateError } from '../../base/error.ts';
 import type { HttpEvents, HttpRequest, HttpResponse, Route } from '../http/http-route.ts';

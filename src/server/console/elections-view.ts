@@ -11,7 +11,7 @@ import type { Query } from './query.ts';
 import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
-/** Smaller differences between clocks cannot be measured with a request and its answer. */
+/** Smaller differences between clocks cannot be measured with a request and its response. */
 const CLOCK_ERROR_MS = 50;
 
 /** Parameters `from`, `to`: times by this node's clock. */
@@ -36,7 +36,7 @@ async function updateLanes(client: ConsoleClient, lanes: Map<number, ElectionLan
   for (const lane of found) if (lane !== null) lanes.set(lane.nodeId, lane);
 }
 
-/** null: no answer from this address. */
+/** null: no response from this address. */
 async function laneAt(client: ConsoleClient, address: string): Promise<ElectionLane | null> {
   const startMs = Date.now();
   const history = await orWhy(() => client.describeElectionHistory({ address }));

@@ -1,6 +1,6 @@
 /**
  * The client with which this controller asks others. It uses the controller's own certificate. Its connections are closed some time after
- * the last question.
+ * the last request.
  */
 
 import { AdminClient } from '../../client/admin-client.ts';
@@ -12,7 +12,7 @@ import { ownUser } from '../../config/node-config.ts';
 import type { ConsoleNode } from './console-node.ts';
 
 const IDLE_MS = 60_000;
-/** Short, so that people soon see that nobody answers. */
+/** Short, so that users soon see that the other controllers do not respond. */
 const TIMEOUT_MS = 5_000;
 const UNREACHABLE_AFTER_MS = 1_000;
 

@@ -1,5 +1,5 @@
 /**
- * All topics sorted by name, for lists with pages. Numbers in names are compared by value. Topics are sorted in slices when somebody asks,
+ * All topics sorted by name, for lists with pages. Numbers in names are compared by value. Topics are sorted in slices on the first request,
  * and again after topics were created or deleted. Sorting may take only a small part of the time. So among very many topics, a new one may
  * appear late.
  */
@@ -14,7 +14,7 @@ import type { Slices } from './slices.ts';
 const RUN = 1_024;
 /** After sorting, the order is kept for this many times as long as sorting took. */
 const REST = 20;
-/** The order is dropped if nobody has asked for this time. */
+/** The order is dropped after this time without a request. */
 const KEPT_MS = 60_000;
 
 interface Ordered {

@@ -1,5 +1,5 @@
 /**
- * Checks the cluster's health as `quorate cluster health` does. While somebody watches, it does so every few seconds, and at once when
+ * Checks the cluster's health as `quorate cluster health` does. While a page is open, it does so every few seconds, and at once when
  * leader or epoch change.
  */
 import { setTimeout } from 'node:timers/promises';

@@ -24,7 +24,7 @@ export class AccessControl {
     this.#authorizer = authorizer;
   }
 
-  /** Remembers a connection until it closes, because gRPC tells only the address and certificate of a call. */
+  /** Remembers a connection until it closes, because gRPC provides only the address and certificate of a call. */
   remember({ socket, ...known }: Arrival): void {
     const client = clientOf(socket);
     this.#known.set(client, known);

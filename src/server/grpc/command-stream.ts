@@ -1,16 +1,16 @@
 /**
- * One pipelined stream of commands (`Commands` or `Session`). Owns the commands in flight on it and the answers that
+ * One pipelined stream of commands (`Commands` or `Session`). Owns the commands in flight on it and the responses that
  * wait to be sent.
  *
  * 1. Every received command is answered once, unless the stream has ended.
  * 2. At most `maxCommandsPerStream` are in flight; one more is answered OVERLOADED and not submitted.
- * 3. While answers wait for a slow client, nothing is read from it. If more than `maxWaitingResponseBytes` wait, further
- *    reads are answered OVERLOADED, which limits the memory for one client. Answers to writes are about as small as
- *    their requests, and are never replaced by a false error. An answer that is too large to be sent at all, such as
+ * 3. While responses wait for a slow client, nothing is read from it. If more than `maxWaitingResponseBytes` wait, further
+ *    reads are answered OVERLOADED, which limits the memory for one client. Responses to writes are about as small as
+ *    their requests, and are never replaced by a false error. A response that is too large to be sent at all, such as
  *    for elections in a whole cluster, is replaced by an error that says so.
  * 4. Commands are decoded one at a time, in turns with other connections. All that waits counts against the budget.
  * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small read
- *    can have a large answer, and this limits the work for a client that does not read, or has gone.
+ *    can have a large response, and this limits the work for a client that does not read, or has gone.
  */
 
 import { totalLength } from '../../base/bytes.ts';
@@ -83,10 +83,10 @@ export class CommandStream {
   #heldBytes = 0;
   #inFlight = 0;
   #readsInFlight = 0;
-  /** The next command of the first frame, if it is a read that waits for the answer to an earlier one. */
+  /** The next command of the first frame, if it is a read that waits for the response to an earlier one. */
   #waitingRead: NumberedCommand | null = null;
   #flushScheduled = false;
-  /** `draining`: the client sends no more commands, but waits for its answers. */
+  /** `draining`: the client sends no more commands, but waits for its responses. */
   #state: 'open' | 'draining' | 'closed' = 'open';
 
   /** If `caller` is null, everybody may do everything. */
@@ -115,12 +115,12 @@ export class CommandStream {
     call.on('close', () => this.#close());
   }
 
-  /** Number of commands without an answer. */
+  /** Number of commands without a response. */
   get inFlight(): number {
     return this.#inFlight;
   }
 
-  /** Bytes of answers that the client has not read. */
+  /** Bytes of responses that the client has not read. */
   get responseBytes(): number {
     return this.#responseBytes + this.#writer.pendingBytes;
   }
@@ -217,7 +217,7 @@ export class CommandStream {
     });
   }
 
-  /** Why an answer of this size cannot be sent, or null. */
+  /** Why a response of this size cannot be sent, or null. */
   #problemWith(result: CommandResult, size: number): Failure | null {
     const { maxResponseBytes, maxWaitingResponseBytes } = this.#limits;
     if (size > maxResponseBytes)

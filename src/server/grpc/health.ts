@@ -25,7 +25,7 @@ export class Health {
     return this.#limiter.use(this.#watchers.size);
   }
 
-  /** Sets whether a service (or "", the whole server) is ready, and tells the watchers if that has changed. */
+  /** Sets whether a service (or "", the whole server) is ready, and notifies the watchers if that has changed. */
   set(service: string, serving: boolean): void {
     if (this.#serving.get(service) === serving) return;
     this.#serving.set(service, serving);

@@ -1,4 +1,4 @@
-/** Encodes a long answer part by part while it is made, so that no step encodes all of it. The bytes take less memory than the objects. */
+/** Encodes a long response part by part while it is made, so that no step encodes all of it. The bytes take less memory than the objects. */
 
 import protobuf from 'protobufjs/minimal.js';
 import { concatenated, totalLength } from '../../base/bytes.ts';
@@ -77,13 +77,13 @@ function joinedItem(pieces: readonly Uint8Array[]): readonly Uint8Array[] {
   return [...head, ...bodies.map(({ body }) => body), ...items.map(({ rest }) => rest)];
 }
 
-/** Joins the frames of one answer that came in parts. The result stays in pieces: copying megabytes would block the event loop. */
+/** Joins the frames of one response that came in parts. The result stays in pieces: copying megabytes would block the event loop. */
 export function joinedFrame(frames: readonly EncodedPart[]): readonly Uint8Array[] {
   const [first] = frames;
   if (first === undefined || frames.length === 1) return frames.map(({ bytes }) => bytes);
   const responses = frames.map(({ bytes, isContinued: continued }) => {
     const { body } = opened(bytes, 0);
-    // An answer begins with its number, unless that is 0, followed by the reply.
+    // A response begins with its number, unless that is 0, followed by the reply.
     const reader = protobuf.Reader.create(body);
     const hasNumber = (reader.uint32() & 7) === 0;
     if (hasNumber) reader.uint32();
@@ -111,7 +111,7 @@ function varint(value: number): Uint8Array {
   return protobuf.Writer.create().uint32(value).finish();
 }
 
-/** The error that replaces an answer which is too large to be sent. If the command was carried out, the text says so, so that it is not repeated. */
+/** The error that replaces a response which is too large to be sent. If the command was carried out, the text says so, so that it is not repeated. */
 export function responseTooLarge(reply: Reply | null, bytes: number, limit: number): Failure {
   const what = `the response has ${bytes} bytes, but the limit is ${limit}; ask for less at a time`;
   if (reply === null || isRead(reply)) return failure('MESSAGE_TOO_LARGE', what);

@@ -231,7 +231,7 @@ function register(
     }
   };
   // On the wire, a single answer is a stream with one message. Served as a stream, it reports when the client has read
-  // the answer, which gRPC does not do for unary calls.
+  // the response, which gRPC does not do for unary calls.
   const definition = { serve: { ...method, responseStream: true } };
   for (const server of servers) server.addService(definition, { serve: serve as UntypedHandleCall });
 }

@@ -1,4 +1,4 @@
-/** Unary methods: one command, one answer. For other languages and tools; our own client uses the streams. */
+/** Unary methods: one command, one response. For other languages and tools; our own client uses the streams. */
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
@@ -46,7 +46,7 @@ export class UnaryMethods {
   readonly #limiter: Limiter;
   readonly #responseBytes: Limiter;
   #inFlight = 0;
-  /** Bytes of answers that the clients have not read yet. */
+  /** Bytes of responses that the clients have not read yet. */
   #unreadBytes = 0;
 
   /** If `access` is null, everybody may do everything. */

@@ -33,7 +33,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 /** Browsers cache files with a hash in their name forever. */
 const HASHED = /-[\w-]{8}\.\w+$/;
-/** Programs ask for these paths: if one does not exist, the answer is an error in JSON, not the page. */
+/** Programs ask for these paths: if one does not exist, the response is an error in JSON, not the page. */
 const FOR_PROGRAMS = /^(api|assets)\//;
 const FOR_GOOD = { 'Cache-Control': 'public, max-age=31536000, immutable' };
 

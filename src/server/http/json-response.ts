@@ -36,7 +36,7 @@ export function nothingAt(path: string): HttpResponse {
   return refusal('INVALID_ARGUMENT', `there is nothing at ${path}`, 404);
 }
 
-/** The answer to an error of a route; null: it is not a typed failure, and so a bug. */
+/** The response to an error of a route; null: it is not a typed failure, and so a bug. */
 export function failureResponse(thrown: unknown): HttpResponse | null {
   if (!(thrown instanceof QuorateError)) return null;
   return refusal(thrown.code, messageOf(thrown), STATUS[thrown.code] ?? 422);

@@ -7,7 +7,7 @@
  * 2. A transaction is sent as a whole, or, if it was aborted, as records without effect.
  * 3. A snapshot for a broker ends after the broker's own log: with one that ends at the same offset it could not
  *    continue.
- * 4. One message of the stream is processed at a time; what does not fit into an answer waits for the next request.
+ * 4. One message of the stream is processed at a time; what does not fit into a response waits for the next request.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { type Offset, type OffsetAndEpoch, offset } from '../../base/ids.ts';
@@ -75,7 +75,7 @@ export class BrokerFollower {
     this.#stream?.ask({ maxBytes, done });
   }
 
-  /** A piece of a snapshot that the broker was offered; null: it no longer exists. */
+  /** A chunk of a snapshot that the broker was offered; null: it no longer exists. */
   snapshot(id: OffsetAndEpoch, position: number, maxBytes: number, done: (piece: SnapshotPiece | null) => void): void {
     const read = (feed: SnapshotFeed): void => feed.ask(position, maxBytes, (piece) => this.#give(piece, done));
     const isWanted = (other: OffsetAndEpoch): boolean => other.offset === id.offset && other.epoch === id.epoch;
@@ -96,7 +96,7 @@ export class BrokerFollower {
     });
   }
 
-  /** Without a piece, the broker starts again with the newest snapshot at that time. */
+  /** Without a chunk, the broker starts again with the newest snapshot at that time. */
   #give(piece: SnapshotPiece | null, done: (piece: SnapshotPiece | null) => void): void {
     if (piece === null) this.close();
     done(piece);
@@ -107,7 +107,7 @@ export class BrokerFollower {
     this.#stream = new FollowedStream(this.#service, this.#encoded, this, position, beyond, minSnapshotOffset);
   }
 
-  /** The last request needs no answer any more. The prepared batches are sent next time. */
+  /** The last request needs no response any more. The prepared batches are sent next time. */
   giveUp(): void {
     this.#stream?.giveUp();
   }
@@ -134,7 +134,7 @@ class FollowedStream implements FollowSink {
   #end: Followed | null = null;
   /** The snapshot for the broker; null: none. */
   snapshot: SnapshotFeed | null = null;
-  /** The broker has not been told about the snapshot yet. */
+  /** The broker has not been offered the snapshot yet. */
   #offering = false;
   /** The next offset that the broker will request. */
   next: Offset;

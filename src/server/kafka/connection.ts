@@ -2,9 +2,9 @@
  * One connection of Kafka's protocol: frames of four bytes of size and a message. Owns its socket.
  *
  * 1. Requests are served one after the other, and answered in that order.
- * 2. Only one frame is read at a time, and nothing while a request is served or its answer waits for a slow client.
+ * 2. Only one frame is read at a time, and nothing while a request is served or its response waits for a slow client.
  * 3. A frame that cannot be served ends the connection, because what follows it could be misread.
- * 4. A client that does not finish a frame, or does not read its answer, is disconnected after a timeout.
+ * 4. A client that does not finish a frame, or does not read its response, is disconnected after a timeout.
  * 5. After its login, a client may continue with gRPC. Then the socket gets another owner, with all unread bytes.
  */
 
@@ -14,13 +14,13 @@ import { protocolOf } from '../../net/port/detect-protocol.ts';
 
 const SIZE_BYTES = 4;
 
-/** Takes the answer to a frame; null ends the connection. `isLast`: the connection ends once the client has the answer. */
+/** Takes the response to a frame; null ends the connection. `isLast`: the connection ends once the client has the response. */
 export type SendResponse = (frame: Uint8Array | null, isLast?: boolean) => void;
 
 export interface ConnectionOptions {
   /** Serves a frame; calls back once. */
   readonly serve: (frame: Uint8Array, respond: SendResponse) => void;
-  /** Timeout for receiving a whole frame, and for the client to read an answer. */
+  /** Timeout for receiving a whole frame, and for the client to read a response. */
   readonly timeoutMs: number;
   /** Whether a frame of this size is allowed; if not, the connection ends. */
   readonly tryAdmit: (bytes: number) => boolean;
@@ -42,10 +42,10 @@ export class KafkaConnection {
   readonly #options: ConnectionOptions;
   /** Size of the frame that is being read; null: it has not arrived yet. */
   #size: number | null = null;
-  /** A request is being served, or its answer has not been read yet. */
+  /** A request is being served, or its response has not been read yet. */
   #busy = false;
   #closed = false;
-  /** Runs while a frame or the reading of an answer is incomplete. */
+  /** Runs while a frame or the reading of a response is incomplete. */
   #requestTimer: NodeJS.Timeout | null = null;
 
   constructor(socket: Socket, options: ConnectionOptions) {

@@ -1,4 +1,4 @@
-/** Turns the bytes of a request into those of its answer, with the handler of each API. */
+/** Turns the bytes of a request into those of its response, with the handler of each API. */
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
 import { decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
@@ -23,7 +23,7 @@ import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
 import type { Context, Handler } from './serving.ts';
 
 type Handlers = { readonly [A in ApiName]: Handler<A> };
-/** Called once with the frame of the answer, or null to end the connection. */
+/** Called once with the frame of the response, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
 
 const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
@@ -55,7 +55,7 @@ const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
     if (api !== undefined && !(api in FORWARDED))
       throw new WireError('MALFORMED_MESSAGE', `${api} is not allowed in an Envelope, because brokers do not forward it`);
     serveFrame(body.requestData, client, (frame) => {
-      // The broker finds the leader and sends the request again. It does not read the content of the answer, and its client could do nothing with it.
+      // The broker finds the leader and sends the request again. It does not read the content of the response, and its client could do nothing with it.
       if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
       else if (frame === null) respond({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
       else respond({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });
@@ -160,7 +160,7 @@ function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done:
   else context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
 }
 
-/** null: the answer cannot be encoded, such as a text of 40,000 letters. */
+/** null: the response cannot be encoded, such as a text of 40,000 letters. */
 function encoded<A extends ApiName>(
   { api, apiVersion, correlationId }: RequestOf<A>,
   context: Context,
@@ -175,7 +175,7 @@ function encoded<A extends ApiName>(
   }
 }
 
-/** The answer to ApiVersions in an unknown version, which every client can read. */
+/** The response to ApiVersions in an unknown version, which every client can read. */
 function versionRefusal(thrown: unknown): Uint8Array | null {
   if (!(thrown instanceof WireError) || thrown.code !== 'UNSUPPORTED_VERSION') return null;
   const { header } = thrown;

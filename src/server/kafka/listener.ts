@@ -33,7 +33,7 @@ export interface KafkaListenerOptions {
   readonly admitFetch?: Context['admitFetch'];
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
-  /** Timeout for the rest of a request, and for reading an answer (default 30,000). */
+  /** Timeout for the rest of a request, and for reading a response (default 30,000). */
   readonly timeoutMs?: number;
 }
 

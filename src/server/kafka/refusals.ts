@@ -1,8 +1,8 @@
 /**
- * The role for each request that is not a command, and its answer if the client lacks that role. Commands are checked
+ * The role for each request that is not a command, and its response if the client lacks that role. Commands are checked
  * when they are run (`run` in serving.ts).
  *
- * No answer here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits at once.
+ * No response here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits at once.
  */
 
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
@@ -19,9 +19,9 @@ interface Guard<A extends ApiName> {
   readonly role: Role;
   /** What ACLs must allow; null: nothing. If left out: the need that corresponds to the role. */
   readonly need?: (body: RequestBody<A>) => Need | null;
-  /** null: the answer has no field for an error, and the connection ends. */
+  /** null: the response has no field for an error, and the connection ends. */
   readonly refused: (body: RequestBody<A>, failure: Failure) => ResponseFields<A> | null;
-  /** Delays the answer to clients that repeat the request at once and log each answer (default: no delay). */
+  /** Delays the response to clients that repeat the request at once and log each response (default: no delay). */
   readonly afterMs?: number;
 }
 
@@ -37,7 +37,7 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   DescribeQuorum: { role: 'readOnly', refused: (_, failure) => ({ ...problemOf(failure), topics: [] }) },
   DescribeCluster: {
     role: 'readOnly',
-    // Kafka's brokers tell every client about themselves; its controllers tell only clients that may alter the cluster.
+    // Kafka's brokers describe themselves to every client; its controllers do so only to clients that may alter the cluster.
     need: ({ endpointType }) => (endpointType === CONTROLLERS ? onCluster('ALTER') : null),
     refused: ({ endpointType }, failure) => ({ ...problemOf(failure), endpointType, clusterId: '', brokers: [] }),
   },
@@ -72,7 +72,7 @@ function withheld({ topic, topicId, partitions }: RequestBody<'Fetch'>['topics']
       partitionIndex: partition,
       errorCode: TOPIC_AUTHORIZATION_FAILED,
       highWatermark: -1,
-      // If the answer has an older epoch, the broker ignores it silently, and repeats the request at once.
+      // If the response has an older epoch, the broker ignores it silently, and repeats the request at once.
       currentLeader: { leaderId: -1, leaderEpoch: currentLeaderEpoch },
       abortedTransactions: [],
       records: new Uint8Array(),

@@ -2,7 +2,7 @@
  * The login of a client on a connection with passwords (SASL).
  *
  * 1. Before the login, a client may only ask for the supported versions. Everything else is refused with an explanation.
- * 2. A refused client does not learn whether user, password or mechanism is wrong; only the log shows it. Its answer is
+ * 2. A refused client does not learn whether user, password or mechanism is wrong; only the log shows it. Its response is
  *    delayed, so that nobody can try many passwords. Only its own connection waits, and then ends.
  * 3. If sessions are limited, the client must log in again, as the same user with the same mechanism, or the connection ends.
  * 4. When a user is removed or gets another password, the user's connections end.
@@ -21,7 +21,7 @@ export interface LoginOptions {
   exchange(mechanism: SaslMechanism): SaslExchange;
   /** The rights of a user. */
   callerOf(user: string): Caller;
-  /** How long the answer to a refused client is delayed. */
+  /** How long the response to a refused client is delayed. */
   readonly failureDelayMs: number;
   /** After this time a client must log in again; 0: never. */
   readonly maxSessionMs: number;
@@ -91,12 +91,12 @@ export class SaslSession {
     return this.#session?.isByToken ?? false;
   }
 
-  /** The client was refused: the connection ends after the answer. */
+  /** The client was refused: the connection ends after the response. */
   get isOver(): boolean {
     return this.#isOver;
   }
 
-  /** The connection has ended, and no answer is needed any more. */
+  /** The connection has ended, and no response is needed any more. */
   close(): void {
     this.#stopWaiting();
   }

@@ -58,11 +58,11 @@ export interface Context {
   readonly refused: (message: string) => void;
   /** Called if only the leader can answer, and this controller does not lead. */
   readonly notLeading?: () => void;
-  /** The connection has ended, and no answer is needed any more. */
+  /** The connection has ended, and no response is needed any more. */
   readonly isOver: () => boolean;
 }
 
-/** Takes the answer; null ends the connection instead. Called once. */
+/** Takes the response; null ends the connection instead. Called once. */
 export type Respond<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
 
 export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Context, respond: Respond<A>) => void;
@@ -78,8 +78,8 @@ export function run<C extends Command>(context: Context, command: C, done: Done<
 }
 
 /**
- * Asks a question whose answer may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
- * `begin` creates what collects the parts. It is called again if the answer starts again. After a failure, `done` gets an empty one.
+ * Asks a query whose response may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
+ * `begin` creates what collects the parts. It is called again if the response starts again. After a failure, `done` gets an empty one.
  */
 export function ask<C extends Command, T>(
   context: Context,
@@ -112,7 +112,7 @@ export function ask<C extends Command, T>(
   submit(context, allowed.command, ended, parts);
 }
 
-/** Like {@link ask}, for an answer that becomes the array `field` of the response. `itemsOf` converts one part. */
+/** Like {@link ask}, for a response that becomes the array `field` of the response. `itemsOf` converts one part. */
 export function askForList<A extends ApiName, C extends Command, T>(
   request: RequestOf<A>,
   field: keyof ResponseFields<A> & string,
@@ -125,7 +125,7 @@ export function askForList<A extends ApiName, C extends Command, T>(
   ask(context, command, begin, (list, part) => list.add(itemsOf(part, list.count)), done);
 }
 
-/** All brokers. Every client that gets an answer may know their addresses. */
+/** All brokers. Every client that gets a response may know their addresses. */
 export function describeBrokers(context: Context, done: Done<DescribeBrokersCommand>): void {
   submit(context, { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }, done);
 }

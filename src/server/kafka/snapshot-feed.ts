@@ -1,5 +1,5 @@
 /**
- * Converts a stored snapshot to Kafka's format while a broker requests it, piece by piece. Only the last piece is kept.
+ * Converts a stored snapshot to Kafka's format while a broker requests it, chunk by chunk. Only the last chunk is kept.
  * Equal files give equal bytes, so a broker can continue on another connection.
  */
 import { messageOf } from '../../base/error.ts';

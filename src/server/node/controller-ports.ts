@@ -113,7 +113,7 @@ export class ControllerPorts {
     return addresses[0] ?? '';
   }
 
-  /** A new gate for the clients of a port; null: everybody may do everything. */
+  /** A new authorizer for the clients of a port; null: everybody may do everything. */
   authorizerOf({ isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
     if (!isGuarded) return null;
     const { security } = this.#config;

@@ -23,7 +23,7 @@ const LINK_LOCAL = /^((::ffff:)?169\.254\.|fe[89ab])/i;
 type Watched = Pick<BrokerRegistration, 'brokerId' | 'brokerEpoch' | 'listeners'>;
 type Report = (kind: ListenerEvidence['kind']) => void;
 
-/** How a connection ended. `held`: after it had been open for a while; `failed`: without an answer. */
+/** How a connection ended. `held`: after it had been open for a while; `failed`: without a response. */
 type Ending = 'held' | 'dropped' | 'refused' | 'failed';
 
 export class ListenerWatch {

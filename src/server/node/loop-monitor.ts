@@ -56,7 +56,7 @@ export class LoopMonitor {
 
   /** Returns the figures since the last call. */
   take(): Diagnostics {
-    // Whoever asks for figures probably measures what comes next.
+    // A request for figures usually starts a measurement.
     this.#busyUntilMs = performance.now() + BUSY_FOR_MS;
     if (this.#timer !== undefined) this.#sample();
     const memory = process.memoryUsage();

@@ -1,4 +1,4 @@
-/** What is told of min.insync.replicas before eligible leader replicas are turned on is what all brokers then get. */
+/** The min.insync.replicas that is described before ELR is enabled is the value that all brokers get afterwards. */
 
 import { expect, test } from 'vitest';
 import { isFailure } from '../../../src/base/error.ts';

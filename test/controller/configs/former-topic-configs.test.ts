@@ -19,7 +19,7 @@ function worldOf(...newestVersions: number[]): World {
   return world;
 }
 
-/** The topic has these and no others; null, or why it cannot. */
+/** Replaces all configs of the topic. Returns the error code, or null. */
 function replace(world: World, configs: Settings): string | null {
   const { reply } = world.run({ kind: 'AlterConfigs', resources: [{ ...T, configs }], validateOnly: false });
   return (reply as AlterConfigsReply).resources[0]?.failure?.code ?? null;
@@ -54,7 +54,7 @@ test('an existing message.format.version can be resubmitted, described and delet
   expect([...world.state.configs.configsOf('TOPIC', 't').keys()]).toEqual(['retention.ms']);
 });
 
-// What LogConfig.validate of Kafka 3.9.2 says.
+// The results of LogConfig.validate in Kafka 3.9.2.
 test.each([
   [
     'message.format.version',

@@ -1,4 +1,4 @@
-/** Settings of groups where the cluster has ranges of its own for them. */
+/** Group configs in a cluster that overrides their allowed ranges. */
 
 import { beforeEach, expect, test } from 'vitest';
 import { changeSettings } from '../requests.ts';
@@ -16,7 +16,7 @@ beforeEach(() => {
   world = activeWorld({ groupRanges });
 });
 
-/** Why a group cannot have these settings; null: it has them now. */
+/** Sets the configs of a group. Returns the error, or null. */
 function problemOf(settings: Readonly<Record<string, string>>): string | null {
   return changeSettings(world, { resourceType: 'GROUP', resourceName: 'g' }, settings)?.message ?? null;
 }

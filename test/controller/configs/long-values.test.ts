@@ -1,4 +1,4 @@
-/** Kafka's records hold texts of 32,767 bytes. */
+/** A string in Kafka's records has at most 32,767 bytes. */
 
 import { expect, test } from 'vitest';
 import { changeSettings, createTopics, topic, worldOf } from '../requests.ts';

@@ -38,7 +38,7 @@ const row = fc.shuffledSubarray(BROKERS, { minLength: 1 }).chain((replicas) =>
   }),
 );
 
-/** A world in which any partitions can be, legal or not: the two ways must agree even there. */
+/** A world with arbitrary partitions, even illegal ones: both implementations must agree on those too. */
 function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic: boolean): World {
   const world = activeWorld({ uncleanLeaderElection: false });
   for (const broker of BROKERS) startBroker(world, broker, { logDirs: [named(`directory of ${broker}`)] });
@@ -69,7 +69,7 @@ function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic
         directories: given.replicas.map((broker) => named(`directory of ${broker}`)),
       }),
     );
-    // A second topic that grows between makes the rows of both lie in pieces.
+    // Growing two topics in turn splits the rows of both into several extents.
     if (partition % 3 === 0) {
       world.run({
         kind: 'CreatePartitions',
@@ -92,7 +92,7 @@ function byName(records: readonly MetadataRecord[]): unknown[] {
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** One by one, by the rules for single partitions. */
+/** Decides each partition separately, by the rules for single partitions. */
 function oneByOne(world: World, leaving: number, election: Election, uncleanTopic: boolean): MetadataRecord[] {
   const changes: MetadataRecord[] = [];
   const { state } = world;

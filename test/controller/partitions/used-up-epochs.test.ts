@@ -1,4 +1,4 @@
-/** A partition whose epochs come to their end. */
+/** A partition whose epoch is close to the maximum. */
 
 import { expect, test } from 'vitest';
 import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/partitions/directory-table.ts';
@@ -9,7 +9,7 @@ import { activeWorld } from '../world.ts';
 
 const TOPIC = named('topic');
 
-/** Brokers 1 and 2 hold the only partition, which has been changed so often; the leader asks for an ISR. */
+/** The leader requests an ISR for the only partition, which is on brokers 1 and 2 and has the given partition epoch. */
 function askForIsr(partitionEpoch: number, members: readonly number[]): unknown {
   const world = activeWorld();
   for (const brokerId of [1, 2]) startBroker(world, brokerId);

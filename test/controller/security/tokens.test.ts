@@ -53,7 +53,7 @@ function change(
 const renew = change.bind(null, 'RenewDelegationToken');
 const expire = change.bind(null, 'ExpireDelegationToken');
 
-/** Everything that is due. */
+/** Runs all periodic work that is due. */
 function tickAll(): void {
   while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
 }

@@ -1,4 +1,4 @@
-/** Quotas and SCRAM credentials: what Kafka's controllers refuse is refused, what they write is written. */
+/** Quotas and SCRAM credentials are rejected and written as by Kafka's controllers. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
@@ -36,7 +36,7 @@ describe('quotas', () => {
     [ip('1.2.3.4'), 'connection_creation_rate', 5],
     [ip('::1'), 'connection_creation_rate', 5],
     [ip('host-1.example.com'), 'connection_creation_rate', 5],
-    // Kafka's way to say: no limit.
+    // Kafka's value for "no limit".
     [user('a'), 'producer_byte_rate', Number('9223372036854775807')],
     [user('a'), 'consumer_byte_rate', Number('9223372036854775807')],
   ])('for entity %j, writes %s=%s only once and can remove it', (entity, key, value) => {

@@ -1,4 +1,4 @@
-/** How many partitions a client may create and delete: against a bucket that remembers everything. */
+/** Compares the mutation quota with a naive token bucket that is never forgotten. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
@@ -7,7 +7,7 @@ import { ClientQuotaTable } from '../../../src/metadata/entity-tables.ts';
 const KEY = 'controller_mutation_rate';
 const BURST_SECONDS = 11;
 
-/** As the rule says it, step by step. */
+/** A direct implementation of the rule. */
 class NaiveBucket {
   #tokens: number;
   #atMs = 0;
@@ -18,7 +18,7 @@ class NaiveBucket {
     this.#tokens = rate * BURST_SECONDS;
   }
 
-  /** Whether it is given, and how long the client is to wait. */
+  /** Whether the request is granted, and how long the client must wait. */
   take(partitions: number, isStrict: boolean, nowMs: number): readonly [given: boolean, waitMs: number] {
     const max = this.#rate * BURST_SECONDS;
     for (; this.#atMs < nowMs; this.#atMs++) this.#tokens = Math.min(max, this.#tokens + this.#rate / 1000);

@@ -1,4 +1,4 @@
-/** Rules of an operator for topics and settings. */
+/** The operator's policies for topics and configs. */
 
 import { expect, test } from 'vitest';
 import type { Policies } from '../../../src/controller/topics/policies.ts';
@@ -19,7 +19,7 @@ function worldWith(policies: Policies): World {
   return world;
 }
 
-/** Runs it twice, to try it and in earnest; the outcome must be the same. */
+/** Runs the command as a dry run and then for real; the outcome must be the same. */
 function outcome(world: World, command: Extract<Command, { readonly validateOnly: boolean }>): string {
   const [tried, done] = [true, false].map((validateOnly) => {
     const { reply } = world.run({ ...command, validateOnly } as Command);
@@ -77,7 +77,7 @@ test("rejects adding partitions beyond the policy's maximum", () => {
 test('clients cannot set, delete or omit a locked config, but can change the others', () => {
   const before = worldWith({ ...POLICIES, fixedSettings: [] });
   created(before, { configs: [{ name: 'min.insync.replicas', value: '2' }] });
-  // The rule is new, the topic is not.
+  // The topic existed before the rule.
   Object.assign(before.options.policies, POLICIES);
   const resource = { resourceType: 'TOPIC', resourceName: 'team-a' } as const;
   const change = (name: string, operation: 'SET' | 'DELETE', value: string | null): string =>

@@ -1,4 +1,4 @@
-/** What the leader knows of the levels that other controllers read, and what follows for UpdateFeatures. */
+/** The feature levels that the leader knows for other controllers, and their effect on UpdateFeatures. */
 import { expect, test } from 'vitest';
 import { ControllerLevels } from '../../../src/engine/driver/controller-levels.ts';
 import { resolveRaftOptions } from '../../../src/raft/options.ts';

@@ -1,4 +1,4 @@
-/** A node whose disk is damaged: bad bytes go to nobody, and the node stops with an error that says where they are. */
+/** A node with a damaged disk never serves bad bytes, and stops with an error that names their position. */
 
 import { describe, expect, it } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
@@ -66,7 +66,7 @@ describe('corruption in the log of a running node', () => {
     const { log } = harness;
     log.flush();
     disk.pump();
-    // Only an append makes the older ones leave memory.
+    // Only an append evicts older batches from the cache.
     harness.append();
     damageFirstBatch(disk);
     let responses = 0;

@@ -7,7 +7,7 @@ import type { RegisterBrokerCommand } from '../../../src/schema/commands/command
 import { registerCommand } from '../../fixtures/records.ts';
 import { create, nodeWithBroker, SingleNode } from './single-node.ts';
 
-/** Writes down what it is sent; takes `capacity` pieces before it says that it is full. */
+/** Records what it receives, and reports that it is full after `room` messages. */
 class Recorder implements FollowSink {
   readonly seen: string[] = [];
   readonly snapshot: Uint8Array[] = [];

@@ -1,4 +1,4 @@
-/** Each bound of a driver, driven over its limit: who is refused is told so by name, and the counters say it. */
+/** Exceeds each limit of the driver, and checks the error code and the counters. */
 import { expect, test } from 'vitest';
 import { type Epoch, offset } from '../../../src/base/ids.ts';
 import type { BoundUse } from '../../../src/base/limiter.ts';
@@ -27,7 +27,7 @@ function limitUseOf(node: SingleNode, name: string): Omit<BoundUse, 'name'> {
   return use;
 }
 
-/** `ask` asks for one thing more; the code comes when the disk stands still. */
+/** `ask` makes one more request. Its error code is reported while the disk is stalled. */
 interface Case {
   readonly name: string;
   readonly limits: Partial<DriverOptions['limits']>;
@@ -93,7 +93,7 @@ test.each(['waiting_commands', 'waiting_heartbeats'])(
     const heartbeat = node.registerBroker(102);
     const one = (index: number): Command => (name === 'waiting_commands' ? create(`t${index}`) : heartbeat);
     const taken = [1, 2, 3].map((index) => node.submit(one(index)));
-    // What changes nothing waits for what changed something before it.
+    // A command without records waits for the commit of earlier commands.
     node.settleWithoutDisk();
     expect(taken.flat()).toEqual([]);
     const refused = node.submit(one(4));

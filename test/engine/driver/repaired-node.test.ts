@@ -1,4 +1,4 @@
-/** A node whose log is damaged in the middle, repaired: it comes back as another replica, and is made a voter again. */
+/** A node with a corrupt log is repaired, comes back as a new replica, and is made a voter again. */
 
 import { expect, test } from 'vitest';
 import type { NodeId } from '../../../src/base/ids.ts';
@@ -75,7 +75,7 @@ test('the state alarm clears once the repaired node agrees with the others', () 
   small.settled();
   small.grow(INTERVAL);
   small.settled();
-  // The old directory has the vote until it is replaced, and is a suspect that says nothing.
+  // The old directory stays a voter until it is replaced, and remains a silent suspect.
   expect(small.describe().stateAlarm).toMatchObject({ suspects: [id] });
   change(small, { kind: 'remove', id, directoryId: small.directoryIds.get(id) ?? newId });
   small.grow(INTERVAL);

@@ -6,7 +6,7 @@ import { SingleNode } from './single-node.ts';
 import { SmallCluster } from './small-cluster.ts';
 
 const SCRIPTS = join(import.meta.dirname, '..', '..', 'raft', 'scripts');
-/** What only the driver can know; its stories are below. That a record of its own cannot be applied would be a bug. */
+/** Causes that only the driver can produce. They are tested below, except for a record that cannot be applied, which would be a bug. */
 const OF_THE_DRIVER = ['no-space', 'not-writable'];
 
 function reported(node: SingleNode): string[] {

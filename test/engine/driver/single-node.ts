@@ -1,4 +1,4 @@
-/** One controller that is its whole quorum, on a disk in memory and a clock that only moves when told. */
+/** A single-voter controller on an in-memory disk, with a manual clock. */
 
 import { type NodeId, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
@@ -87,7 +87,7 @@ export class SingleNode {
     this.settle();
   }
 
-  /** Kills the process, loses what was not flushed, and starts anew. */
+  /** Kills the process, loses what was not flushed, and starts again. */
   crash(): void {
     this.disk = this.disk.crash(this.random);
     this.#deferred = [];
@@ -96,7 +96,7 @@ export class SingleNode {
     this.settle();
   }
 
-  /** Lets everything happen that can happen without time passing. */
+  /** Runs everything that can happen without time passing. */
   settle(): void {
     for (let rounds = 0; rounds < 100_000; rounds++) {
       const due = this.#wake;
@@ -111,12 +111,12 @@ export class SingleNode {
     throw new Error('the node never comes to rest');
   }
 
-  /** Runs deferred work but no disk operation: what is appended stays not durable. */
+  /** Runs deferred work but no disk operation, so appended records do not become durable. */
   settleWithoutDisk(): void {
     for (let next = this.#deferred.shift(); next !== undefined; next = this.#deferred.shift()) next();
   }
 
-  /** The disk stands still meanwhile. */
+  /** The disk is stalled meanwhile. */
   advanceWithoutDisk(ms: number): void {
     this.nowMs += ms;
     this.settleWithoutDisk();
@@ -156,7 +156,7 @@ export class SingleNode {
     this.run(this.registerBroker(brokerId));
   }
 
-  /** Registers a broker; gives the heartbeat that unfences it. */
+  /** Registers a broker, and returns the heartbeat that unfences it. */
   registerBroker(brokerId: number, brokerKind: 'native' | 'kafka' = 'native'): Command {
     const { brokerEpoch } = this.run({
       kind: 'RegisterBroker',

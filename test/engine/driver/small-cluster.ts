@@ -1,4 +1,4 @@
-/** A few controllers on disks in memory, a network without delay, and a clock that only moves when told. */
+/** A few controllers on in-memory disks, with an instant network and a manual clock. */
 
 import { isFailure } from '../../../src/base/error.ts';
 import type { NodeId } from '../../../src/base/ids.ts';
@@ -40,7 +40,7 @@ interface Node {
 export class SmallCluster {
   readonly nodes = new Map<NodeId, Node>();
   readonly directoryIds = new Map<NodeId, Uuid>();
-  /** Nodes whose disks stand still. */
+  /** Nodes whose disks are stalled. */
   readonly stalledDisks = new Set<NodeId>();
   readonly random = new SeededRandom(7, 'small-cluster');
   fatal: Error | null = null;
@@ -126,7 +126,7 @@ export class SmallCluster {
     this.nodes.set(id, { id, disk, driver, events, deferred, wake: null });
   }
 
-  /** Kills the process and starts it anew on what was flushed. */
+  /** Kills the process and starts it again on what was flushed. */
   restart(id: NodeId): void {
     this.start(id, this.#node(id).disk.crash(this.random));
   }
@@ -160,7 +160,7 @@ export class SmallCluster {
     if (this.fatal !== null) throw this.fatal;
   }
 
-  /** For whoever works beside the drivers, on the same clock. */
+  /** For other components that run on the same clock as the drivers. */
   get turns(): Turns {
     return {
       nowMs: () => this.nowMs,
@@ -173,7 +173,7 @@ export class SmallCluster {
     };
   }
 
-  /** Lets time pass until it is so. */
+  /** Lets time pass until the condition holds. */
   until(what: string, isSo: () => boolean): void {
     for (let tries = 0; !isSo(); tries++) {
       if (tries > 2_000) throw new Error(`never: ${what}`);
@@ -222,7 +222,7 @@ export class SmallCluster {
     for (const target = end() + records; end() < target; ) this.run({ kind: 'CheckHealth' });
   }
 
-  /** Everybody has applied what is committed. */
+  /** Waits until every node has applied the committed log. */
   settled(): void {
     this.until('everybody caught up', () => {
       const end = this.driver(this.leader ?? 0).status().highWatermark;

@@ -1,4 +1,4 @@
-/** Whatever a configuration may say, a controller runs with. */
+/** A controller runs with the smallest value that the configuration allows for each setting. */
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { ALL_SETTINGS } from '../../../src/config/settings.ts';
@@ -7,7 +7,7 @@ import { SingleNode } from './single-node.ts';
 const SETTINGS = ALL_SETTINGS.flatMap(({ section, name, setting }) =>
   setting.unit === 'switch' ? [] : [[section, name, setting.min] as const],
 );
-/** What others have to follow, so that the file is valid. */
+/** Other settings that must change too, so that the file stays valid. */
 const WITH_THEM: Readonly<Record<string, string>> = {
   segmentBytes: 'log: {segmentBytes: 1048576, preallocateBytes: 65536}\nlimits: {maxBatchBytes: 65536}',
   fetchTimeoutMs: 'timers: {fetchTimeoutMs: 20, fetchMaxWaitMs: 5}',

@@ -1,10 +1,10 @@
-/** How a driver comes to its end, in good order or not: nobody is left without an answer, and the host is always told. */
+/** However a driver stops, every command gets a result and the host is notified. */
 import { expect, test } from 'vitest';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { codeOf, create, nodeWithBroker } from './single-node.ts';
 
-/** Counts what it is sent; full after each piece. */
+/** Counts what it receives, and is full after each message. */
 class FullSink implements FollowSink {
   pieces = 0;
   snapshotBegin = (): boolean => this.#take();

@@ -1,4 +1,4 @@
-/** What a configuration says of all topics reaches the decisions of the controller. */
+/** The topic defaults of the configuration reach the controller's decisions. */
 
 import { describe, expect, test } from 'vitest';
 import { isFailure } from '../../../src/base/error.ts';

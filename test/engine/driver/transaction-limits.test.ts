@@ -1,4 +1,4 @@
-/** Transactions that meet the bounds: a full uncommitted tail, heartbeats that have to wait for the end. */
+/** Transactions that reach a limit: a full uncommitted tail, or too many heartbeats waiting for their end. */
 import { expect, test } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
 import { BATCH_HEADER_BYTES, readBatchHeader } from '../../../src/schema/bytes/batch.ts';
@@ -11,7 +11,7 @@ const FLUSH_LIMIT_MS = 300;
 
 const TOO_LARGE = undoneCreation(MAX_BATCH_BYTES);
 
-/** Bytes of the records of a transaction that creates so large a topic, its end marker left out. */
+/** The bytes of a transaction that creates a topic of this size, without its end marker. */
 function bytesBeforeEnd(partitions: number): number {
   const node = nodeWithBroker({ maxBatchBytes: MAX_BATCH_BYTES });
   const { logEndOffset } = node.driver.status();

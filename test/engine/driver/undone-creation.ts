@@ -1,6 +1,6 @@
 import type { CreateTopicsCommand } from '../../../src/schema/commands/commands.ts';
 
-/** Has to be undone: its partitions are written before the setting is met that no batch can hold. */
+/** A creation that must be undone: its partitions are written before a config that is too large for any batch. */
 export function undoneCreation(maxBatchBytes: number): CreateTopicsCommand {
   const value = Array.from({ length: 2 * maxBatchBytes }, () => '0:101').join(',');
   const configs = [{ name: 'leader.replication.throttled.replicas', value }];

@@ -1,4 +1,4 @@
-/** Voters that an operator adds with what no log can hold. */
+/** An operator adds voters with values that the log cannot encode. */
 import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import type { VersionRange } from '../../../src/raft/membership/voters.ts';

@@ -1,4 +1,4 @@
-/** Where the zeros end in a file that is read piece by piece. */
+/** Finds the end of a run of zeros in a file that is read in chunks. */
 import { expect, test } from 'vitest';
 import { ChunkedFile } from '../../../src/engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../../src/engine/storage/disk.ts';

@@ -1,7 +1,4 @@
-/**
- * Damage that shows only when a running node reads its log back, for followers that are behind what is in memory: found where
- * it is, and never served.
- */
+/** Damage that appears only when a running node reads its log from disk for a lagging follower. It must be located, and never served. */
 import { afterAll, expect, it } from 'vitest';
 import type { QuorateError } from '../../../src/base/error.ts';
 import { common, draft, LogHarness } from './log-harness.ts';
@@ -24,7 +21,7 @@ interface Served {
   readonly error: QuorateError | null;
 }
 
-/** Opens the log while all is well, damages the disk under it, and reads everything from there. */
+/** Opens the intact log, damages the disk, and then reads everything. */
 function readDamaged(damage: (disk: MemoryDisk) => void, maxBytes: number): Served {
   cases++;
   const disk = whole.disk.clone();
@@ -46,7 +43,7 @@ function readDamaged(damage: (disk: MemoryDisk) => void, maxBytes: number): Serv
   return { contents, error };
 }
 
-/** Served is what was there before `victim`, and then it was refused with file and byte. */
+/** Checks that everything before `victim` was served, and that the read then failed with file and byte. */
 function expectRefused(victim: Stored, what: string, damage: (disk: MemoryDisk) => void): void {
   const before = stored.slice(0, stored.indexOf(victim)).map(({ bytes }) => common(bytes));
   for (const maxBytes of READ_BYTES) {
@@ -126,7 +123,7 @@ it('detects two swapped segments', () => {
   });
 });
 
-/** A log of batches of the same sizes at the same places, appended at another time. */
+/** Another log, with batches of the same sizes at the same positions. */
 function sameShape(): MemoryDisk {
   const { disk }: WholeDirectory = wholeDirectory();
   for (const path of segments) disk.runSync([{ kind: 'remove', path }]);

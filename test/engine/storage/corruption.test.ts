@@ -1,6 +1,6 @@
 /**
  * Damage at rest, case by case: bits flipped in every field of every batch and file, files cut at every byte, pages zeroed,
- * segments swapped, missing or in another's place. What was known durable is never lost or altered in silence.
+ * segments swapped, missing or overwritten by another. Data that was known to be durable is never lost or altered silently.
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import {
@@ -37,7 +37,7 @@ const FIELDS: readonly (readonly [string, number, number])[] = [
 const HEADER_BYTES = 56;
 const PAGES = [16, 128, 512] as const;
 
-/** With how many bits between two that are flipped, where every byte is tried. */
+/** The distance between flipped bits when every byte is tried. */
 const VARIANTS: readonly (readonly [string, WholeDirectory, number])[] = [
   ['after a crash', wholeDirectory(), 1],
   ['after a crash, with a trimmed log', wholeDirectory({ trimmed: true }), 8],
@@ -52,7 +52,7 @@ afterAll(() => {
   process.stdout.write(`corruption at rest: ${sum} cases tried: ${counts}\n`);
 });
 
-/** Damages a copy and judges the start on it. */
+/** Damages a copy of the directory, and checks how a node starts on it. */
 function attempt(whole: WholeDirectory, file: string, what: string, damage: (disk: MemoryDisk) => void): Verdict {
   const disk = whole.disk.clone();
   damage(disk);
@@ -70,7 +70,7 @@ function cut(disk: MemoryDisk, path: string, length: number): void {
   disk.put(path, disk.raw(path).slice(0, length));
 }
 
-/** Of a flipped bit in a batch: found, or in the last group of a crashed node, which nothing vouches for. */
+/** A flipped bit in a batch must be detected, unless it is in the last group of a crashed node, which may not have been durable. */
 function expectNoticed(whole: WholeDirectory, batch: Stored, verdict: Verdict, what: string): void {
   expect(verdict, what).toBe(batch.isLastGroup && !whole.wasClosed ? 'cut' : 'refused');
 }
@@ -253,7 +253,7 @@ describe('corruption of small files', () => {
     for (let at = 0; at < size; at += STEP) {
       for (let bit = 0; bit < 8; bit++) {
         const verdict = attempt(whole, path, `${path}, bit ${bit} of byte ${at}`, (disk) => flip(disk, path, at, bit));
-        // What no longer is a checksum line is a comment; the lines above it were not hit.
+        // A damaged checksum line reads as a comment, and the lines above it are intact.
         const isComment = path === META_PROPERTIES && at >= text.indexOf('#');
         expect(verdict === 'refused' || (isComment && verdict === 'unharmed'), `${path}, ${at}, ${bit}`).toBe(true);
       }

@@ -1,4 +1,4 @@
-/** Whether one of Kafka's processes works on a directory, as Linux tells of locks. */
+/** Detects from Linux's list of locks whether a Kafka process uses a directory. */
 import { mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true }));
 
-/** A process that has a lock on a file with this number, and has `open` open; null: it does not show what. */
+/** A process that locks a file with this inode number, and has the file `open` open; null: its open files are hidden. */
 function hasLock(pid: number, open: string | null): void {
   const { ino } = statSync(join(dir, '.lock'));
   writeFileSync(join(dir, 'locks'), `1: POSIX  ADVISORY  WRITE ${pid} fd:01:${ino} 0 EOF\n`);

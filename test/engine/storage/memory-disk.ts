@@ -81,7 +81,7 @@ export class MemoryDisk implements Disk {
     return this.#jobs.length > 0 || this.#reads.length > 0;
   }
 
-  /** Carries out one operation (or completes one job); false: nothing waits. */
+  /** Carries out one operation (or completes one job); returns false if nothing is waiting. */
   pumpOne(): boolean {
     const job = this.#jobs[0];
     if (job === undefined) return this.pumpRead();
@@ -109,15 +109,12 @@ export class MemoryDisk implements Disk {
     return read !== undefined;
   }
 
-  /** Carries out everything, what completions ask for included. */
+  /** Runs all operations, including those that their callbacks queue. */
   pump(): void {
     while (this.pumpOne());
   }
 
-  /**
-   * As Linux has it after a flush that failed: what was written is read back as before, and no later flush brings it to the
-   * disk.
-   */
+  /** Behaves like Linux after a failed flush: the written bytes can still be read, but no later flush makes them durable. */
   forgetUnflushed(path: string): void {
     this.#inode(path).changes = [];
   }
@@ -251,7 +248,7 @@ function applied(data: Uint8Array, made: Change): Uint8Array {
   return target;
 }
 
-/** What is left of a file: each change since the last flush is there, not there, or there in part. */
+/** The content of a file after a crash: each change since the last flush is kept, lost, or partly kept. */
 function survived(inode: Inode, random: Random | null): Uint8Array {
   let data: Uint8Array = inode.durable.slice();
   if (random === null) return data;

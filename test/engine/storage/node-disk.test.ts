@@ -181,7 +181,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
     const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60'], { stdio: ['ignore', 'pipe', 'ignore'] });
     const [output] = (await once(parent.stdout, 'data')) as [Buffer];
     const pid = Number(output);
-    // Until it has become `sleep`, the shell would collect its child.
+    // The shell would reap its child until it has exec'd `sleep`.
     await until(() => readFileSync(`/proc/${parent.pid}/comm`, 'utf8') === 'sleep\n', 'the shell to become sleep');
     process.kill(pid, 'SIGKILL');
     await until(() => readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z '), 'a zombie');
@@ -205,7 +205,7 @@ describe.each(['flock', 'pid-file'] as const)('directory lock by %s', (method) =
   it('throws a typed error and leaves the directory unlocked if the disk is full', () => {
     const names = ['.lock', `.lock.${process.pid}`];
     for (const name of names) symlinkSync('/dev/full', join(directory, name));
-    // A device is not cut to length before it is written to, as flock's file is.
+    // Unlike flock's file, a device is not truncated before it is written to.
     const full = `ENOSPC: no space left on device, write; free some space for ${join(directory, '.lock')}`;
     const why = method === 'flock' ? 'EINVAL: invalid argument, ftruncate' : full;
     expect(() => lockDirectory(directory, method)).toThrow(

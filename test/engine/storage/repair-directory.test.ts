@@ -26,7 +26,7 @@ const NEW_ID = randomUuid(random);
 
 class PowerLoss extends Error {}
 
-/** Carries out so many operations, then no more. */
+/** A disk that loses power after `count` operations. */
 function failingAfter(disk: MemoryDisk, count: number): Disk {
   let left = count;
   const runSync = (ops: readonly DiskOp[]): void => {
@@ -44,7 +44,7 @@ function failingAfter(disk: MemoryDisk, count: number): Disk {
   });
 }
 
-/** False: power was lost on the way. */
+/** Returns false if power was lost during the repair. */
 function repairs(disk: Disk, plan: RepairPlan): boolean {
   try {
     repairDirectory(disk, plan, NOW);

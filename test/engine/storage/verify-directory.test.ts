@@ -1,4 +1,4 @@
-/** `verifyDirectory` beside a node that works: whatever that does between two reads is not taken for damage. */
+/** Runs `verifyDirectory` beside a working node. Nothing that the node does between two reads may be reported as damage. */
 
 import { describe, expect, it } from 'vitest';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../../src/base/ids.ts';
@@ -81,7 +81,7 @@ class BusyNode {
   }
 }
 
-/** Lets the node work on between any two reads, and during one: a part of what is read is then older than the rest. */
+/** Lets the node work between any two reads, and during a read, so that part of what is read is older than the rest. */
 function besides(node: BusyNode, random: SeededRandom): DiskReader {
   const working = <T>(result: T): T => {
     for (let steps = random.nextInt(4); steps > 0; steps--) node.step();

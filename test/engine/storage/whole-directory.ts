@@ -1,6 +1,6 @@
 /**
- * A node's directory with everything in it, for tests that damage it: formatted, voted, a log of several segments, groups and
- * epochs, a snapshot. And the judge: what a start on the damaged directory may come to.
+ * A complete node directory for tests that damage it: formatted, with a vote, a snapshot, and a log of several segments, groups
+ * and epochs. Also checks the allowed outcomes of a start on the damaged directory.
  */
 import { expect } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -55,14 +55,14 @@ const FORMAT: FormatRequest = {
   wallMs: 1234,
 };
 
-/** A batch, and where it lies. */
+/** A batch and its position. */
 export interface Stored {
   readonly path: string;
   readonly position: number;
   readonly length: number;
   readonly endOffset: number;
   readonly durableEndOffset: number;
-  /** It is of the last group that was flushed: nothing on the disk vouches for it. */
+  /** It belongs to the last flushed group, so nothing on disk proves that it was durable. */
   readonly isLastGroup: boolean;
   readonly bytes: Uint8Array;
 }
@@ -79,13 +79,13 @@ export interface WholeDirectory {
 }
 
 export interface Wanted {
-  /** Stopped in good order. */
+  /** The node was stopped cleanly. */
   readonly closed?: boolean;
   /** The log before the snapshot is gone. */
   readonly trimmed?: boolean;
 }
 
-/** Builds one; the same every time. */
+/** Builds the directory, always with the same content. */
 export function wholeDirectory({ closed = false, trimmed = false }: Wanted = {}): WholeDirectory {
   const disk = new MemoryDisk();
   formatDirectory(disk, FORMAT);
@@ -147,15 +147,12 @@ function storedOn(disk: MemoryDisk, segments: readonly string[]): Stored[] {
 }
 
 /**
- * How a start on a damaged directory went: refused with an error that names the file; a bad snapshot read over, with a
- * report; a torn tail cut; or nothing of what counts was changed.
+ * The outcome of a start on a damaged directory: an error that names the file, a bad snapshot that is skipped and reported, a
+ * torn tail that is cut off, or no harm at all.
  */
 export type Verdict = 'refused' | 'reported' | 'cut' | 'unharmed';
 
-/**
- * Starts on the damaged disk and checks what comes of it: nothing that was known durable is missing or altered. `file` is
- * what an error has to name.
- */
+/** Starts on the damaged disk, and checks that no durable data is missing or altered. An error must name `file`. */
 export function checkDamage(whole: WholeDirectory, damaged: MemoryDisk, file: string, what: string): Verdict {
   const looked = verifyDirectory(damaged.clone());
   const proven = provenEnd(whole, damaged);
@@ -195,7 +192,7 @@ interface Started {
   readonly snapshot: readonly number[];
 }
 
-/** As a node starts; whatever is wrong beside a QuorateError fails the test. */
+/** Opens the directory as a starting node does. Any error other than a QuorateError fails the test. */
 function start(disk: MemoryDisk): Started | QuorateError {
   try {
     const formatted = readFormatted(disk);
@@ -217,7 +214,7 @@ function start(disk: MemoryDisk): Started | QuorateError {
   }
 }
 
-/** What the disk itself still proves to have been durable, worked out from the batches as they were. */
+/** What the disk still proves to have been durable, computed from the original batches. */
 function provenEnd({ stored, segments, wasClosed, endOffset }: WholeDirectory, damaged: MemoryDisk): number {
   if (wasClosed) return endOffset;
   let proven = 0;

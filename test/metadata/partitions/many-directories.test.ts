@@ -1,4 +1,4 @@
-/** More directories than 16 bits number: in the life of a process, and in one topic. */
+/** More than 2^16 directories, both over the life of a process and within one topic. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';

@@ -1,4 +1,4 @@
-/** What ACLs allow: as Kafka's own authorizer, and the index as a look at every ACL. */
+/** Compares ACL decisions with Kafka's authorizer, and the index with a full scan. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -72,7 +72,7 @@ const isAbout = (acl: StoredAcl, { resourceType, resourceName }: Attempt): boole
     ? resourceName.startsWith(acl.resourceName)
     : ['*', resourceName].includes(acl.resourceName));
 
-/** By a look at every ACL. */
+/** Decides by scanning every ACL. */
 function scan(acls: Iterable<StoredAcl>, attempt: Attempt): boolean {
   const about = [...acls].filter(
     (each) =>

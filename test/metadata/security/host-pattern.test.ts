@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { canonicalHost } from '../../../src/metadata/security/host-pattern.ts';
 
-// As Java's InetAddress.getHostAddress has them, which Kafka's StandardAuthorizer compares with.
+// The form of Java's InetAddress.getHostAddress, which Kafka's StandardAuthorizer compares.
 test.each([
   ['::1', '0:0:0:0:0:0:0:1'],
   ['2001:DB8:0:0::00ff', '2001:db8:0:0:0:0:0:ff'],

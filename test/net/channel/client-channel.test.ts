@@ -16,7 +16,7 @@ afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
 
-/** One whose end may go unheard. */
+/** A stream whose errors may be ignored. */
 function streamOf(channel: ClientChannel): ClientDuplexStream<Buffer, Buffer> {
   return channel.duplex(RAFT_SERVICE.Fetch).on('error', () => {});
 }
@@ -39,10 +39,10 @@ async function connected(): Promise<{
   return { peer, channel, streams: [await open(), await open()] };
 }
 
-/** What a paused process finds when it goes on: it writes to a stream whose end lies in front of it. */
+/** Like a process that resumes after a pause, writes to a stream whose reset it has not read yet. */
 function writeToOneThatHasEnded(peer: ResettingPeer, stream: ClientDuplexStream<Buffer, Buffer>): Promise<void> {
   return new Promise((resolve) => {
-    // A timer: what it writes goes out after the next reading.
+    // Writes from a timer, so that the write goes out after the next read.
     setTimeout(() => {
       peer.resetFirst();
       stream.write(Buffer.alloc(100));

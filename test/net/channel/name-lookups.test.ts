@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NameLookups } from '../../../src/net/channel/name-lookups.ts';
 
-/** A name service whose answers the test gives. */
+/** A fake resolver whose results the test provides. */
 class Names {
   readonly asked: string[] = [];
   readonly #waiting: { readonly resolve: (found: readonly string[]) => void; readonly reject: (why: Error) => void }[] =

@@ -9,7 +9,7 @@ import { GREETINGS } from '../../../src/net/port/detect-protocol.ts';
 const greeting = GREETINGS.peer;
 const MESSAGE = Buffer.from('a message');
 
-/** A greeting and a message of stream `epoch` in one write; what is served of it, and what the client is told. */
+/** Sends a greeting and a message of the stream `epoch` in one write. Returns what was served and what the client received. */
 async function served(
   refusal: string | null,
   serves = true,

@@ -110,7 +110,7 @@ class Wire {
     });
   }
 
-  /** Breaks every connection; new ones are taken. */
+  /** Breaks every connection; new ones are accepted. */
   cut(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
@@ -133,7 +133,7 @@ async function parkedFetch(options: Parameters<typeof node>[0] = {}) {
   return { a, b, wire };
 }
 
-/** A controller that knows votes and nothing else, as one of a former release may. */
+/** A controller that supports only vote requests, like one of an older release. */
 async function votesOnly(): Promise<readonly Endpoint[]> {
   const server = new Server();
   server.addService(RAFT_SERVICE, {

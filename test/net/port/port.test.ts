@@ -13,7 +13,7 @@ import {
   TestCertificates,
 } from '../tls/test-certificates.ts';
 
-/** For tests in which somebody is to be cut off. */
+/** Short timeouts, for tests in which a client is disconnected. */
 const SHORT_TIMEOUT_MS = 100;
 
 let certificates: TestCertificates;
@@ -34,14 +34,14 @@ afterEach(() => {
   lines = [];
 });
 
-/** What a taker got: which one, who came, and all that was said. */
+/** What a handler received: its name, the client, and all bytes. */
 interface Taken {
   readonly handler: 'grpc' | 'kafka';
   readonly certificateProblem: string | null;
   readonly text: string;
 }
 
-/** A port whose connections are told of with what they say first. */
+/** A port that reports each connection with its first bytes. */
 async function open(options: Partial<PortOptions> = {}): Promise<{ port: Port; taken: Promise<Taken> }> {
   let notify: (taken: Taken) => void = () => {};
   const taken = new Promise<Taken>((resolve) => {
@@ -75,7 +75,7 @@ async function connected(port: Port, host = '127.0.0.1'): Promise<Socket> {
   return socket;
 }
 
-/** All that the other side says until it closes. */
+/** Everything that the other side sends until it closes. */
 function end(socket: Socket): Promise<string> {
   let text = '';
   socket

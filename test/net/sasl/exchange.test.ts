@@ -112,7 +112,7 @@ describe('PLAIN', () => {
   });
 });
 
-/** Our client with our server, as it is on a connection. */
+/** Runs our client against our server, as on a connection. */
 async function meet(
   users: KnownUsers,
   mechanism: SaslMechanism,

@@ -1,4 +1,4 @@
-/** Authorities and certificates for tests. Keys take long to make, so those of one authority share one. */
+/** Authorities and certificates for tests. Keys are slow to generate, so all certificates of an authority share one. */
 import { generateKeyPair } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -82,7 +82,7 @@ export function issued(
   return authority.issue({ commonName, hosts: ['127.0.0.1'], validFrom, validTo });
 }
 
-/** One without a subject, as issuers make it that name clients by alternative names only; its key has so many bits. */
+/** A certificate without a subject, as from issuers that identify clients only by alternative names. The key size is given in bits. */
 export function namelessCertificate(authority: Authority, bits = 2048): Promise<CertificateAndKey> {
   return madeElsewhere(authority, [], [AT_THIS_MACHINE], bits);
 }
@@ -94,11 +94,11 @@ export interface NamePart {
   /** An object identifier, in place of a name. */
   readonly type?: string;
   readonly value: string;
-  /** How its letters are written. */
+  /** The ASN.1 string type of the value. */
   readonly valueTagClass?: forge.asn1.Type;
 }
 
-/** A certificate with what other tools put into theirs, in the words of node-forge. */
+/** A certificate with the attributes and extensions that other tools add, in node-forge's notation. */
 export async function madeElsewhere(
   { own }: Authority,
   subject: readonly NamePart[],
@@ -124,8 +124,8 @@ export async function madeElsewhere(
 }
 
 /**
- * An authority under another one, as tools in Go make them: its name has letters beyond ASCII, and its key is named by the first
- * bytes of another hash than SHA-1.
+ * An intermediate authority as Go tools create it: its name has non-ASCII characters, and its key identifier is a truncated hash
+ * other than SHA-1.
  */
 export async function issuingAuthority(root: Authority): Promise<Authority> {
   const { asn1, util } = forge;

@@ -1,4 +1,4 @@
-/** Voters whose votes take about as long as an election may: a machine without enough processor time. */
+/** Voters whose votes take about as long as the election timeout, as on an overloaded machine. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ElectionBackoff } from '../../../src/raft/elections/election-backoff.ts';

@@ -15,7 +15,7 @@ function locations(): Locations {
   return new Locations(resolveRaftOptions({ clusterId: 'c', self, endpoints: endpointsOf(1), bootstrapPeers }));
 }
 
-/** Where questions go that are put one after the other, none of which is answered or fails: too little time for that. */
+/** The addresses of consecutive requests that are all abandoned before they succeed or fail. */
 function askUnsuccessfully(node: Locations, times: number, everyMs: number): (number | undefined)[] {
   return Array.from({ length: times }, (_, i) => node.ask(2, KNOWN, i * everyMs)[0]?.port);
 }

@@ -1,4 +1,4 @@
-/** When a read is proven. */
+/** When a read is confirmed. */
 import { expect, test } from 'vitest';
 import { ReadRounds } from '../../../src/raft/reads/read-rounds.ts';
 

@@ -1,4 +1,4 @@
-/** Whom a leader takes for an observer. */
+/** Which replicas a leader lists as observers. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';

@@ -1,4 +1,4 @@
-/** How a snapshot comes to a follower, at both ends, by hand. */
+/** Snapshot transfer on the leader and on the follower, driven step by step. */
 import { describe, expect, test } from 'vitest';
 import { type Epoch, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
 import type { RaftEffect } from '../../../src/raft/events.ts';

@@ -1,4 +1,4 @@
-/** Arbitrary records of every kind, made from what is declared of them. */
+/** Arbitrary records of every kind, derived from their declarations. */
 import fc from 'fast-check';
 import { type Uuid, uuidFromBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { MetadataRecord, PartitionChangesRecord, PartitionsRecord } from '../../../src/metadata/records.ts';

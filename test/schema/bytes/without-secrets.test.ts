@@ -11,7 +11,7 @@ import { anyRecord } from './arbitraries.ts';
 
 const batches = fc.array(fc.array(anyRecord, { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 5 });
 
-/** As a log holds them, each naming the one before. */
+/** The batches as a log stores them, each with the checksum of the one before. */
 function logOf(contents: readonly (readonly MetadataRecord[])[]): Uint8Array[] {
   let [baseOffset, prevBodyCrc] = [0, 0];
   return contents.map((records) => {
@@ -48,7 +48,7 @@ function snapshotOf(contents: readonly (readonly MetadataRecord[])[]): Uint8Arra
 
 const hidden = (record: MetadataRecord): MetadataRecord => (mayHoldSecrets(record) ? withoutSecrets(record) : record);
 
-/** With other secrets in the place of those that are there, of other lengths too. */
+/** Replaces the secrets by others, also of other lengths. */
 function withOthers(record: MetadataRecord): MetadataRecord {
   if (record.kind === 'UserScramCredential')
     return { ...record, salt: Uint8Array.of(1), storedKey: Uint8Array.of(2, 3) };

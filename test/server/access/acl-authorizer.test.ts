@@ -1,4 +1,4 @@
-/** Who may do what when ACLs decide. */
+/** Authorization by ACLs. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { isFailure } from '../../../src/base/error.ts';
@@ -21,7 +21,7 @@ const RULES = {
 
 let acls: AclTable;
 let lines: string[];
-/** How often the judge has looked at the controller's state. */
+/** How often the authorizer has read the controller's state. */
 let looks: number;
 beforeEach(() => {
   looks = 0;
@@ -29,7 +29,7 @@ beforeEach(() => {
   lines = [];
 });
 
-/** `anonymous`: who clients without a certificate are; null: the listener asks for one. */
+/** `anonymous`: the principal of clients without a certificate; null: the listener requires one. */
 function callerOf(name: string | null, anonymous: string | null = 'User:ANONYMOUS', allowsIfNoAcl = false): Caller {
   const topics = {
     byId: (id: Uuid) => (id === ORDERS ? { name: 'orders' } : undefined),
@@ -173,7 +173,7 @@ describe('authorization by ACLs', () => {
       allow({ resourceName: 'secret', permissionType: 'DENY' });
     });
 
-    /** The answer, when the controller does and shows everything that is left of the command. */
+    /** The response if the controller executes everything that is left of the command. */
     const responded = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
       const part = callerOf(name).allowed(command);
       if (isFailure(part)) throw new Error(part.message);

@@ -23,7 +23,7 @@ describe('principals', () => {
     authority = await newAuthority('Test authority');
   }, KEYS_TIMEOUT_MS);
 
-  /** As a verified connection gives it. */
+  /** In the form that a verified connection provides. */
   async function certificateOf(commonName: string): Promise<PeerCertificate> {
     const { certificate } = await issued(authority, commonName);
     return new X509Certificate(certificate).toLegacyObject();

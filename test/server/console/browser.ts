@@ -1,4 +1,4 @@
-/** A real browser for tests of the page: the machine's chromium, which is not downloaded by anybody. */
+/** A real browser for tests of the page: the Chromium that is installed on the machine. Nothing is downloaded. */
 import { accessSync, constants, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, join } from 'node:path';
@@ -66,7 +66,7 @@ export class TestBrowser {
   }
 }
 
-/** Long lists are not looked through to their ends: all rows are alike. */
+/** Long lists are checked only in part, because all rows are alike. */
 const FURTHER_ROWS = ['tbody tr:nth-child(n+7)', '.log > li:nth-child(n+7)', '.map > div:nth-child(n+7)'];
 
 /** What axe finds wrong, one line each; `rule`: only by this one. */

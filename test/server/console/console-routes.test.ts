@@ -30,7 +30,7 @@ let shown: SmallConsole;
 const SECRET = 'geheim-4711';
 
 beforeAll(async () => {
-  // Nobody sends heartbeats.
+  // The brokers send no heartbeats.
   shown = await SmallConsole.start('timers:\n  brokerSessionTimeoutMs: 3600000\n');
   for (const broker of [101, 102]) await shown.addBroker(broker);
   await shown.addBroker(103, true);

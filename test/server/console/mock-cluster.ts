@@ -1,4 +1,4 @@
-/** A made-up cluster for tests of the page: what it answers fits together, and tests make it go through trouble. */
+/** A fake cluster for tests of the page. Its responses are consistent, and tests can inject failures. */
 import type {
   AsOf,
   BrokerRow,
@@ -23,13 +23,13 @@ export interface MockOptions {
   readonly controllers: number;
   readonly observers?: number;
   readonly brokers?: number;
-  /** Besides those with names that make trouble. */
+  /** In addition to those with awkward names. */
   readonly topics?: number;
-  /** Some partitions are not well. */
+  /** Whether some partitions have problems. */
   readonly unhealthy?: true;
 }
 
-/** As users may have them. */
+/** Awkward names that users may choose. */
 export const HOSTILE_NAMES: readonly string[] = [
   '<b>bold</b><script>document.title="broken"</script>',
   '订单-上海-生产环境',
@@ -88,7 +88,7 @@ export class MockCluster {
     };
   }
 
-  /** The leader's process is killed: for now nobody leads. */
+  /** Kills the leader's process, which leaves the cluster without a leader. */
   killLeader(): void {
     if (this.leaderId === null) return;
     this.silent.add(this.leaderId);
@@ -331,7 +331,7 @@ function topicNames(count: number): readonly string[] {
   return [...plain, ...HOSTILE_NAMES].toSorted();
 }
 
-/** `problem`: which of them it has; 0: none. */
+/** `problem`: which problem the partition has; 0: none. */
 function topicRow(name: string, problem: number, brokers: number, index: number): TopicRow {
   return {
     name,

@@ -1,4 +1,4 @@
-/** Serves the built page with answers of a made-up cluster, through the listener that serves it in production. */
+/** Serves the built page with responses of a made-up cluster, through the listener that serves it in production. */
 import { createServer, type Server } from 'node:net';
 import type { ChangeRequest, LabRequest, PartitionMap, TopicRow } from '../../../src/server/console/api.ts';
 import { consolePage } from '../../../src/server/http/console-page.ts';
@@ -17,9 +17,9 @@ export class MockServer {
   readonly #streams = new Set<() => void>();
   /** What the page has asked for. */
   readonly asked: string[] = [];
-  /** As for a page whose user has another password by now. */
+  /** Rejects requests as if the user's password had changed. */
   refusesLogin = false;
-  /** What it wanted to change. */
+  /** The changes that the page has requested. */
   readonly changes: unknown[] = [];
   #server: Server | null = null;
   #http: HttpListener | null = null;
@@ -43,7 +43,7 @@ export class MockServer {
     for (const send of this.#streams) send();
   }
 
-  /** Again on the same port, if it was there before. */
+  /** Listens on the same port as before, if there was one. */
   async start(): Promise<void> {
     const http = new HttpListener({ routes: this.#routes(), names: new Set(), log: () => undefined });
     const server = createServer((socket) => http.take(socket, null));

@@ -1,4 +1,4 @@
-/** Asks a controller's console as its page does. */
+/** Sends requests to a controller's console as its page does. */
 
 export interface PageResponse<T> {
   readonly status: number;

@@ -1,4 +1,4 @@
-/** What the console's page computes and says, without a browser. */
+/** What the console's page computes and displays, tested without a browser. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { epochsOf, stretchesOf, withWhatOthersKnow } from '../../../console/src/picture/election-lanes.ts';

@@ -8,7 +8,7 @@ test('two long scans both finish and let other work run between their slices', a
     if (++turns < 5) setImmediate(others);
   };
   setImmediate(others);
-  // It would never end if it kept the process for itself.
+  // This would never end if the scan did not yield.
   const walk = function* (name: string): Generator<void, string> {
     while (turns < 5) yield;
     return name;

@@ -1,4 +1,4 @@
-/** A real controller that is its whole quorum, with its console: for tests that ask as the page does. */
+/** A real single-voter controller with its console, for tests that send requests as the page does. */
 
 import { rmSync } from 'node:fs';
 import { SeededRandom } from '../../../src/base/random.ts';

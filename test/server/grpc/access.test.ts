@@ -97,7 +97,7 @@ describe('a listener with mTLS', () => {
     source.close();
   });
 
-  /** What an AdminClient's connection with this certificate is told: the answer's code, or why it was lost. */
+  /** The result for an AdminClient with this certificate: the response's code, or why the connection was lost. */
   function framed(name: string): Promise<string> {
     const ours = new TlsSource(clients.get(name) ?? own, { reloaded: () => {}, refused: () => {} });
     return new Promise((resolve) => {
@@ -117,7 +117,7 @@ describe('a listener with mTLS', () => {
     expect(await framed('admin')).toBe('OK');
     expect(await framed('reader')).toBe('CLUSTER_AUTHORIZATION_FAILED');
     expect(service.submitted.map(({ command }) => command.kind)).toEqual(['DeleteTopics']);
-    // Nobody knows this certificate: gRPC says so.
+    // gRPC itself reports that the certificate is unknown.
     expect(await framed('nobody')).toBe('lost: CLUSTER_AUTHORIZATION_FAILED');
     expect(await framed('foreign')).toBe('lost: CLUSTER_AUTHORIZATION_FAILED');
   });
@@ -157,7 +157,7 @@ describe('a listener with mTLS', () => {
     });
   }
 
-  /** The answers to commands on one stream: OK, or the code of the failure. */
+  /** The responses to commands on one stream: OK, or the code of the failure. */
   function commands(name: string, which: 'session' | 'commands', ...all: Command[]): Promise<string[]> {
     const method = which === 'session' ? BROKER_SERVICE.Session : ADMIN_SERVICE.Commands;
     const call = client(name).makeBidiStreamRequest(method.path, method.requestSerialize, method.responseDeserialize);
@@ -222,7 +222,7 @@ describe('a listener with mTLS', () => {
     const isLetIn = (error: ServiceError | null): boolean => error?.code !== Status.PERMISSION_DENIED;
     const request = sent('BrokerHeartbeatRequest', { brokerId: 7 });
     const reflection = sent('grpc.reflection.v1.ServerReflectionRequest', { listServices: '' });
-    // Nobody takes raft requests here: whoever is let in is told so.
+    // No raft inbox is attached, so a client that is admitted gets an error that says so.
     expect(isLetIn(await stream(from, RAFT_SERVICE.Fetch, EMPTY))).toBe(allowed.raft);
     expect(isLetIn(await stream(from, RAFT_SERVICE.Epoch, EMPTY))).toBe(allowed.raft);
     expect(isLetIn(await unary(from, BROKER_SERVICE.BrokerHeartbeat, request))).toBe(allowed.broker);

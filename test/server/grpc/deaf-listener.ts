@@ -1,4 +1,4 @@
-/** A port that takes a few connections and no more: further ones are dropped on the way, as by a firewall. */
+/** A port that accepts only a few connections. Further ones are dropped silently, as by a firewall. */
 import { connect, type Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
 

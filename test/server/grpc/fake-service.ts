@@ -1,4 +1,4 @@
-/** A ControllerService that answers as a test tells it to, an inbox that remembers, a listener before them, some requests. */
+/** Fakes for tests of the gRPC server: a scripted ControllerService, a recording inbox, a listener for them, and sample requests. */
 
 import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
@@ -53,7 +53,7 @@ export class FakeService implements ControllerService {
   readonly evidence: BrokerEvidence[] = [];
   readonly submitted: { readonly command: Command; readonly done: (result: CommandResult) => void }[] = [];
   readonly follows: FakeFollow[] = [];
-  /** What to answer at once (a turn later); null: nothing until the test does. */
+  /** The result to return a turn later; null: the test responds itself. */
   respond: (command: Command) => CommandResult | null = () => null;
   /** null: this node does not lead. */
   quorum: QuorumDescription | null = null;
@@ -128,7 +128,7 @@ export class FakeService implements ControllerService {
   }
 }
 
-/** What an inbox has heard. */
+/** The events that an inbox has received. */
 export type Heard =
   | { readonly kind: 'request'; readonly replyTo: ReplyTo; readonly request: RaftRequest }
   | { readonly kind: 'requestCancelled'; readonly replyTo: ReplyTo }
@@ -171,7 +171,7 @@ export class FakeInbox implements RaftInbox {
     this.#hear({ kind: 'connectionLost', to });
   }
 
-  /** The next thing of this kind that is heard from now on. */
+  /** Waits for the next event of this kind. */
   next<K extends Heard['kind']>(kind: K): Promise<Extract<Heard, { kind: K }>> {
     return new Promise((resolve) => {
       this.#waiting.push({
@@ -197,7 +197,7 @@ export function correlation(value: number): CorrelationId {
   return value as CorrelationId;
 }
 
-/** A log that keeps quiet. */
+/** A log that discards everything. */
 export const quiet = (): void => {};
 
 /** A gRPC server with a port of its own. */
@@ -214,7 +214,7 @@ export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'autho
   readonly security?: { readonly tls: TlsSource; readonly access: AccessRules | null };
 }
 
-/** A listener on this machine that says nothing, with what a test does not say of it. */
+/** A local listener that logs nothing, with defaults for the options that a test omits. */
 export async function startListener({
   port = 0,
   host = '127.0.0.1',
@@ -251,7 +251,7 @@ export async function startListener({
   };
 }
 
-/** What every request of controller 1 says. */
+/** The common fields of all requests from controller 1. */
 export const HEAD = { clusterId: 'c', replica: { id: 1, directoryId: ONE_UUID }, incarnationId: null, epoch: epoch(4) };
 
 export const FETCH: FetchRequest = {

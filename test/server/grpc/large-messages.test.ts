@@ -1,4 +1,4 @@
-/** Requests that are kept as long as their call, and answers that cannot be sent: what is said of those that are too large. */
+/** The errors for oversized streaming requests and oversized responses. */
 import { connect } from 'node:http2';
 import { setTimeout } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
@@ -78,7 +78,7 @@ test('says that the command was applied if its response is too large to send', a
   expect(failed).toMatchObject(done);
 });
 
-/** So many empty items that no list is looked at any more. */
+/** So many empty items that the request is rejected before its lists are decoded. */
 const EMPTY_ITEMS = Buffer.from(new Uint8Array(2 * 2_000_001).map((_, i) => (i % 2 === 0 ? 0x0a : 0)));
 
 test('rejects a request with millions of empty items before reading them, on every call and stream', async () => {

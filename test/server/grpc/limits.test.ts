@@ -1,4 +1,4 @@
-/** Each bound of the gRPC listener and of connections to peers, driven over its limit: the error by name, and the counters. */
+/** Exceeds each limit of the gRPC listener and of connections to peers, and checks the error code and the counters. */
 import { Client, type ClientDuplexStream, credentials, type ServiceError } from '@grpc/grpc-js';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { BoundUse } from '../../../src/base/limiter.ts';
@@ -84,7 +84,7 @@ class Listener {
     return { stream, ended };
   }
 
-  /** Sends a frame many times and takes one answer; comes back when the listener has had enough of that. */
+  /** Sends a frame many times and reads one response. Resolves when the listener has reached its limit. */
   async askDeaf(method: BytesMethod, frame: Uint8Array, times: number): Promise<void> {
     const { stream, ended } = this.open(method, []);
     stream.once('data', () => stream.pause());
@@ -94,7 +94,7 @@ class Listener {
     expect(await ended).toBe('OVERLOADED');
   }
 
-  /** Asks by one call; the code of its failure, or 'ok'. */
+  /** Makes one call. Returns the code of its failure, or 'ok'. */
   call(method: BytesMethod, request: Uint8Array): Promise<string> {
     const { path, requestSerialize, responseDeserialize } = method;
     return new Promise((resolve) => {
@@ -104,7 +104,7 @@ class Listener {
     });
   }
 
-  /** Watches the health; the code when that is refused. */
+  /** Watches the health. Returns the error code if that is rejected. */
   watch(): Promise<string> {
     const { path, requestSerialize, responseDeserialize } = HEALTH_SERVICE.Watch;
     const stream = this.client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, asBuffer(WATCH));
@@ -121,7 +121,7 @@ interface Opened {
   readonly ended: Promise<string>;
 }
 
-/** Codes of the answers on a stream, as they come. */
+/** Codes of the responses on a stream, as they come. */
 function responsesOn({ stream }: Opened): string[] {
   const codes: string[] = [];
   stream.on('data', (bytes: Buffer) => {
@@ -138,9 +138,9 @@ async function until(condition: () => boolean): Promise<void> {
 interface Case {
   readonly name: string;
   readonly limits: Partial<GrpcLimits>;
-  /** Asks for three; gives the code of the one that is refused. */
+  /** Makes three requests, and returns the code of the rejected one. */
   readonly askForThree: (listener: Listener) => Promise<string>;
-  /** Of those that are in use afterwards: a raft stream that asks too much is closed. */
+  /** How many are in use afterwards. A raft stream with too many requests is closed. */
   readonly inUse?: number;
 }
 

@@ -34,7 +34,7 @@ describe('method roles', () => {
     expect(byRole('anyone')).toEqual(['Health.Check', 'Health.Watch']);
     expect(byRole('controller')).toEqual(['RaftService.Epoch', 'RaftService.Fetch']);
     expect(byRole('broker').every((method) => method.startsWith('BrokerService.'))).toBe(true);
-    // Whoever may read may ask; the controller knows whose token it is.
+    // Every reader may call these; the controller checks who owns the token.
     const changes = byRole('readOnly').filter(
       (method) => !/\.(List|Describe|Explain|Follow|Commands|ServerRefl)/.test(method),
     );

@@ -10,7 +10,7 @@ import { startBroker, topic } from '../../controller/requests.ts';
 import { World } from '../../controller/world.ts';
 import { aResult } from '../../schema/samples.ts';
 
-/** A reply to a question as parts: its lists are cut at `at`. */
+/** A reply to a query as parts: its lists are cut at `at`. */
 function cut(reply: Reply, at: number): [Reply, Reply] {
   const lists = Object.entries(reply).filter(([, value]) => Array.isArray(value)) as [string, unknown[]][];
   const { readFrom: _, ...rest } = { readFrom: null, ...reply };

@@ -1,6 +1,6 @@
 /**
- * A server that resets the first stream of a connection while its client stands still. It has a thread of its own, from
- * which it also ends a process whose event loop does not turn any more: no test can time out there.
+ * A server that resets the first stream of a connection while its client is blocked. It runs in its own thread, and ends the
+ * process if the main event loop hangs, because a test could not time out then.
  */
 import { Worker } from 'node:worker_threads';
 
@@ -56,7 +56,7 @@ export class ResettingPeer {
     this.#state = state;
   }
 
-  /** Resets the first stream. Returns when that lies in front of this process, which has not read it yet. */
+  /** Resets the first stream. Returns when the reset has arrived, but this process has not read it yet. */
   resetFirst(): void {
     this.#worker.postMessage('reset');
     Atomics.wait(this.#state, 0, WAITS);

@@ -539,7 +539,7 @@ describe('standard services', () => {
   });
 });
 
-/** A call of a client that takes nothing until it is resumed. */
+/** A call whose client reads nothing until it is resumed. */
 function deafCall(port: number, method: BytesMethod): ClientHttp2Stream {
   const session = connectHttp2(`http://127.0.0.1:${port}`);
   session.on('error', () => {});
@@ -553,7 +553,7 @@ function deafCall(port: number, method: BytesMethod): ClientHttp2Stream {
   return call;
 }
 
-/** A message as it stands on the wire: a flag, its length, its bytes. */
+/** A message in its wire format: a flag, its length, its bytes. */
 function framed(message: Uint8Array): Buffer {
   const frame = Buffer.alloc(5 + message.length);
   frame.writeUInt32BE(message.length, 1);
@@ -566,7 +566,7 @@ async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setImmediate(resolve));
 }
 
-/** The value once it has not changed for a while of turns with nothing left to do. */
+/** Returns the value once it has stayed the same for a number of idle turns. */
 async function settle(value: () => number): Promise<number> {
   let last = Number.NaN;
   for (let quietTurns = 0; quietTurns < 2000; quietTurns++) {

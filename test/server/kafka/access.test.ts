@@ -1,4 +1,4 @@
-/** Who may do what by Kafka's protocol on a port with mtls. */
+/** Authorization over Kafka's protocol on a port with mTLS. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ONE_UUID, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
@@ -63,7 +63,7 @@ function ask<A extends ApiName>(
   version: number,
   fields: RequestFields<A>,
 ): Promise<ResponseBody<A> | null> {
-  // What is answered later is answered in the next turn.
+  // A deferred response arrives in the next turn.
   const turns: Turns = { ...PROCESS_TURNS, after: (_ms, run) => PROCESS_TURNS.after(0, run) };
   const context: Context = {
     service,
@@ -110,7 +110,7 @@ function envelope(principal: string | null, ...names: string[]): RequestFields<'
   };
 }
 
-/** What a client is told that a broker has passed on. */
+/** The response for a client whose request a broker has forwarded. */
 async function passedOn(by: string, ...args: Parameters<typeof envelope>): Promise<readonly number[]> {
   const response = await ask(callerOf(by), 'Envelope', 0, envelope(...args));
   if (response === null || response.responseData === null) return [response?.errorCode ?? -1];

@@ -9,7 +9,7 @@ import { anyStruct } from '../../net/kafka/wire/any-message.ts';
 import { FollowingBroker, TestConnection } from './following-broker.ts';
 
 const RUNS = Number(process.env.QUORATE_FUZZ_RUNS ?? 600);
-/** More than any question may wait. */
+/** Longer than any request may wait. */
 const TIMEOUT_MS = 31_000;
 
 const request = fc.constantFrom(...(Object.keys(APIS) as ApiName[])).chain((api) => {

@@ -1,4 +1,4 @@
-/** Clients that mean no good, or are broken, at the listener: on sockets of this machine. */
+/** Hostile or broken clients at the listener, on local sockets. */
 
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
@@ -61,7 +61,7 @@ function sizeOnly(size: number): Uint8Array {
 async function client(bytes: Uint8Array | null): Promise<Socket> {
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
   sockets.push(socket);
-  // Whoever is cut off may hear of it as an error.
+  // A client that is disconnected may see that as an error.
   socket.on('error', () => {});
   await once(socket, 'connect');
   if (bytes !== null) socket.write(bytes);

@@ -11,14 +11,14 @@ import { ServedConnection } from './served-connection.ts';
 
 const RETRY_MS = 50;
 const ROUND_TRIP_MS = 1;
-/** One connection with a controller of a small cluster. `release`: of the broker; '': it does not say. */
+/** One connection with a controller of a small cluster. `release`: the broker's Kafka version; '': it reports none. */
 export class TestConnection extends ServedConnection {
   constructor(cluster: SmallCluster, node: number, release = '', own: OwnNode = ownNode()) {
     super(cluster.driver(node), cluster.turns, release, own);
   }
 }
 
-/** Asks one thing, and waits for the answer. */
+/** Sends one request, and waits for the response. */
 export function ask<A extends ApiName>(
   cluster: SmallCluster,
   api: A,
@@ -38,15 +38,15 @@ export function ask<A extends ApiName>(
   return decodeResponse(api, version, frame).body;
 }
 
-/** A broker that asks without pause, as real ones do. */
+/** A broker that fetches continuously, as real ones do. */
 export class FollowingBroker {
   readonly client: LogClient;
   #cluster: SmallCluster;
   #connection: { readonly node: number; readonly link: TestConnection } | null = null;
   #isStopped = false;
-  /** Answers that were taken. */
+  /** The number of responses that it has processed. */
   responses = 0;
-  /** Stops after so many answers, as if the connection had broken there. */
+  /** Stops after so many responses, as if the connection had broken there. */
   pauseAfter: number = Number.POSITIVE_INFINITY;
 
   constructor(cluster: SmallCluster, options: Partial<LogClientOptions> = {}) {
@@ -61,7 +61,7 @@ export class FollowingBroker {
     this.#ask();
   }
 
-  /** The connection breaks; it comes to the same leader by another one, with what it has. */
+  /** Breaks the connection. The broker reconnects to the same leader and keeps its state. */
   reconnect(): void {
     this.#close();
     this.#isStopped = false;
@@ -87,14 +87,14 @@ export class FollowingBroker {
     this.#close();
   }
 
-  /** Lets it have all that is stable. */
+  /** Runs until the broker has the whole stable log. */
   catchUp(): void {
     const end = (): number | null => this.#cluster.driver(this.#cluster.leader ?? 0).status().highWatermark;
     this.#cluster.until('a leader', () => this.#cluster.leader !== null);
     this.#cluster.until(`broker ${this.client.options.brokerId} has caught up`, () => this.client.logEnd === end());
   }
 
-  /** What it shows, and what the leader holds. */
+  /** The broker's metadata and the leader's. */
   images(): readonly [unknown, unknown] {
     this.catchUp();
     const { state } = this.#cluster.driver(this.#cluster.leader ?? 0).inspect();
@@ -106,7 +106,7 @@ export class FollowingBroker {
     this.#connection = null;
   }
 
-  /** Nobody answers there: it looks for the leader anew. */
+  /** There is no response, so it looks for the leader again. */
   #disconnect(): void {
     this.#close();
     this.client.disconnected();
@@ -136,7 +136,7 @@ export class FollowingBroker {
     this.#cluster.turns.after(RETRY_MS, () => this.#ask());
   }
 
-  /** With the leader that it knows of, else with anybody; null: nobody is there. */
+  /** Connects to the known leader, or else to any controller; null: none is reachable. */
   #link(): TestConnection | null {
     const { nodes } = this.#cluster;
     const ids = [...nodes.keys()];

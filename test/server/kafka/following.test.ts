@@ -1,4 +1,4 @@
-/** Kafka brokers follow the log at real controllers. A broker that would have died throws, and so does the test. */
+/** Kafka brokers follow the log at real controllers. A response that would be fatal to a real broker fails the test. */
 
 import { describe, expect, test } from 'vitest';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
@@ -107,7 +107,7 @@ describe('transactions at a Kafka broker', () => {
     return cluster;
   }
 
-  /** Its partitions are written before the setting is met that no batch can hold. */
+  /** Its partitions are written before a config that is too large for any batch. */
   function abort(cluster: SmallCluster): void {
     const common = { replicationFactor: 1, assignments: null };
     const value = '0:101,'.repeat(MAX_BATCH_BYTES).slice(0, -1);
@@ -171,7 +171,7 @@ describe('transactions at a Kafka broker', () => {
 describe('snapshots for a Kafka broker', () => {
   const TRIMMED = { segmentBytes: 1_024, preallocateBytes: 1_024, snapshotIntervalRecords: 20, retentionBytes: 0 };
 
-  /** Whose log begins with a snapshot. */
+  /** A cluster whose log begins with a snapshot. */
   function trimmed(): SmallCluster {
     const cluster = new SmallCluster([1, 2, 3], [], TRIMMED);
     unfence(cluster, 101);
@@ -213,7 +213,7 @@ describe('snapshots for a Kafka broker', () => {
     broker.catchUp();
     broker.stop();
     const { snapshots } = broker.client.counts;
-    // What somebody has read lately stays for a while, and the log behind it.
+    // A snapshot that was read recently is kept for a while, with the log after it.
     cluster.advance(SNAPSHOT_GRACE_MS);
     cluster.grow(60);
     cluster.settled();

@@ -1,4 +1,4 @@
-/** Who may read the log when metadata.version has changed: a record that a broker does not know would end it for good. */
+/** Which brokers may read the log after metadata.version has changed. An unknown record would crash a broker at every start. */
 import { expect, test } from 'vitest';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
@@ -14,7 +14,7 @@ function setLevel(cluster: SmallCluster, maxVersionLevel: number, upgradeType: F
   cluster.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
 }
 
-/** What a broker of this release is answered that asks for the log from its beginning; null: nothing. */
+/** The response for a broker of this release that fetches the log from its beginning; null: there is none. */
 function fetchFromStart(
   cluster: SmallCluster,
   release: string,

@@ -1,4 +1,4 @@
-/** Answers in Kafka's protocol that a controller makes in many steps. */
+/** Responses in Kafka's protocol that a controller makes in many steps. */
 import { expect, test, vi } from 'vitest';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
 import type { ResponseBody } from '../../../src/net/kafka/wire/apis.ts';

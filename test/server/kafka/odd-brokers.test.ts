@@ -1,4 +1,4 @@
-/** Brokers that do not belong where they come: each is told so by an error of Kafka's, or its connection ends. */
+/** Brokers that do not belong to the cluster get one of Kafka's errors, or their connection is closed. */
 
 import { expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
@@ -115,7 +115,7 @@ test('returns a distinct error for a voter that is of another cluster, unknown, 
   const added = ask(cluster, 'AddRaftVoter', 1, { clusterId: null, timeoutMs: 1000, ...voter, listeners });
   expect(added.errorMessage).toMatch(/9/);
   expect(added.errorCode).not.toBe(ERROR_NUMBERS.NONE);
-  // At the level of 3.9, which knows nothing of it.
+  // At the level of Kafka 3.9, which does not have this request.
   expect(ask(cluster, 'UnregisterController', 0, { controllerId: 1 }).errorCode).toBe(
     ERROR_NUMBERS.UNSUPPORTED_VERSION,
   );

@@ -1,4 +1,4 @@
-/** What a controller of a test tells of itself. */
+/** What a test controller reports about itself. */
 import type { OwnNode } from '../../../src/server/kafka/own-node.ts';
 
 export function ownNode(takesAcls = true): OwnNode {

@@ -1,4 +1,4 @@
-/** What the log is told of clients that are refused. */
+/** The log lines for rejected clients. */
 import { expect, test } from 'vitest';
 import { RefusalLog } from '../../../src/server/kafka/refusal-log.ts';
 

@@ -1,4 +1,4 @@
-/** What clients and tools ask controllers by Kafka's protocol, at a real state machine. */
+/** Requests of clients and tools in Kafka's protocol, served by a real state machine. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { ResponseBody } from '../../../src/net/kafka/wire/apis.ts';

@@ -1,4 +1,4 @@
-/** Clients that say with a password who they are, at the listener, on sockets of this machine. */
+/** SASL logins at the listener, on local sockets. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ const ALICE: SaslUser = { mechanism: 'PLAIN', name: 'alice', password: 'secret' 
 const WRONG: SaslUser = { ...ALICE, password: 'guessed' };
 const ROLES = { controller: [], broker: [], admin: [], readOnly: ['User:alice'] };
 
-/** What the service behind the listener says to whoever is let in. */
+/** What the service behind the listener returns to an authenticated client. */
 const NOT_CONTROLLER = 41;
 
 let server: Server;
@@ -27,9 +27,9 @@ let lines: string[];
 let sockets: Socket[];
 let maxSessionMs: number;
 let failureDelayMs: number;
-/** Who is let in is let in by a token. */
+/** Whether the client is authenticated by a token. */
 let byToken: boolean;
-/** The password of who is let in by a token still counts. */
+/** Whether the token of such a client is still valid. */
 let isCurrent: boolean;
 
 beforeEach(async () => {
@@ -81,7 +81,7 @@ async function client(): Promise<Socket> {
   return socket;
 }
 
-/** null: the connection ended without an answer. */
+/** null: the connection ended without a response. */
 async function ask<A extends ApiName>(
   socket: Socket,
   api: A,

@@ -9,10 +9,10 @@ import type { Context } from '../../../src/server/kafka/serving.ts';
 import type { Turns } from '../../../src/server/kafka/turns.ts';
 import { ownNode } from './own-node.ts';
 
-/** One for all connections of a controller, as its listener has it. */
+/** Shared by all connections of a controller, as in its listener. */
 const CACHES = new WeakMap<ControllerService, EncodedBatches>();
 
-/** A controller's end of a connection of Kafka's protocol: what its listener holds for one, without a socket. */
+/** The controller's side of a Kafka connection, without a socket. */
 export class ServedConnection {
   readonly #context: Context;
   readonly refusals: string[] = [];

@@ -1,4 +1,4 @@
-/** The files for Prometheus and Grafana: they ask for metrics that exist, and each alert fires when it should. */
+/** The files for Prometheus and Grafana: they use metrics that exist, and each alert fires when it should. */
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -24,7 +24,7 @@ const rules = parse(readFileSync(ALERTS, 'utf8')) as { readonly groups: readonly
 const alerts: readonly Alert[] = rules.groups.flatMap((group) => group.rules);
 const queries: readonly string[] = findQueries(JSON.parse(readFileSync(DASHBOARD, 'utf8')));
 
-/** Every `expr` of a dashboard, and what its variables ask for. */
+/** Every `expr` of a dashboard, and the queries of its variables. */
 function findQueries(json: unknown): string[] {
   if (typeof json !== 'object' || json === null) return [];
   return Object.entries(json).flatMap(([key, value]) =>

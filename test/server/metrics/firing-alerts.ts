@@ -1,7 +1,7 @@
 /** For each alert a case in which it fires. */
 
 export interface Firing {
-  /** Series and their values, one a minute, as promtool has them. */
+  /** Series and their values, one a minute, in promtool's format. */
   readonly series: Readonly<Record<string, string>>;
   /** When it fires. */
   readonly at: string;

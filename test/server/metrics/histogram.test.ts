@@ -35,7 +35,7 @@ test('quantiles since a mark are accurate to 10% and ignore earlier samples', ()
       const sorted = after.toSorted((a, b) => a - b);
       const exact = sorted[Math.ceil(0.99 * sorted.length) - 1] ?? Number.NaN;
       const reported = histogram.quantileSince(mark, 0.99) ?? Number.NaN;
-      // Beyond the bounds it tells the nearest one.
+      // A value outside all buckets is reported as the nearest bound.
       const within = Math.min(8192, Math.max(1 / 32, exact));
       expect(reported).toBeGreaterThanOrEqual(within * 0.999);
       expect(reported).toBeLessThan(within * 1.1);

@@ -39,7 +39,7 @@ afterAll(async () => {
   rmSync(dir, { recursive: true, force: true, maxRetries: 5 });
 });
 
-/** Status and text, for who shows these files. */
+/** The status and text for a client that presents these files. */
 async function scrape({ certificateFile, keyFile, caFile }: TlsFiles): Promise<[number | undefined, string]> {
   const read = (file: string | null): Buffer | undefined => (file === null ? undefined : readFileSync(file));
   const shown = { cert: read(certificateFile), key: read(keyFile), ca: read(caFile) };

@@ -16,7 +16,7 @@ const REPLICAS = [1, 2, 3];
 class World {
   state = new MetadataState();
   monotonicMs = 0;
-  /** How long each look at the clock takes. */
+  /** How much time passes with each read of the clock. */
   lookMs = 0;
   steps = 0;
   readonly #deferred: (() => void)[] = [];

@@ -1,4 +1,4 @@
-/** A real Prometheus reads three controllers by the example that is given for it. */
+/** A real Prometheus scrapes three controllers with the example configuration. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -72,7 +72,7 @@ test('Prometheus sees three controllers up, one active, and no quorum alert firi
   await until(async () => (await value('count(quorate_log_flush_seconds_count > 0)')) === 3, 'flushes of all');
   await until(async () => (await value('count(quorate_leader_id > 0)')) === 3, 'all to know a leader');
   expect(await value('max(quorate_leader_id) - min(quorate_leader_id)')).toBe(0);
-  // What Strimzi's dashboards and alerts ask for.
+  // The metrics that Strimzi's dashboards and alerts use.
   expect(await value('sum(kafka_controller_kafkacontroller_activecontrollercount)')).toBe(1);
   expect(await value('count(kafka_server_raftmetrics_current_state{current_state="follower"})')).toBe(2);
   expect(await ask('ALERTS{alertstate="firing", alertname!~"QuorateDisk.*"}')).toEqual([]);

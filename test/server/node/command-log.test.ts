@@ -8,7 +8,7 @@ import { FakeService } from '../grpc/fake-service.ts';
 const ORIGIN = { principal: 'User:alice', address: '10.0.0.7:4711' };
 const ADDED = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partitions: 1, replicationFactor: 1 } as const;
 
-/** The lines that a command with this reply leaves. */
+/** The log lines for a command with this reply. */
 async function linesOf(command: Partial<Command>, reply: unknown): Promise<unknown[]> {
   const lines: unknown[] = [];
   const service = new FakeService();

@@ -17,9 +17,9 @@ const ROLES = { controller: [], broker: [], admin: [], readOnly: ['User:alice', 
 let server: Server;
 let http: HttpListener;
 let lines: string[];
-/** Those that the metadata has. */
+/** The SCRAM users in the metadata. */
 let users: Map<string, ScramCredential>;
-/** Whose passwords are being checked, now and at most. */
+/** How many passwords are being checked now, and the maximum so far. */
 let checked: { now: number; max: number };
 /** Logins begin when it resolves. */
 let begun: Promise<void>;

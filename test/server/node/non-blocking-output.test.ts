@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createLogger } from '../../../src/server/node/logger.ts';
 import { NonBlockingOutput } from '../../../src/server/node/non-blocking-output.ts';
 
-/** Takes so many bytes, until it is given more. */
+/** Accepts a limited number of bytes, until the test allows more. */
 class Reader {
   capacity = Number.POSITIVE_INFINITY;
   text = '';

@@ -1,4 +1,4 @@
-/** What cluster.yaml says of topics and settings reaches the running controller. */
+/** The policies in cluster.yaml reach the running controller. */
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';

@@ -20,7 +20,7 @@ test('a follower is ready once it has applied what was committed at the previous
   expect(readiness.problem).toContain('offset 40, but 100 is committed');
   readiness.look(status({ appliedOffset: offset(201), highWatermark: offset(300) }), 0);
   expect(readiness.problem).toBeNull();
-  // A transaction that takes a while holds the state back; it serves all the same.
+  // A long transaction holds the state back, but the node stays ready.
   readiness.look(status({ appliedOffset: offset(201), highWatermark: offset(900) }), 0);
   expect(readiness.problem).toBeNull();
 });

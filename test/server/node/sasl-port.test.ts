@@ -1,4 +1,4 @@
-/** A controller whose only port takes certificates, passwords, or both: who comes in how, by gRPC. */
+/** Which gRPC clients can connect to a port that accepts certificates, passwords, or both. */
 import { rmSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -47,7 +47,7 @@ async function start(protocol: 'plaintext' | 'tls' | 'mtls'): Promise<number> {
   return port;
 }
 
-/** `true`, or why not. */
+/** Returns `true`, or the reason for the rejection. */
 async function comesIn(port: number, shown: Pick<AdminClientOptions, 'tls' | 'sasl'>): Promise<true | string> {
   const admin = AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs: 3_600_000, ...shown });
   try {
@@ -65,7 +65,7 @@ test('a plaintext port admits clients only with a password, by each mechanism', 
   expect(await comesIn(port, { sasl: ALICE })).toBe(true);
   expect(await comesIn(port, { sasl: CONTROLLER })).toBe(true);
   expect(await comesIn(port, {})).toContain('it is not authenticated');
-  // Told at once, and before anything else.
+  // The rejection comes at once, before any other error.
   expect(await comesIn(port, { sasl: { ...ALICE, password: 'guessed' } })).toMatch(
     /^CLUSTER_AUTHORIZATION_FAILED 127\.0\.0\.1:\d+: login refused: the user or the password is wrong/,
   );

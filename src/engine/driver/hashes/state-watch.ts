@@ -31,7 +31,7 @@ export class StateWatch {
   readonly #comparison = new StateComparison();
   /** The hashes that the last answered fetch had sent, and in which epoch. */
   #lastSent = { version: 0, epoch: 0 };
-  /** The fetch with new hashes that has no answer yet. */
+  /** The fetch with new hashes that has no response yet. */
   #inFlight: { readonly correlationId: CorrelationId; readonly version: number; readonly epoch: number } | null = null;
   /** The leader's own hashes that were compared, and in which epoch. */
   #compared = { version: 0, epoch: 0 };

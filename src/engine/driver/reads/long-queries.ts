@@ -1,4 +1,4 @@
-/** Questions to the active controller whose answers take more than one step. They are answered one at a time, between other work. */
+/** Queries to the active controller whose responses take more than one step. They are answered one at a time, between other work. */
 import type { Failure } from '../../../base/error.ts';
 import type { ReadReply } from '../../../controller/query-steps.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
@@ -9,7 +9,7 @@ type Query = WaitingCommand<ReadCommand>;
 
 export class LongQueries extends CommandQueue<ReadCommand> {
   readonly #begin: (query: Query) => RunningQuery;
-  /** The answer to the first question; null: it has not begun. */
+  /** The response to the first query; null: it has not begun. */
   #running: RunningQuery | null = null;
 
   constructor(maxWaiting: number, begin: (query: Query) => RunningQuery) {
@@ -29,7 +29,7 @@ export class LongQueries extends CommandQueue<ReadCommand> {
     return true;
   }
 
-  /** An answer ends when its question leaves the queue, also after a timeout or with the leadership. */
+  /** A response ends when its query leaves the queue, also after a timeout or with the leadership. */
   override take(): Query | undefined {
     this.#running?.end();
     this.#running = null;

@@ -1,5 +1,5 @@
 /**
- * Answers questions in steps. A short answer is made at once from the newest state. A long one is made from a frozen
+ * Answers queries in steps. A short response is made at once from the newest state. A long one is made from a frozen
  * state between other work, and sent part by part to the client's connection, so that it is never in memory as a whole.
  */
 import type { Failure } from '../../../base/error.ts';
@@ -11,10 +11,10 @@ import type { FrozenState } from '../../../metadata/state-view.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';
 import type { ReplyParts } from '../ports.ts';
 
-/** Number of steps for an answer that is made at once: a few milliseconds. */
+/** Number of steps for a response that is made at once: a few milliseconds. */
 const SHORT = 4;
 
-/** The answer, if a few steps are enough for it; null: it is a long one. */
+/** The response, if a few steps are enough for it; null: it is a long one. */
 export function runShortQuery(
   controller: Pick<ControllerCore, 'ask'>,
   command: ReadCommand,
@@ -51,12 +51,12 @@ export class RunningQuery {
     receiver?.begin();
   }
 
-  /** The answer shows the records below this offset. */
+  /** The response shows the records below this offset. */
   get stateEndOffset(): number {
     return this.#frozen.appliedEndOffset;
   }
 
-  /** Takes one step. Returns the answer once it is complete: with a receiver, only the last part. */
+  /** Takes one step. Returns the response once it is complete: with a receiver, only the last part. */
   step(): ReadReply | Failure | null {
     const next = this.#steps.next();
     if (next.done === true) return next.value ?? joinReplies(this.#parts);
@@ -66,7 +66,7 @@ export class RunningQuery {
     return null;
   }
 
-  /** Call this when the answer is complete or no longer wanted. */
+  /** Call this when the response is complete or no longer wanted. */
   end(): void {
     this.#frozen.release();
   }

@@ -1,13 +1,13 @@
 /**
- * Answers questions from this node's own state: those with consistency `local` at once, in any role; the others as a
+ * Answers reads from this node's own state: those with consistency `local` at once, in any role; the others as a
  * follower, once it has applied as much as the leader requires.
  *
  * Invariants:
- * 1. An answer shows committed records only: an answer that the active controller made from newer ones waits for their
+ * 1. A response shows committed records only: a response that the active controller made from newer ones waits for their
  *    commit, and is made again if they are undone.
- * 2. An answer shows transactions as a whole or not at all.
- * 3. Each question is answered exactly once.
- * 4. The leader is asked after the question has arrived: a question does not join a request that is already under way.
+ * 2. A response shows transactions as a whole or not at all.
+ * 3. Each read is answered exactly once.
+ * 4. The leader is asked after the read has arrived: a read does not join a request that is already under way.
  */
 
 import { sometimes } from '../../../base/coverage.ts';
@@ -52,11 +52,11 @@ interface WaitingRead {
   readonly deadlineMs: number;
   readonly done: Done;
   readonly parts: ReplyParts | null;
-  /** The answer takes more than one step. */
+  /** The response takes more than one step. */
   isLong: boolean;
   /** The offset up to which this node must have applied the log. 'unknown': the leader must be asked; 'asked': it has been. */
   from: Offset | 'unknown' | 'asked';
-  /** null: there is no answer yet. */
+  /** null: there is no response yet. */
   result: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
 }
 
@@ -70,10 +70,10 @@ interface LongRead {
 
 export class StateReads {
   readonly #context: Dependencies;
-  /** The leader is being asked on behalf of the questions with `from` 'asked'. */
+  /** The leader is being asked on behalf of the reads with `from` 'asked'. */
   #isAsking = false;
   #waiting: WaitingRead[] = [];
-  /** The long answer that is being made; other long ones wait. */
+  /** The long response that is being made; other long ones wait. */
   #long: LongRead | null = null;
   readonly #limiter: Limiter;
 
@@ -90,12 +90,12 @@ export class StateReads {
     return this.#limiter.use(this.size);
   }
 
-  /** When the oldest question times out. */
+  /** When the oldest read times out. */
   get nextDeadlineMs(): number {
     return this.#waiting[0]?.deadlineMs ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Takes a question. It is answered at once only if too many are waiting. */
+  /** Takes a read. It is answered at once only if too many are waiting. */
   submit(command: ReadCommand, done: Done, parts: ReplyParts | null = null): void {
     const { options, now } = this.#context;
     if (!this.#limiter.tryAdmit(this.size)) {
@@ -124,7 +124,7 @@ export class StateReads {
     return false;
   }
 
-  /** False: there is no long answer to make. */
+  /** False: there is no long response to make. */
   #longStep(appliedThrough: Offset): boolean {
     this.#long ??= this.#beginLong(appliedThrough);
     if (this.#long === null) return false;
@@ -149,7 +149,7 @@ export class StateReads {
     this.#long = null;
   }
 
-  /** The leader has said how far this node must have applied the log; null: no leader can say. */
+  /** Receives the offset up to which this node must have applied the log; null: no leader could provide one. */
   onReadOffset(readOffset: Offset | null): void {
     this.#isAsking = false;
     if (readOffset === null) {
@@ -160,7 +160,7 @@ export class StateReads {
     for (const read of this.#waiting) if (read.from === 'asked') read.from = readOffset;
   }
 
-  /** Sends the answers that are based on committed records, and fails the questions that have timed out. */
+  /** Sends the responses that are based on committed records, and fails the reads that have timed out. */
   release(): void {
     if (this.#waiting.length === 0) return;
     const stableOffset = this.#context.stableOffset();
@@ -184,13 +184,13 @@ export class StateReads {
     }
   }
 
-  /** Fails all questions, because the node stops. */
+  /** Fails all reads, because the node stops. */
   failAll(result: CommandResult): void {
     this.#endLong();
     for (const read of this.#waiting.splice(0)) read.done(result);
   }
 
-  /** Asks the leader once for all waiting questions (invariant 4). */
+  /** Asks the leader once for all waiting reads (invariant 4). */
   #ask(): void {
     if (this.#isAsking || !this.#waiting.some(({ from }) => from === 'unknown')) return;
     const { raft, clock, runEffects, leader } = this.#context;

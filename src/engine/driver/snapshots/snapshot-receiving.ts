@@ -1,9 +1,9 @@
 /**
- * Receives the snapshot that the leader has named: piece by piece into a file, checked on the way. If the transfer is requested
+ * Receives the snapshot that the leader has named: chunk by chunk into a file, checked on the way. If the transfer is requested
  * again, it continues where it was, even with another leader: snapshots with equal ids have equal bytes.
  *
  * Invariants:
- * 1. The file has bytes of one snapshot only; if a piece does not fit, the file is dropped and the transfer starts
+ * 1. The file has bytes of one snapshot only; if a chunk does not fit, the file is dropped and the transfer starts
  *    again.
  * 2. No more is requested while too many bytes wait for the disk.
  * 3. A snapshot is reported once it is complete, valid, and durable under its name.
@@ -74,7 +74,7 @@ export class SnapshotReceiving {
     this.run();
   }
 
-  /** Takes a piece that has arrived. */
+  /** Takes a chunk that has arrived. */
   take(id: OffsetAndEpoch, position: number, sizeBytes: number, bytes: Uint8Array): void {
     const transfer = this.#transfer;
     if (transfer === null || transfer.isFinishing || compareOffsetAndEpoch(transfer.file.id, id) !== 0) return;
@@ -105,7 +105,7 @@ export class SnapshotReceiving {
     transfer.file.abandon();
   }
 
-  /** Requests the next piece if it is time. */
+  /** Requests the next chunk if it is time. */
   run(): void {
     const transfer = this.#transfer;
     const { clock, raft } = this.#context;

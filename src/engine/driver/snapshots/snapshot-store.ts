@@ -25,13 +25,13 @@ export interface SnapshotStoreDependencies
 }
 
 interface Stored extends SnapshotFile {
-  /** Number of its pieces that are being read. */
+  /** Number of its chunks that are being read. */
   reads: number;
-  /** When a piece was read last. */
+  /** When a chunk was read last. */
   lastUsedMs: number;
 }
 
-/** How long after the last read of a piece a snapshot still counts as being sent, in fetch timeouts. */
+/** How long after the last read of a chunk a snapshot still counts as being sent, in fetch timeouts. */
 const GRACE_TIMEOUTS = 25;
 
 const UNUSED = { reads: 0, lastUsedMs: Number.NEGATIVE_INFINITY } as const;
@@ -72,7 +72,7 @@ export class SnapshotStore {
     this.#tidyMs = this.#context.clock.monotonicMs();
   }
 
-  /** Reads a piece for a node that is being sent the snapshot. The piece is short or empty only at the end. */
+  /** Reads a chunk for a node that is being sent the snapshot. The chunk is short or empty only at the end. */
   read(
     id: OffsetAndEpoch,
     position: number,
@@ -93,7 +93,7 @@ export class SnapshotStore {
     file.reads++;
     this.#context.disk.read(snapshotPath(id), position, Math.min(length, sizeBytes - position), (result) => {
       file.reads--;
-      // The disk may be slow, and the receiver gets its piece only now.
+      // The disk may be slow, and the receiver gets its chunk only now.
       file.lastUsedMs = this.#context.clock.monotonicMs();
       if (result instanceof Uint8Array && (result.length > 0 || position === sizeBytes)) {
         done({ sizeBytes, bytes: result });

@@ -42,7 +42,7 @@ export function scanBatch(file: ChunkedFile, position: number, before: Predecess
 /** What is known about a segment besides its bytes. */
 export interface SegmentFacts {
   readonly isLast: boolean;
-  /** The log was closed by an orderly stop. */
+  /** The log was closed by a graceful stop. */
   readonly wasClosed: boolean;
 }
 

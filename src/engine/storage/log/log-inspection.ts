@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. It has only a DiskReader: nothing is written, cut or locked.
- * 2. Bad bytes are judged as in recovery: as damage, or as an incomplete end. At the end of a running node's log,
+ * 2. Bad bytes are classified as in recovery: as damage, or as an incomplete end. At the end of a running node's log,
  *    that is a write in progress.
  * 3. A write that ends during the check is not damage. Bytes that look bad are read again after the marks that prove
  *    damage, which are written only once those bytes are durable.

@@ -37,7 +37,7 @@ const ADVICE = 'Do not edit the file: restore this node from the others (quorate
 
 /** What recovery did, for one log line. */
 export interface RecoveryReport {
-  /** The log was closed by an orderly stop. */
+  /** The log was closed by a graceful stop. */
   readonly clean: boolean;
   readonly files: number;
   readonly batches: number;

@@ -9,14 +9,14 @@ const VERSION = 0;
 
 /**
  * The id by which a Kafka broker knows a controller. The broker and the controller of one node share an id, but a Kafka process
- * stops when a leader or voter that is not itself has its own id. So this one broker is told another id, counted from the end as
+ * stops when a leader or voter that is not itself has its own id. So this one broker is given another id, counted from the end as
  * Kafka's clients count those of group coordinators.
  */
 export function idForBroker(controllerId: number, brokerId: number): number {
   return controllerId === brokerId ? 2_147_483_647 - controllerId : controllerId;
 }
 
-/** Adds one control record to a control batch. `brokerId`: the broker that reads it; -1: nobody in particular. */
+/** Adds one control record to a control batch. `brokerId`: the broker that reads it; -1: no particular broker. */
 export function addControlRecord(batch: BatchWriter, record: AnyControlRecord, brokerId: number = -1): void {
   const idOf = (id: number): number => idForBroker(id, brokerId);
   switch (record.kind) {

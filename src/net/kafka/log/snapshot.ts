@@ -1,5 +1,5 @@
 /**
- * Converts a stored snapshot to Kafka's format piece by piece: the same records, in batches that take only a moment
+ * Converts a stored snapshot to Kafka's format chunk by chunk: the same records, in batches that take only a moment
  * each. Equal files give equal bytes.
  */
 

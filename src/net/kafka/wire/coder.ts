@@ -97,7 +97,7 @@ export class EncodedList<T> {
 
   writeElements(writer: WireWriter): void {
     if (this.#problem !== null) throw this.#problem;
-    // With room for the fields that follow, so that the buffer is not copied for them.
+    // With space for the fields that follow, so that the buffer is not copied for them.
     writer.reserve(totalLength(this.#pieces) + 256);
     for (const piece of this.#pieces) writer.data(piece);
   }
@@ -145,7 +145,7 @@ export function arrayCoder(element: Coder, flexible: boolean, nullable: boolean)
   };
 }
 
-/** A struct that may be null, which the byte before it says. */
+/** A nullable struct. The byte before it marks whether it is null. */
 export function nullableCoder(struct: Coder): Coder {
   return {
     ...struct,

@@ -24,7 +24,7 @@ export class WireWriter {
     return result;
   }
 
-  /** Makes room for `count` more bytes. */
+  /** Makes space for `count` more bytes. */
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed <= this.bytes.length) return;

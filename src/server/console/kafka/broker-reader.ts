@@ -40,7 +40,7 @@ import {
 const NONE = -1;
 const { READ_COMMITTED, READ_UNCOMMITTED } = FetchIsolationLevels;
 
-/** An answer of the console without the fields that the controller adds. */
+/** A response of the console without the fields that the controller adds. */
 type Found<Response> = Omit<Response, keyof WithCommandLine>;
 
 /** A group, and the broker that knows its members and offsets. */
@@ -263,7 +263,7 @@ export class BrokerReader {
   }
 }
 
-/** The partitions in an answer that lists them under their topics. */
+/** The partitions in a response that lists them under their topics. */
 function partitionsIn<P extends { partitionIndex: number }>(
   topics: readonly { name: string; partitions: readonly P[] }[],
 ): [Place, P][] {

@@ -20,7 +20,7 @@ export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, 
   });
   const respond = (why: Failure): void => {
     const problem = problemOf(why);
-    // Up to version 1, the answer has a result for each feature.
+    // Up to version 1, the response has a result for each feature.
     sendResponse({ ...problem, results: body.featureUpdates.map(({ feature }) => ({ feature, ...problem })) });
   };
   const command = { kind: 'UpdateFeatures', updates, validateOnly: body.validateOnly } as const;
@@ -28,7 +28,7 @@ export const updateFeatures: Handler<'UpdateFeatures'> = ({ body, apiVersion }, 
   else respond(failure('INVALID_UPDATE_VERSION', 'the upgrade type is not known'));
 };
 
-/** The features in the answer to ApiVersions, which every client requests first. */
+/** The features in the response to ApiVersions, which every client requests first. */
 export function reportedFeatures({ service }: Context, apiVersion: number): Partial<ResponseFields<'ApiVersions'>> {
   const { levels, endOffset } = service.finalizedFeatures();
   const kraft = SUPPORTED_FEATURES.get(KRAFT_VERSION)?.max ?? 0;

@@ -1,4 +1,4 @@
-/** FetchSnapshot: a broker reads the snapshot that it was offered, piece by piece. */
+/** FetchSnapshot: a broker reads the snapshot that it was offered, chunk by chunk. */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';

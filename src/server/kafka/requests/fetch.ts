@@ -1,9 +1,9 @@
 /**
- * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No answer may make it exit:
+ * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No response may make it exit:
  *
  * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, whoever leads.
- * 2. An answer never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
- * 3. An answer never names a leader without its endpoint.
+ * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
+ * 3. A response never names a leader without its endpoint.
  */
 
 import { concatenated } from '../../../base/bytes.ts';
@@ -159,7 +159,7 @@ interface NamedLeader {
   readonly nodeEndpoints: readonly (Address & { readonly nodeId: number })[];
 }
 
-/** The fields that tell a broker who leads, in the answers to Fetch and FetchSnapshot. */
+/** The fields that tell a broker who leads, in the responses to Fetch and FetchSnapshot. */
 export function leaderFor({ service, listenerName }: Context, brokerId: number): NamedLeader {
   const { leader, epoch: leaderEpoch } = service.status();
   const endpoint = leader && endpointOf(leader, listenerName);

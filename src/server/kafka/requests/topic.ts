@@ -16,7 +16,7 @@ const STRICT_SINCE = { createTopics: 6, deleteTopics: 5, createPartitions: 3 } a
 /** The first version of DeleteTopics whose clients know TOPIC_DELETION_DISABLED. */
 const DELETION_DISABLED_SINCE = 3;
 
-/** The first version in which the answer to CreateTopics contains the settings of the new topics. */
+/** The first version in which the response to CreateTopics contains the settings of the new topics. */
 const CONFIGS_SINCE = 5;
 
 export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersion }, context, respond) => {

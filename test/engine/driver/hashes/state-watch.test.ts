@@ -11,7 +11,7 @@ function cluster(observers: readonly NodeId[] = []): SmallCluster {
   return small;
 }
 
-/** One node's state goes wrong in memory, as a bug or a flipped bit would have it. */
+/** Corrupts one node's state in memory, as a bug or a flipped bit would. */
 function bend(small: SmallCluster, id: NodeId): void {
   writableState(small.driver(id).inspect()).features.set('bent', 1);
 }

@@ -56,13 +56,13 @@ describe('local reads at the active controller', () => {
     const read = node.submit(LOCAL);
     node.driver.shutdown();
     node.settle();
-    // Its last commit comes first, or the end does: one of the two is said.
+    // Either the last commit or the stop comes first, so both results are allowed.
     expect(namesIn(read[0])).toMatch(/^(t at \d+|SHUTTING_DOWN)$/);
     expect(read).toHaveLength(1);
   });
 });
 
-/** A node that is what the test says. */
+/** A fake node whose state the test sets directly. */
 class HandMade {
   nowMs = 0;
   stable = 0;
@@ -70,14 +70,14 @@ class HandMade {
   appliedThrough = 0;
   active = false;
   openTransactionOffset: number | null = null;
-  /** null: too many to tell. */
+  /** null: too many for one response. */
   topics: string[] | null = [];
   /** How often the leader was asked. */
   asked = 0;
   hasLeader = true;
-  /** Steps that an answer takes before there is any of it. */
+  /** The number of steps before the first part of a response. */
   pauses = 0;
-  /** Frozen states that nobody has given back. */
+  /** Frozen states that have not been released. */
   frozen = 0;
   readonly reads = new StateReads({
     ...defaultDependencies(),

@@ -1,4 +1,4 @@
-/** When a snapshot is written on, and when it gets its name. */
+/** When a snapshot is written, and when it is published. */
 import { expect, test } from 'vitest';
 import { type Epoch, epoch, offset } from '../../../../src/base/ids.ts';
 import { SnapshotGenerator } from '../../../../src/engine/driver/snapshots/snapshot-generator.ts';
@@ -11,7 +11,7 @@ import type { MemoryDisk } from '../../storage/memory-disk.ts';
 import { defaultDependencies } from '../context.ts';
 
 const LOG_OPTIONS = { segmentBytes: 1 << 24, preallocateBytes: 1 << 16, tailCacheBytes: 1 << 24 };
-/** More log than a newcomer is asked to read. */
+/** More log than a new broker is expected to read without a snapshot. */
 const LONG = offset(60_000);
 
 class Fixture {
@@ -24,7 +24,7 @@ class Fixture {
   nowMs = 0;
   raftEpoch = 1;
 
-  /** `adoptedEpoch`: of a log that other controllers began. */
+  /** `adoptedEpoch`: the last epoch of a log that Kafka's controllers wrote. */
   constructor(adoptedEpoch = 0) {
     this.disk.pump();
     const { log } = this.harness;
@@ -55,7 +55,7 @@ class Fixture {
     this.state.advanceTo(this.harness.log.endOffset);
   }
 
-  /** One turn; true: it wants another one at once. */
+  /** Runs one turn. Returns true if another one is needed at once. */
   turn(): boolean {
     return this.generator.run(this.nowMs + 3, this.harness.log.endOffset, true);
   }

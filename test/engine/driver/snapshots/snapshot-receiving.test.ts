@@ -1,4 +1,4 @@
-/** What comes piece by piece, and what is made of it. */
+/** Receiving a snapshot in chunks. */
 import { expect, test } from 'vitest';
 import { type Epoch, type OffsetAndEpoch, offset } from '../../../../src/base/ids.ts';
 import { SnapshotReceiving } from '../../../../src/engine/driver/snapshots/snapshot-receiving.ts';
@@ -48,7 +48,7 @@ class Fixture {
     (id) => this.received.push(id),
   );
 
-  /** Gives it the bytes [from, to) of a snapshot. */
+  /** Delivers the bytes [from, to) of a snapshot. */
   give(id: OffsetAndEpoch, bytes: Uint8Array, from: number, to: number): void {
     this.receiving.take(id, from, bytes.length, bytes.subarray(from, to));
   }

@@ -1,4 +1,4 @@
-/** Which snapshots stay, and how much of the log with them. */
+/** Which snapshots are kept, and how much of the log with them. */
 import { expect, test } from 'vitest';
 import { type Epoch, type Offset, type OffsetAndEpoch, offset } from '../../../../src/base/ids.ts';
 import { SnapshotStore } from '../../../../src/engine/driver/snapshots/snapshot-store.ts';
@@ -51,7 +51,7 @@ class Fixture {
     return found;
   }
 
-  /** `neededFrom`: where the node's own state is. */
+  /** `neededFrom`: the offset of the node's own state. */
   tidy(nowMs: number, neededFrom = 1000): void {
     this.nowMs = nowMs;
     this.store.tidy(offset(neededFrom));

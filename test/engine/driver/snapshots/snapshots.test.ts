@@ -1,4 +1,4 @@
-/** What a node keeps of its own disk while its state is behind the snapshots that lie there. */
+/** What a node keeps on disk while its state is behind its snapshots. */
 import { expect, test } from 'vitest';
 import { type Epoch, type OffsetAndEpoch, offset } from '../../../../src/base/ids.ts';
 import { Snapshots } from '../../../../src/engine/driver/snapshots/snapshots.ts';
@@ -67,14 +67,14 @@ class Fixture {
     }
   }
 
-  /** All bytes of a snapshot arrive; what the disk has to do for it is done, but nothing is read. */
+  /** Delivers all bytes of a snapshot and completes the writes, but no reads. */
   receive(id: OffsetAndEpoch): void {
     const bytes = bytesOf(id);
     this.snapshots.receiving.begin(id);
     this.snapshots.receiving.take(id, 0, bytes.length, bytes);
   }
 
-  /** The disk works until it is so, and no longer. */
+  /** Runs disk operations only until the condition holds. */
   until(isSo: () => boolean): void {
     for (let steps = 0; !isSo(); steps++) {
       if (steps > 10_000) throw new Error('never');
@@ -82,7 +82,7 @@ class Fixture {
     }
   }
 
-  /** A turn, after a while. */
+  /** Lets some time pass, and runs a turn. */
   turn(): void {
     this.nowMs += 60_000;
     this.snapshots.run(this.nowMs + 3, offset(this.state.appliedEndOffset));
@@ -119,7 +119,7 @@ test('finishes loading a snapshot even if a newer one arrives that the log has a
   for (let i = 0; i < 100; i++) fixture.log.append();
   fixture.log.log.flush();
   const { disk, snapshots } = fixture;
-  // The disk writes, and has not come to read the first one.
+  // The disk completes writes, but has not read the first snapshot yet.
   fixture.until(() => snapshots.store.latest?.id.offset === 1090);
   fixture.turn();
   disk.pump();

@@ -1,6 +1,6 @@
 /**
- * Disks on which reserved space is no promise: btrfs and ZFS never overwrite, thin volumes and network file systems find out
- * as they flush, and what a failed flush was to write is forgotten.
+ * Disks on which reserved space guarantees nothing: btrfs and ZFS never overwrite, and thin volumes and network file systems
+ * run out of space only at the flush. The data of a failed flush is lost.
  */
 import { expect, it } from 'vitest';
 import { SeededRandom } from '../../../../src/base/random.ts';
@@ -18,7 +18,7 @@ const OPTIONS: LogOptions = {
   recoveryChunkBytes: 128,
 };
 
-/** Refuses operations of these kinds; of a write it may take a part. */
+/** Fails operations of these kinds. A failed write may be partly done. */
 function fill(disk: MemoryDisk, kinds: readonly DiskOp['kind'][], part = 0): void {
   disk.fault = (op) => {
     if (!kinds.includes(op.kind)) return null;
@@ -141,7 +141,7 @@ it('loses nothing durable when a full disk is mixed with truncations, stops and 
             expect(h.log.endOffset).toBeGreaterThanOrEqual(Math.min(durable, ends.at(-1) ?? 0));
           }
           generation = 0;
-          // More than was durable may be there, and a cut that was not durable is undone.
+          // More than the durable part may survive, and a truncation that was not durable is undone.
           content = contentOf(h.log, disk);
           ends = endsOf(content);
           break;

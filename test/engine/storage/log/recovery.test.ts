@@ -40,7 +40,7 @@ function small(batches = 4, options = ONE_SEGMENT): { disk: MemoryDisk; content:
   return { disk, content, ends };
 }
 
-/** What recovery makes of a disk: its content, or the error's text. */
+/** The result of recovering a disk: its content, or the error message. */
 function outcome(disk: MemoryDisk, options = ONE_SEGMENT): string[] | string {
   try {
     return contentOf(new LogHarness(disk, options).log, disk);
@@ -156,7 +156,7 @@ function crashOnce(seed: number, crashAt: number): void {
   expect(recovered).toEqual(content.slice(0, recovered.length));
 }
 
-/** A long life on one disk, against a model that is a list of batches. */
+/** Many operations and crashes on one disk, compared with a plain list of batches. */
 function lifeOf(seed: number): void {
   const random = new SeededRandom(seed);
   let disk = newDisk();

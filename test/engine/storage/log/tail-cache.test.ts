@@ -1,4 +1,4 @@
-/** What of the log is in memory. */
+/** Which part of the log stays in memory. */
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

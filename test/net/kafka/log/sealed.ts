@@ -9,7 +9,7 @@ export const BASE_OFFSET = 5_000_000_000;
 export const EPOCH = 7;
 export const APPEND_TIME_MS = 1_797_558_605_982;
 
-/** A batch of one record, unless something else is said. */
+/** A batch of one record by default. */
 export function sealed(parts: Partial<UnsealedBatch> & Pick<UnsealedBatch, 'payload'>): Uint8Array {
   return sealBatch({
     baseOffset: BASE_OFFSET,

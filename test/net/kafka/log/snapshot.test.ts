@@ -9,7 +9,7 @@ import { partitions, voter } from '../../../schema/bytes/arbitraries.ts';
 
 const HEAD = { lastContainedLogTimestampMs: 1_797_558_605_982, endOffset: 500, epoch: 5, metadataVersion: 21 };
 
-/** The stored file, cut into pieces of `pieceBytes`, as Kafka's. */
+/** Converts the stored file to Kafka's format, in chunks of `pieceBytes`. */
 function converted(stored: Uint8Array, pieceBytes: number): DecodedKafkaBatch[] {
   const conversion = new SnapshotConversion(HEAD.epoch);
   const out: Uint8Array[] = [];

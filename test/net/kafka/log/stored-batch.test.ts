@@ -26,7 +26,7 @@ function partitions(count: number): PartitionsRecord {
 }
 
 /**
- * As Kafka's records say it: they cannot tell an empty list of directories from no change, and level 21 has no ELR. The parts
+ * Normalizes a record to what Kafka's can express: they cannot distinguish an empty list of directories from no change, and level 21 has no ELR. The parts
  * of a quota's entity are read in one order, and directories that are missing as unknown ones.
  */
 function asKafkaHasIt(record: SingleRecord, metadataVersion: number): SingleRecord {

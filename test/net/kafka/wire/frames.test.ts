@@ -31,7 +31,7 @@ const HEARTBEAT: RequestFields<'BrokerHeartbeat'> = {
   wantShutDown: false,
 };
 
-/** Whatever the bytes are, there is a message or a WireError that names a position. */
+/** Any bytes must give a message, or a WireError that names a position. */
 function onlyTyped(attempt: () => unknown): void {
   try {
     attempt();

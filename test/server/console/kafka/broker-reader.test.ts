@@ -1,4 +1,4 @@
-/** The console's answers about groups and sizes, from two brokers that are mocks. */
+/** The console's responses about groups and sizes, from two brokers that are mocks. */
 
 import {
   describeGroupsV5,

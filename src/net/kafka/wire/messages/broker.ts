@@ -36,7 +36,7 @@ export const BrokerRegistration = {
     rack: 'string?',
     isMigratingZkBroker: 'bool 1+ = false',
     logDirs: '[]uuid 2+',
-    /** Set after an orderly stop. */
+    /** Set after a graceful stop. */
     previousBrokerEpoch: 'int64 3+ = -1',
   },
   response: { throttleTimeMs: 'int32 = 0', errorCode: 'int16', brokerEpoch: 'int64 = -1' },

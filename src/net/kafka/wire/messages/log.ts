@@ -27,7 +27,7 @@ export const Fetch = {
             logStartOffset: 'int64 5+ = -1',
             partitionMaxBytes: 'int32',
             replicaDirectoryId: 'uuid 17+ tag0',
-            /** The high watermark that the follower knows. The default, MAX_INT64, means that it does not say. */
+            /** The high watermark that the follower knows. The default, MAX_INT64, means that it is not reported. */
             highWatermark: 'int64 18+ tag1 = 9223372036854775807',
           },
         ],
@@ -65,7 +65,7 @@ export const Fetch = {
   },
 } as const;
 
-/** One piece of a snapshot. */
+/** One chunk of a snapshot. */
 export const FetchSnapshot = {
   key: 59,
   versions: [0, 1],
