@@ -47,7 +47,9 @@ function* partitionsOf(bulk: PartitionsRecord): Generator<PartitionRecord> {
     const directories: Uuid[] = [];
     for (let i = first; i < first + width; i++) {
       const index = bulk.directories[i] ?? 0;
-      directories.push(must(bulk.directoryIds[index], 'a bulk record refers to a directory that is not in its dictionary'));
+      directories.push(
+        must(bulk.directoryIds[index], 'a bulk record refers to a directory that is not in its dictionary'),
+      );
     }
     yield {
       kind: 'Partition',

@@ -157,7 +157,8 @@ export function reassignmentIsWithinReplicas(state: CheckedState, partitions: Ch
     const moving = [...state.partitions.addingOf(row), ...state.partitions.removingOf(row)];
     if (new Set(moving).size < moving.length) found.push(`${nameOf(checked)}: a replica is added or removed twice`);
     const stray = moving.filter((broker) => !replicas.includes(broker));
-    if (stray.length > 0) found.push(`${nameOf(checked)}: [${stray.join(', ')}] are being added or removed, but are not replicas`);
+    if (stray.length > 0)
+      found.push(`${nameOf(checked)}: [${stray.join(', ')}] are being added or removed, but are not replicas`);
   }
   return found;
 }
@@ -170,7 +171,8 @@ export function topicsAreOneToOne(state: CheckedState): string[] {
   for (const topic of state.topics.all()) {
     if (state.topics.byName(topic.name) !== topic) found.push(`${topic.name}: the index by name returns another topic`);
     if (state.topics.byId(topic.id) !== topic) found.push(`${topic.name}: the index by id returns another topic`);
-    if (state.topics.byNumber(topic.number) !== topic) found.push(`${topic.name}: the index by number returns another topic`);
+    if (state.topics.byNumber(topic.number) !== topic)
+      found.push(`${topic.name}: the index by number returns another topic`);
     const key = collisionKey(topic.name);
     const other = names.get(key);
     if (other !== undefined) found.push(`${topic.name} and ${other} collide`);
@@ -233,7 +235,8 @@ export function countsAreRecounts(state: CheckedState, partitions: Checked = par
   ];
   if (leaderless !== state.partitions.leaderless)
     found.push(`there are ${leaderless} leaderless partitions, but the counter says ${state.partitions.leaderless}`);
-  if (live !== state.partitions.liveRows) found.push(`there are ${live} partitions, but the counter says ${state.partitions.liveRows}`);
+  if (live !== state.partitions.liveRows)
+    found.push(`there are ${live} partitions, but the counter says ${state.partitions.liveRows}`);
   return found;
 }
 

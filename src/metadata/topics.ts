@@ -200,7 +200,10 @@ export class TopicTable extends TopicShards {
 
   /** Frees a number. The caller ensures invariant 2. */
   releaseNumber(number: number): void {
-    assert(this.#byNumber[number] === undefined, 'topics invariant 2: cannot release the number of a topic that still exists');
+    assert(
+      this.#byNumber[number] === undefined,
+      'topics invariant 2: cannot release the number of a topic that still exists',
+    );
     this.#freeNumbers.push(number);
   }
 

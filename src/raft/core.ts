@@ -180,8 +180,14 @@ export class Core {
       const leaderKept = now.leaderId === null || now.leaderId === next.leaderId;
       const { votedId, votedDirectoryId: directory } = now;
       const voteKept = votedId === null || (votedId === next.votedId && directory === next.votedDirectoryId);
-      assert(leaderKept, `core invariant 1: two leaders, ${now.leaderId} and ${next.leaderId}, in epoch ${now.leaderEpoch}`);
-      assert(voteKept, `core invariant 1: two votes, for ${now.votedId} and ${next.votedId}, in epoch ${now.leaderEpoch}`);
+      assert(
+        leaderKept,
+        `core invariant 1: two leaders, ${now.leaderId} and ${next.leaderId}, in epoch ${now.leaderEpoch}`,
+      );
+      assert(
+        voteKept,
+        `core invariant 1: two votes, for ${now.votedId} and ${next.votedId}, in epoch ${now.leaderEpoch}`,
+      );
       if (now.leaderId === next.leaderId && votedId === next.votedId) return;
     }
     if (next.leaderEpoch > now.leaderEpoch) this.backoff.noteEpoch();
@@ -192,7 +198,8 @@ export class Core {
   /** Notes that everything before `offset` is committed. */
   raiseHighWatermark(offset: Offset): void {
     if (this.#highWatermark !== null && offset <= this.#highWatermark) return;
-    if (offset > this.log.end) broken(`core invariant 2: the high watermark ${offset} is past the log end ${this.log.end}`);
+    if (offset > this.log.end)
+      broken(`core invariant 2: the high watermark ${offset} is past the log end ${this.log.end}`);
     this.#highWatermark = offset;
     this.outbox.emit({ kind: 'highWatermark', offset });
   }

@@ -13,7 +13,10 @@ class BoundedReader extends protobuf.BufferReader {
 
   override tag(): number {
     if (++this.#fields > MAX_FIELDS)
-      throw new QuorateError('MESSAGE_TOO_LARGE', `a message may have at most ${MAX_FIELDS} fields; ask for less at a time`);
+      throw new QuorateError(
+        'MESSAGE_TOO_LARGE',
+        `a message may have at most ${MAX_FIELDS} fields; ask for less at a time`,
+      );
     return super.tag();
   }
 }

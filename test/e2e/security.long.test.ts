@@ -51,7 +51,9 @@ test('the command line without a certificate is rejected with exit code 5, which
   const args = ['topics', 'list', '--bootstrap-server', `127.0.0.1:${cluster.ports[0]}`, '--tls-ca', file('ca.crt')];
   for (let attempt = 0; attempt < 2; attempt++) {
     const { code, stderr } = await run(args);
-    expect(stderr).toMatch(/^error: CLUSTER_AUTHORIZATION_FAILED: this client is rejected: it presented no certificate/);
+    expect(stderr).toMatch(
+      /^error: CLUSTER_AUTHORIZATION_FAILED: this client is rejected: it presented no certificate/,
+    );
     expect(code).toBe(5);
   }
   expect(log(1).split('"event":"access-refused"')).toHaveLength(2);

@@ -36,7 +36,9 @@ const COUNTS_BY_HOST: ConfigValues = {
 
 const FOR_ALL = definitionsOf({
   'background.threads': defineConfig(THREADS, '10', { what: 'The number of threads for background tasks.' }),
-  'config.providers': defineConfig(NAMES, '', { what: 'The names of the config providers that other configs may refer to.' }),
+  'config.providers': defineConfig(NAMES, '', {
+    what: 'The names of the config providers that other configs may refer to.',
+  }),
   'errors.deadletterqueue.auto.create.topics.enable': defineConfig(BOOLEAN, 'false', {
     what: 'Whether dead letter queues of share groups are created when they are first needed.',
   }),
@@ -79,7 +81,9 @@ const FOR_ALL = definitionsOf({
   'log.cleaner.dedupe.buffer.size': defineConfig(long(1_048_577n), '134217728', {
     what: 'The total memory of all cleaner threads for deduplicating keys.',
   }),
-  'log.cleaner.io.buffer.load.factor': defineConfig(NUMBER, '0.9', { what: 'How full the deduplication buffer may get.' }),
+  'log.cleaner.io.buffer.load.factor': defineConfig(NUMBER, '0.9', {
+    what: 'How full the deduplication buffer may get.',
+  }),
   'log.cleaner.io.buffer.size': defineConfig(int(0), '524288', {
     what: 'The total memory of all cleaner threads for reading and writing.',
   }),
@@ -91,7 +95,9 @@ const FOR_ALL = definitionsOf({
     what: 'The maximum number of new connections per second.',
   }),
   'max.connections': defineConfig(int(0), MAX_INT, { what: 'The maximum number of open connections.' }),
-  'max.connections.per.ip': defineConfig(int(0), MAX_INT, { what: 'The maximum number of connections from one address.' }),
+  'max.connections.per.ip': defineConfig(int(0), MAX_INT, {
+    what: 'The maximum number of connections from one address.',
+  }),
   'max.connections.per.ip.overrides': defineConfig(COUNTS_BY_HOST, '', {
     what: 'Connection limits for individual addresses, such as host:200,127.0.0.1:100.',
   }),
@@ -155,7 +161,9 @@ export const SINGLE_BROKER_CONFIGS = definitionsOf({
     'SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT',
     { what: 'The security protocol of each listener, by name.' },
   ),
-  listeners: defineConfig(ANY_LIST, 'PLAINTEXT://:9092', { what: 'The addresses on which the broker accepts connections.' }),
+  listeners: defineConfig(ANY_LIST, 'PLAINTEXT://:9092', {
+    what: 'The addresses on which the broker accepts connections.',
+  }),
   'principal.builder.class': defineConfig(
     TEXT,
     'org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder',
@@ -180,7 +188,9 @@ export const SINGLE_BROKER_CONFIGS = definitionsOf({
   'sasl.login.refresh.buffer.seconds': defineConfig(SHORT, '300', {
     what: 'The minimum time between the refresh of a token and its expiry.',
   }),
-  'sasl.login.refresh.min.period.seconds': defineConfig(SHORT, '60', { what: 'The minimum time before a token is refreshed.' }),
+  'sasl.login.refresh.min.period.seconds': defineConfig(SHORT, '60', {
+    what: 'The minimum time before a token is refreshed.',
+  }),
   'sasl.login.refresh.window.factor': defineConfig(NUMBER, '0.8', {
     what: 'The fraction of its lifetime after which a token is refreshed.',
   }),

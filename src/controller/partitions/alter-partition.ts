@@ -149,14 +149,14 @@ function isrProblem(name: string, partition: PartitionRecord, wanted: WantedPart
   const refuse = (what: string): Failure => failure('INVALID_REQUEST', `partition ${name}: ${what}`);
   const isr = wanted.newIsr.map((member) => member.brokerId);
   for (const [index, broker] of isr.entries()) {
-    if (!partition.replicas.includes(broker)) return refuse(`broker ${broker} cannot be in the ISR because it is not a replica`);
+    if (!partition.replicas.includes(broker))
+      return refuse(`broker ${broker} cannot be in the ISR because it is not a replica`);
     if (isr.indexOf(broker) !== index) return refuse(`the ISR names broker ${broker} twice`);
   }
   if (!isr.includes(partition.leader)) return refuse(`the ISR must contain the leader, broker ${partition.leader}`);
   if (wanted.leaderRecoveryState === 'RECOVERED') return null;
   if (isr.length > 1) return refuse('a recovering leader must be the only member of the ISR');
-  if (partition.leaderRecoveryState === 'RECOVERED')
-    return refuse('a recovered leader cannot go back to recovering');
+  if (partition.leaderRecoveryState === 'RECOVERED') return refuse('a recovered leader cannot go back to recovering');
   return null;
 }
 

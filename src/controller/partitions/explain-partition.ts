@@ -255,7 +255,8 @@ function uncleanElection(
     others.length === 0
       ? ''
       : ` ${brokers(others, 'or')} could be designated instead: choose the one with the longest log.`;
-  const cost = 'Committed records that it lacks would be lost permanently on all replicas; controllers do not know how many.';
+  const cost =
+    'Committed records that it lacks would be lost permanently on all replicas; controllers do not know how many.';
   return { leader, mayLoseRecords: true, words: `Broker ${leader} would lead. ${cost}${choice}` };
 }
 

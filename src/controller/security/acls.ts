@@ -63,7 +63,8 @@ function aclProblem(acl: Acl, metadataVersion: number): Failure | null {
   if (!principal.includes(':')) return invalid(`the principal '${principal}' has no type; write User:${principal}`);
   if (host === '') return invalid('the host is empty; use * for every host');
   for (const text of [resourceName, principal, host]) {
-    if (text.length > MAX_LETTERS) return invalid(`a name in the ACL has ${text.length} characters; at most ${MAX_LETTERS} are allowed`);
+    if (text.length > MAX_LETTERS)
+      return invalid(`a name in the ACL has ${text.length} characters; at most ${MAX_LETTERS} are allowed`);
   }
   if (host.includes('/')) return addressesProblem(host, metadataVersion);
   return null;

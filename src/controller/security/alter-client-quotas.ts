@@ -63,7 +63,8 @@ function inOrder(entity: QuotaEntity): QuotaEntity {
 function entityProblem(entity: QuotaEntity): Failure | null {
   const types = entity.map(({ type }) => type);
   if (types.length === 0) return invalid('the quota entity is empty; name a user, a client id or an address');
-  if (new Set(types).size < types.length) return invalid(`the entity has the types ${types.join(' and ')}; each type may occur only once`);
+  if (new Set(types).size < types.length)
+    return invalid(`the entity has the types ${types.join(' and ')}; each type may occur only once`);
   if (types.length > 1 && types.includes('ip'))
     return invalid('an address quota applies to all clients, so it cannot be combined with a user or client id');
   for (const { type, name } of entity) {

@@ -156,7 +156,10 @@ function renewersProblem(renewers: readonly string[]): Failure | null {
     letters += renewer.length;
   }
   if (letters <= MAX_RENEWER_LETTERS) return null;
-  return failure('INVALID_REQUEST', `the renewers have ${letters} characters in total; at most ${MAX_RENEWER_LETTERS} are allowed`);
+  return failure(
+    'INVALID_REQUEST',
+    `the renewers have ${letters} characters in total; at most ${MAX_RENEWER_LETTERS} are allowed`,
+  );
 }
 
 function principalProblem(principal: string, form: RegExp, what: string): Failure | null {
@@ -164,7 +167,10 @@ function principalProblem(principal: string, form: RegExp, what: string): Failur
     return failure('INVALID_PRINCIPAL_TYPE', `'${principal.slice(0, 100)}' ${what}; write User:name`);
   }
   if (principal.length <= MAX_LETTERS) return null;
-  return failure('INVALID_REQUEST', `a principal has ${principal.length} characters; at most ${MAX_LETTERS} are allowed`);
+  return failure(
+    'INVALID_REQUEST',
+    `a principal has ${principal.length} characters; at most ${MAX_LETTERS} are allowed`,
+  );
 }
 
 export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): QuerySteps {

@@ -12,5 +12,8 @@ export function requestSizeProblem(
   const sum = requested.reduce((total, partitions) => total + Math.max(0, partitions), 0);
   if (sum <= max) return null;
   const wayOut = isKafka ? 'split it, or raise limits.maxPartitionsPerRequest of the controllers' : 'split it';
-  return failure('POLICY_VIOLATION', `the request asks for ${sum} new partitions, but at most ${max} are allowed; ${wayOut}`);
+  return failure(
+    'POLICY_VIOLATION',
+    `the request asks for ${sum} new partitions, but at most ${max} are allowed; ${wayOut}`,
+  );
 }

@@ -9,7 +9,8 @@ export const CLUSTER_METADATA_TOPIC = '__cluster_metadata';
 export function topicNameProblem(name: string): string | null {
   if (name === '') return 'a topic name must not be empty';
   if (name === '.' || name === '..') return `a topic cannot be named '${name}'`;
-  if (name.length > MAX_LENGTH) return `a topic name may have at most ${MAX_LENGTH} characters, but this one has ${name.length}`;
+  if (name.length > MAX_LENGTH)
+    return `a topic name may have at most ${MAX_LENGTH} characters, but this one has ${name.length}`;
   for (let i = 0; i < name.length; i++) {
     if (!isLegal(name.charCodeAt(i))) {
       return `the topic name '${name}' contains '${name.charAt(i)}'; letters, digits, '.', '_' and '-' are allowed`;

@@ -74,7 +74,10 @@ export class FollowStreams {
     };
     if (!this.#limiter.tryAdmit(this.size)) {
       sink.failed(
-        failure('OVERLOADED', `the limit of ${this.#limiter.limit} streams that follow the metadata is reached (limits.maxFollowStreams)`),
+        failure(
+          'OVERLOADED',
+          `the limit of ${this.#limiter.limit} streams that follow the metadata is reached (limits.maxFollowStreams)`,
+        ),
       );
       return { resume: () => {}, cancel: () => {} };
     }

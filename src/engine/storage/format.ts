@@ -69,7 +69,10 @@ export function formatDirectory(disk: Disk, request: FormatRequest): void {
   const hasVoted = disk.size(QUORUM_STATE) !== null && !isInitialQuorumState(disk);
   if (foreign !== undefined || snapshot !== undefined || hasVoted) {
     const what = `${LOG_DIRECTORY} holds a log, but ${META_PROPERTIES} is missing`;
-    throw new QuorateError('STORAGE_STATE', `${what}: restore that file, or empty the directory if you do not need its data`);
+    throw new QuorateError(
+      'STORAGE_STATE',
+      `${what}: restore that file, or empty the directory if you do not need its data`,
+    );
   }
   writeFiles(disk, request);
 }

@@ -121,8 +121,7 @@ function textOf(disk: DiskReader): string | null {
  */
 export function quorumStateProblem(state: QuorumState | null, lastEpoch: Epoch | null): string | null {
   if (state === null && lastEpoch === null) {
-    const unused =
-      'if this node has never run, format it again in an empty directory (quorate storage format)';
+    const unused = 'if this node has never run, format it again in an empty directory (quorate storage format)';
     return `${QUORUM_STATE} is missing, so a vote may be lost; ${unused}`;
   }
   if (state === null) return `${QUORUM_STATE} is missing, so a vote may be lost`;
@@ -173,9 +172,7 @@ export function parseQuorumState(text: string): QuorumState {
     votedDirectoryId: votedDirectoryId === ZERO_UUID ? null : votedDirectoryId,
   };
   if (isChecked && text !== formatQuorumState(state)) {
-    fail(
-      `its checksum ${JSON.stringify(fields[CHECKSUM])} does not match its content: it was damaged or edited`,
-    );
+    fail(`its checksum ${JSON.stringify(fields[CHECKSUM])} does not match its content: it was damaged or edited`);
   }
   return state;
 }

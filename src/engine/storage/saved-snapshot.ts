@@ -26,8 +26,7 @@ export interface SavedSnapshot {
 /** Reads and checks a whole file; throws CORRUPT with its name. */
 export function readSavedSnapshot(disk: Disk, path: string): SavedSnapshot {
   const saved = readAnySnapshot(disk, path);
-  if (saved.id.offset === 0)
-    throw new QuorateError('CORRUPT', `${path} is not a saved snapshot: it has no end offset`);
+  if (saved.id.offset === 0) throw new QuorateError('CORRUPT', `${path} is not a saved snapshot: it has no end offset`);
   return saved;
 }
 

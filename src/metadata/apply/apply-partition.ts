@@ -139,7 +139,10 @@ function checkReplicas(replicas: readonly number[], refuse: Refuse): void {
 
 function memberMask(name: string, replicas: readonly number[], members: readonly number[], refuse: Refuse): number {
   const mask = maskOf(replicas, members);
-  if (mask < 0) refuse(`its ${name} [${members.join(', ')}] has a duplicate or a broker that is not among the replicas [${replicas.join(', ')}]`);
+  if (mask < 0)
+    refuse(
+      `its ${name} [${members.join(', ')}] has a duplicate or a broker that is not among the replicas [${replicas.join(', ')}]`,
+    );
   return mask;
 }
 

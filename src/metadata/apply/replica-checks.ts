@@ -9,13 +9,16 @@ export function replicasProblem(replicas: ArrayLike<number>, first: number, coun
   for (let i = first; i < first + count; i++) {
     const broker = replicas[i] as number;
     if (!(broker >= 0 && broker <= MAX_BROKER_ID)) return `${broker} is not a broker id`;
-    for (let j = first; j < i; j++) if (replicas[j] === broker) return `broker ${broker} occurs twice among the replicas`;
+    for (let j = first; j < i; j++)
+      if (replicas[j] === broker) return `broker ${broker} occurs twice among the replicas`;
   }
   return null;
 }
 
 export function replicaCountProblem(count: number): string | null {
-  return count >= 1 && count <= MAX_REPLICAS ? null : `a partition must have 1 to ${MAX_REPLICAS} replicas, not ${count}`;
+  return count >= 1 && count <= MAX_REPLICAS
+    ? null
+    : `a partition must have 1 to ${MAX_REPLICAS} replicas, not ${count}`;
 }
 
 /** The leader must be in the ISR. `isr` is a mask over `replicas`. */

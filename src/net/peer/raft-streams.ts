@@ -102,7 +102,8 @@ export class RaftStreams {
   serve(name: RaftStreamName, call: RaftCall, limiters: RaftStreamLimiters): void {
     const inbox = this.#inbox;
     const refuse = (why: Failure): void => void call.emit('error', failedCall(why));
-    if (inbox === null) refuse(failure('SHUTTING_DOWN', 'this controller is not taking part in the quorum at the moment'));
+    if (inbox === null)
+      refuse(failure('SHUTTING_DOWN', 'this controller is not taking part in the quorum at the moment'));
     else if (this.#isCutOff) refuse(CUT_OFF);
     else if (!limiters.streams.tryAdmit(this.#open.size))
       refuse(failure('OVERLOADED', `the limit of ${limiters.streams.limit} streams from controllers is reached`));

@@ -45,8 +45,7 @@ function allowPartialTrustChain(server: TlsServer): void {
 const CERTIFICATE_PROBLEMS: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'its certificate has expired',
   CERT_NOT_YET_VALID: 'its certificate is not valid yet (are the clocks right?)',
-  INVALID_PURPOSE:
-    'its certificate is for servers only, but a client certificate is needed (extended key usage)',
+  INVALID_PURPOSE: 'its certificate is for servers only, but a client certificate is needed (extended key usage)',
 };
 
 /** Why a client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it is accepted. */

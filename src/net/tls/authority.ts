@@ -77,7 +77,9 @@ export class Authority {
     const certificate = certificateFrom(own.certificate, names.certificate);
     const key = keyFrom(own.key, names.key);
     if (!certificate.ca)
-      throw refused(`${names.certificate} is not a certificate authority, so certificates signed with it would not be trusted`);
+      throw refused(
+        `${names.certificate} is not a certificate authority, so certificates signed with it would not be trusted`,
+      );
     if (!certificate.checkPrivateKey(key)) throw refused(`${names.key} is not the key of ${names.certificate}`);
     if (key.asymmetricKeyType !== 'rsa') {
       throw refused(`${names.key} is a key of type ${key.asymmetricKeyType}; certs issue works with RSA ones only`);

@@ -166,7 +166,8 @@ function checkPurpose(certificate: X509Certificate, file: string, purpose: 'serv
     purpose === 'server'
       ? 'is not valid for servers, so clients would not trust it'
       : 'is for servers only, as is usual for public authorities, but controllers with mtls also use it as a client certificate';
-  const todo = 'use one that is valid for both servers and clients (extended key usage), such as those from `quorate certs init`';
+  const todo =
+    'use one that is valid for both servers and clients (extended key usage), such as those from `quorate certs init`';
   throw refused(`the certificate in ${nameOf(file)} ${why}: ${todo}`);
 }
 

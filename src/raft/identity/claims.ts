@@ -81,7 +81,8 @@ function problemOfResponse(core: Core, response: RaftResponse): string | null {
   const { content } = response;
   const named =
     content.kind === 'diverging' ? content.endOffset : content.kind === 'snapshot' ? content.snapshotId : null;
-  if (named !== null && named.epoch > epoch) return `it refers to epoch ${named.epoch}, which is newer than its own epoch ${epoch}`;
+  if (named !== null && named.epoch > epoch)
+    return `it refers to epoch ${named.epoch}, which is newer than its own epoch ${epoch}`;
   const isInvalid = content.kind === 'batches' && content.batches.some(({ control }) => control?.some(isWithoutVoters));
   return isInvalid ? 'its log has a voter set that is empty or has a duplicate' : null;
 }

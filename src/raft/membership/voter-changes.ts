@@ -88,7 +88,10 @@ function problemNow(core: Core, leader: Leader): Failure | null {
   if (leader.handOver !== null)
     return failure('NOT_CONTROLLER', 'leadership is being handed over; ask the next leader');
   if (history.kraftVersion < 1)
-    return failure('UNSUPPORTED_VERSION', `kraft.version is ${history.kraftVersion}, but changing the voters needs level 1 or later`);
+    return failure(
+      'UNSUPPORTED_VERSION',
+      `kraft.version is ${history.kraftVersion}, but changing the voters needs level 1 or later`,
+    );
   if (leader.highWatermark === null)
     return failure('REQUEST_TIMED_OUT', 'this leader does not know yet what is committed; try again in a moment');
   if ((history.votersOffset ?? -1) >= leader.highWatermark) {
@@ -125,7 +128,10 @@ function problemOfNew(core: Core, leader: Leader, voter: Voter & { readonly dire
       `node ${id}: the kraft.version range ${range} is invalid; its ends must be from 0 to ${MAX_FEATURE_LEVEL}`,
     );
   if (kraftVersion < min || kraftVersion > max) {
-    return failure('INVALID_REQUEST', `node ${id} supports kraft.version ${range}, but the quorum is at ${kraftVersion}`);
+    return failure(
+      'INVALID_REQUEST',
+      `node ${id} supports kraft.version ${range}, but the quorum is at ${kraftVersion}`,
+    );
   }
   return problemOfProgress(core, leader, id, directoryId);
 }

@@ -30,7 +30,9 @@ const FETCH_TIMEOUT: RoleChangeReason = because('fetch-timeout', 'the leader did
 export function pollFollower(core: Core, role: Follower): void {
   if (campaignsAtMs(role) <= core.nowMs) {
     const isKnown = role.electionDeadlineMs <= core.nowMs;
-    const reason = isKnown ? must(role.campaignReason, 'follower: the election deadline is set without a reason') : FETCH_TIMEOUT;
+    const reason = isKnown
+      ? must(role.campaignReason, 'follower: the election deadline is set without a reason')
+      : FETCH_TIMEOUT;
     sometimes(isKnown ? 'raft: leader seems gone' : 'raft: leader silent for too long');
     if (core.mayCampaign) enterProspective(core, reason);
     else enterUnattached(core, core.quorumState, reason);
@@ -108,7 +110,8 @@ export function onFetchResponse(core: Core, role: Follower, response: FetchRespo
     return;
   }
   if (!takeContent(core, role, response)) {
-    if (core.role === role) reportBadResponse(core, role.leaderId, 'the fetch response does not continue the local log');
+    if (core.role === role)
+      reportBadResponse(core, role.leaderId, 'the fetch response does not continue the local log');
     onFetchFailed(core, role);
     return;
   }

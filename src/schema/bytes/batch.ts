@@ -163,7 +163,8 @@ export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | str
   if (durableEndOffset < 0 || baseOffset < 0 || appendTimeMs < 0 || !Number.isSafeInteger(endOffset)) {
     return 'a batch header holds a number beyond 2^53';
   }
-  if (recordCount < 1 || offsetSpan < recordCount) return `a batch cannot have ${recordCount} records in ${offsetSpan} offsets`;
+  if (recordCount < 1 || offsetSpan < recordCount)
+    return `a batch cannot have ${recordCount} records in ${offsetSpan} offsets`;
   return {
     length,
     durableEndOffset: durableEndOffset as Offset,
@@ -244,7 +245,8 @@ export function stampDurableEnd(bytes: Uint8Array, durableEndOffset: Offset): vo
  */
 export function decodeBatch(bytes: Uint8Array): DecodedBatch {
   const header = readBatchHeader(bytes);
-  if (header.length !== bytes.length) throw malformed(`the batch header has the wrong length, ${header.length} bytes`, 0, bytes);
+  if (header.length !== bytes.length)
+    throw malformed(`the batch header has the wrong length, ${header.length} bytes`, 0, bytes);
   if (header.control) return { kind: 'control', records: decodeControl(bytes, header), header };
   const records = decodeRecords(bytes.subarray(BATCH_HEADER_BYTES));
   const span = totalOffsetSpan(records);
@@ -277,7 +279,8 @@ function malformed(what: string, at: number, bytes: Uint8Array): QuorateError {
 }
 
 function setSafe(bytes: Uint8Array, at: number, value: number): void {
-  if (!Number.isSafeInteger(value) || value < 0) broken(`batch invariant 2: the number ${value} is out of range for the log`);
+  if (!Number.isSafeInteger(value) || value < 0)
+    broken(`batch invariant 2: the number ${value} is out of range for the log`);
   setUint32(bytes, at, value >>> 0);
   setUint32(bytes, at + 4, Math.floor(value / 0x1_0000_0000));
 }

@@ -190,7 +190,8 @@ function writeIsr(writer: ByteWriter, countsField: number, brokersField: number,
 }
 
 function readIsr(reader: ByteReader, counts: Extent | null, brokers: Extent | null, count: number): Isr | null {
-  if (counts === null) return brokers === null ? null : reader.fail('a bulk record has ISR members but no ISR counts', brokers.start);
+  if (counts === null)
+    return brokers === null ? null : reader.fail('a bulk record has ISR members but no ISR counts', brokers.start);
   const sizes = readBytes(reader, counts, count);
   const total = sumOf(sizes);
   const extent = brokers ?? { start: counts.end, end: counts.end };
@@ -208,6 +209,7 @@ function readOptional(reader: ByteReader, extent: Extent | null, count: number, 
 function readFlags(reader: ByteReader, extent: Extent | null, count: number, third: number): Uint8Array | null {
   if (extent === null) return null;
   const flags = readBytes(reader, extent, count);
-  if (!flags.every((flag) => flag <= 1 || flag === third)) reader.fail('a bulk record has an unknown flag', extent.start);
+  if (!flags.every((flag) => flag <= 1 || flag === third))
+    reader.fail('a bulk record has an unknown flag', extent.start);
   return flags;
 }

@@ -46,7 +46,8 @@ export interface AuthorizerOptions {
   readonly wanted?: string;
 }
 
-const CERTIFICATE = 'Use a certificate from an authority of this listener (caFile in security.listeners of the controllers)';
+const CERTIFICATE =
+  'Use a certificate from an authority of this listener (caFile in security.listeners of the controllers)';
 
 export class Authorizer {
   readonly #principals: Principals;

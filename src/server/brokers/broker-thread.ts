@@ -37,7 +37,10 @@ export class BrokerThread {
   ask<K extends BrokerQuery>(login: BrokerLogin, query: K, asked: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
     const result = new Promise<unknown>((resolve, reject) => {
       if (this.#waiting.size >= MAX_QUERIES)
-        throw new QuorateError('OVERLOADED', `${MAX_QUERIES} requests to the brokers are in progress already; try again`);
+        throw new QuorateError(
+          'OVERLOADED',
+          `${MAX_QUERIES} requests to the brokers are in progress already; try again`,
+        );
       const id = ++this.#last;
       const askedMs = performance.now();
       const timer = setTimeout(() => this.#giveUp(id, askedMs), TIMEOUT_MS);

@@ -36,7 +36,8 @@ export class BackwardReader {
         return batches;
       }
       // The batches exceeded READ_BYTES, or a segment ends between them.
-      if (this.#span === 1) throw new QuorateError('POSITION_OUT_OF_RANGE', `no batch of the log ends at offset ${end}`);
+      if (this.#span === 1)
+        throw new QuorateError('POSITION_OUT_OF_RANGE', `no batch of the log ends at offset ${end}`);
       this.#span = Math.max(1, this.#span >> 2);
     }
   }

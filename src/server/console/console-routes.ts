@@ -96,6 +96,7 @@ function reading(
 }
 
 function wholeNumber(text: string, what: string): number {
-  if (!/^\d{1,10}$/.test(text)) throw new QuorateError('INVALID_ARGUMENT', `${what} must be a whole number, not '${text}'`);
+  if (!/^\d{1,10}$/.test(text))
+    throw new QuorateError('INVALID_ARGUMENT', `${what} must be a whole number, not '${text}'`);
   return Number(text);
 }

@@ -228,7 +228,11 @@ export class HttpListener {
 
   #stream({ events }: HttpEvents, response: ServerResponse): void {
     if (!this.#maxStreams.tryAdmit(this.#streams)) {
-      send(null, response, refusal('OVERLOADED', `the limit of ${MAX_EVENT_STREAMS} open console pages is reached`, 503));
+      send(
+        null,
+        response,
+        refusal('OVERLOADED', `the limit of ${MAX_EVENT_STREAMS} open console pages is reached`, 503),
+      );
       return;
     }
     this.#streams++;

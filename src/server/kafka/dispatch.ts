@@ -53,7 +53,10 @@ const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
     const key = apiKeyOf(body.requestData);
     const api = API_NAMES.get(key) ?? NOT_SERVED.get(key);
     if (api !== undefined && !(api in FORWARDED))
-      throw new WireError('MALFORMED_MESSAGE', `${api} is not allowed in an Envelope, because brokers do not forward it`);
+      throw new WireError(
+        'MALFORMED_MESSAGE',
+        `${api} is not allowed in an Envelope, because brokers do not forward it`,
+      );
     serveFrame(body.requestData, client, (frame) => {
       // The broker finds the leader and sends the request again. It does not read the content of the response, and its client could do nothing with it.
       if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
@@ -148,7 +151,9 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
 function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done: Done): void {
   const handler: Handler<A> = HANDLERS[request.api];
   if (context.sasl?.hasEndedFor(request.api) === true) {
-    context.refused('a client must log in again: its session has expired, its user was removed, or its password has changed');
+    context.refused(
+      'a client must log in again: its session has expired, its user was removed, or its password has changed',
+    );
     done(null);
     return;
   }

@@ -124,7 +124,10 @@ export class SaslSession {
       const chosen = isSaslMechanism(mechanism) ? mechanism : 'an unknown mechanism';
       fail(UNSUPPORTED_SASL_MECHANISM, `requested ${chosen}, but this listener accepts only ${mechanisms.join(', ')}`);
     } else if (before !== null && before.mechanism !== mechanism) {
-      fail(UNSUPPORTED_SASL_MECHANISM, `logged in with ${before.mechanism}, and cannot re-authenticate with ${mechanism}`);
+      fail(
+        UNSUPPORTED_SASL_MECHANISM,
+        `logged in with ${before.mechanism}, and cannot re-authenticate with ${mechanism}`,
+      );
     } else {
       this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
       respond({ errorCode: 0, mechanisms });

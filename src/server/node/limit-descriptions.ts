@@ -21,7 +21,8 @@ export const LIMIT_DESCRIPTIONS = {
   event_streams: 'Open pages of the console.',
   http_logins: 'Logins over HTTP whose passwords are being checked.',
   raft_streams: 'Streams from other controllers.',
-  raft_requests_per_stream: 'Requests on one such stream whose response is not delivered yet. At the limit, the stream is closed.',
+  raft_requests_per_stream:
+    'Requests on one such stream whose response is not delivered yet. At the limit, the stream is closed.',
   command_streams: 'Streams of commands from clients.',
   commands_per_stream: 'Commands without a response on one such stream.',
   answer_bytes_per_stream:

@@ -139,9 +139,7 @@ test('refuses to reuse the new directory id of a finished repair, since that id 
   new QuorumStateFile(disk, quiet).save(1, vote);
   disk.pump();
   disk.runSync([{ kind: 'remove', path: META_PROPERTIES }]);
-  expect(() => planRepair(disk, randomUuid(random))).toThrow(
-    `${plan.auditFile} records a finished repair`,
-  );
+  expect(() => planRepair(disk, randomUuid(random))).toThrow(`${plan.auditFile} records a finished repair`);
   expect(contentOf(disk, plan.asideDirectory)).toEqual(aside);
 });
 

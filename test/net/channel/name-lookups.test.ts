@@ -70,7 +70,10 @@ test('falls back to the last addresses if DNS fails, but reports a name that no 
   expect(await during).toEqual(['10.0.0.1']);
   const gone = lookups.addressesOf('one');
   names.fail('ENOTFOUND');
-  await expect(gone).rejects.toMatchObject({ code: 'UNREACHABLE', message: expect.stringContaining('the host name one') });
+  await expect(gone).rejects.toMatchObject({
+    code: 'UNREACHABLE',
+    message: expect.stringContaining('the host name one'),
+  });
 });
 
 test.each(['10.0.0.1', '::1', 'fe80::1%eth0'])('does not look up the literal address %s', async (address) => {

@@ -40,7 +40,7 @@ test('reads an encrypted key, rejects a wrong password, and never prints the pas
   expect(() => readTlsFiles({ ...files, keyPassword: 'wrong' }, Date.now())).toThrow(
     `${files.keyFile} holds no private key in PEM form, or the password is wrong`,
   );
-  expect(() => readTlsFiles(files, Date.now())).toThrow('or the key needs a password, but none is given');
+  expect(() => readTlsFiles(files, Date.now())).toThrow('or the key needs a password and none is given');
 });
 
 test('reads a certificate without a subject', async () => {

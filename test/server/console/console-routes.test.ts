@@ -341,7 +341,10 @@ test('explains that a cluster of native brokers has no consumer groups', async (
 
 test.each([
   ['/api/topics?limit=0', 'limit must be a whole number from 1 to 1000'],
-  ['/api/topics?only=broken', 'only must be one of offline, under-replicated, under-min-isr, not-preferred, with-overrides'],
+  [
+    '/api/topics?only=broken',
+    'only must be one of offline, under-replicated, under-min-isr, not-preferred, with-overrides',
+  ],
   ['/api/topics?txet=a', "there is no parameter 'txet' (did you mean text?)"],
   ['/api/topics?text=a&text=b', 'the parameter text is given twice'],
   ['/api/log?before=-1', 'before must be a whole number'],

@@ -360,7 +360,12 @@ function earlierChanges(id: number, now: number): ElectionChange[] {
   const started = (hoursAgo: number, ms: number, epoch: number) =>
     change([hoursAgo, ms, null, 'unattached', epoch], null, 'started', 'the process started');
   const follows = (hoursAgo: number, ms: number, epoch: number, leaderId: number) =>
-    change([hoursAgo, ms, 'unattached', 'follower', epoch], leaderId, 'leader-found', 'learned from a response to Fetch');
+    change(
+      [hoursAgo, ms, 'unattached', 'follower', epoch],
+      leaderId,
+      'leader-found',
+      'learned from a response to Fetch',
+    );
   const votes = (hoursAgo: number, ms: number, from: string, epoch: number, leader: number) =>
     change([hoursAgo, ms, from, 'unattached', epoch], null, 'vote-granted', `this node voted for ${leader}`);
   const wins = (hoursAgo: number, ms: number, epoch: number, voters: string) => [

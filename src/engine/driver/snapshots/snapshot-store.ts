@@ -87,7 +87,12 @@ export class SnapshotStore {
     }
     const { sizeBytes } = file;
     if (position > sizeBytes) {
-      done(failure('POSITION_OUT_OF_RANGE', `${name} has only ${sizeBytes} bytes, so position ${position} is out of range`));
+      done(
+        failure(
+          'POSITION_OUT_OF_RANGE',
+          `${name} has only ${sizeBytes} bytes, so position ${position} is out of range`,
+        ),
+      );
       return;
     }
     file.reads++;

@@ -35,7 +35,10 @@ export class TailCache {
 
   add(batch: CachedBatch): void {
     const { last } = this.#batches;
-    assert(last === undefined || last.endOffset === batch.baseOffset, 'tail-cache invariant 1: batches must be contiguous');
+    assert(
+      last === undefined || last.endOffset === batch.baseOffset,
+      'tail-cache invariant 1: batches must be contiguous',
+    );
     this.#batches.push(batch);
     this.#bytes += batch.bytes.length;
   }

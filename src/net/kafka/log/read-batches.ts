@@ -31,7 +31,8 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
   const start = outer.position;
   const baseOffset = outer.int64();
   const length = outer.int32();
-  if (length < HEADER_BYTES - PREFIX_BYTES || length > outer.left) outer.fail(`the batch length ${length} is invalid`, start);
+  if (length < HEADER_BYTES - PREFIX_BYTES || length > outer.left)
+    outer.fail(`the batch length ${length} is invalid`, start);
   const reader = new WireReader(outer.bytes, outer.position, outer.position + length);
   outer.skip(length);
   const epoch = reader.int32();
@@ -46,7 +47,8 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
   if (reader.int64() !== appendTimeMs) reader.fail('the records have different timestamps');
   reader.skip(14); // no producer: id, epoch, sequence
   const count = reader.int32();
-  if (count < 1 || count !== lastOffsetDelta + 1) reader.fail(`the batch has ${count} records, but its last offset delta is ${lastOffsetDelta}`);
+  if (count < 1 || count !== lastOffsetDelta + 1)
+    reader.fail(`the batch has ${count} records, but its last offset delta is ${lastOffsetDelta}`);
   const head = { baseOffset, endOffset: baseOffset + count, epoch, appendTimeMs };
   const records: unknown[] = [];
   for (let n = 0; n < count; n++) records.push(readRecordAt(reader, n, control));
@@ -56,7 +58,8 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
 
 function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaRecord | KafkaControlRecord {
   const reader = partOf(outer);
-  if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n) reader.fail(`record ${n} has unexpected attributes, timestamp or offset`);
+  if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n)
+    reader.fail(`record ${n} has unexpected attributes, timestamp or offset`);
   const keyLength = reader.varint();
   if (keyLength >= 0 !== control) reader.fail(`a record has the unexpected key length ${keyLength}`);
   const key = control ? reader.data(keyLength) : null;

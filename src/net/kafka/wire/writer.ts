@@ -161,7 +161,8 @@ export class WireWriter {
   #utf8(value: string, start: number): number {
     const size = writeUtf8(value, this.bytes, start) - start;
     if (size < 0) throw new FieldError('a string has a lone surrogate and is not valid Unicode');
-    if (size > MAX_TEXT_BYTES) throw new FieldError(`a string has ${size} bytes, but at most ${MAX_TEXT_BYTES} are allowed`);
+    if (size > MAX_TEXT_BYTES)
+      throw new FieldError(`a string has ${size} bytes, but at most ${MAX_TEXT_BYTES} are allowed`);
     return size;
   }
 

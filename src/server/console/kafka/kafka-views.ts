@@ -97,7 +97,10 @@ export class KafkaViews {
   #loginOf({ login }: SessionRequest): BrokerLogin {
     const { brokers } = this.#node.driver.inspect().state;
     if (brokers.clusterKind() === 'native')
-      throw new QuorateError('UNSUPPORTED_VERSION', 'this information is available only from Kafka brokers, and this cluster has native brokers');
+      throw new QuorateError(
+        'UNSUPPORTED_VERSION',
+        'this information is available only from Kafka brokers, and this cluster has native brokers',
+      );
     return brokerLogin(login, brokers.all(), this.#node.config);
   }
 }

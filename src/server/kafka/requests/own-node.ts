@@ -67,7 +67,8 @@ export function alterLoggers(
   for (const { name, configOperation, value } of changes) {
     if (name !== ROOT)
       return failure('INVALID_CONFIG', `a controller has no logger '${name}'; its only one is ${ROOT}`);
-    if (configOperation !== SET) return failure('INVALID_REQUEST', `the level of ${ROOT} can be set, but not deleted or appended to`);
+    if (configOperation !== SET)
+      return failure('INVALID_REQUEST', `the level of ${ROOT} can be set, but not deleted or appended to`);
     const wanted = (value ?? '').toLowerCase();
     const known = node.logLevels.includes(wanted) ? wanted : OTHER_LEVELS[wanted];
     if (known === undefined) {
@@ -83,5 +84,8 @@ export function alterLoggers(
 function nodeProblem({ service }: Context, nodeId: string): Failure | null {
   const own = service.status().nodeId;
   if (nodeId === String(own)) return null;
-  return failure('INVALID_REQUEST', `this is controller ${own}, which does not manage the loggers of '${nodeId}'; ask that node`);
+  return failure(
+    'INVALID_REQUEST',
+    `this is controller ${own}, which does not manage the loggers of '${nodeId}'; ask that node`,
+  );
 }
