@@ -1,9 +1,10 @@
 /** ACLs, users and quotas from Kafka's own tools: every broker gets and enforces them. */
-import { Kafka, logLevel, type SASLOptions } from 'kafkajs';
+import type { SASLOptions } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
+import { hasKafkaError, newAdmin, newProducer, pingBroker, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const TOPIC = 'orders';
@@ -11,7 +12,7 @@ const ACLS = 'org.apache.kafka.tools.AclCommand';
 const LOGIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 const SCRAM_LOGIN = 'org.apache.kafka.common.security.scram.ScramLoginModule required';
 const CONFIGS = 'org.apache.kafka.tools.ConfigCommand';
-const ALICE: SASLOptions = { mechanism: 'plain', username: 'alice', password: 'alice-secret' };
+const ALICE: SASLOptions = { mechanism: 'PLAIN', username: 'alice', password: 'alice-secret' };
 
 /** Brokers and tools connect to brokers without authentication, but clients must authenticate. */
 const SECURED = [
@@ -45,35 +46,29 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
   /** Writes a message to each partition as alice, and so to each broker. Throws errors that are not about her rights. */
   async function mayProduce(): Promise<boolean> {
     const brokers = ports.map((port) => `127.0.0.1:${port}`);
-    const kafka = new Kafka({ brokers, sasl: ALICE, logLevel: logLevel.NOTHING, retry: { retries: 0 } });
-    const producer = kafka.producer();
-    await producer.connect();
+    const producer = newProducer(brokers, { sasl: ALICE, retries: 0 });
     try {
-      for (const partition of [0, 1]) await producer.send({ topic: TOPIC, messages: [{ partition, value: 'x' }] });
+      for (const partition of [0, 1]) await send(producer, TOPIC, ['x'], partition);
       return true;
     } catch (thrown) {
-      if (!/authoriz/i.test(String(thrown))) throw thrown;
+      if (!hasKafkaError(thrown, 'TOPIC_AUTHORIZATION_FAILED')) throw thrown;
       return false;
     } finally {
-      await producer.disconnect();
+      await producer.close();
     }
   }
 
   test("the controllers create a topic for a broker's client only once an ACL allows it", async () => {
-    const kafka = new Kafka({ brokers: [`127.0.0.1:${ports[0]}`], sasl: ALICE, logLevel: logLevel.NOTHING });
-    const admin = kafka.admin();
-    await admin.connect();
-    const topics = [{ topic: 'alice-1', numPartitions: 1 }];
-    // Waiting for the leader would need the right to describe the topic.
-    const create = (): Promise<boolean> => admin.createTopics({ topics, waitForLeaders: false });
-    const refused = { errors: [expect.objectContaining({ type: 'TOPIC_AUTHORIZATION_FAILED' })] };
-    await expect(create()).rejects.toMatchObject(refused);
+    const create = (): Promise<unknown> =>
+      withClient(newAdmin([`127.0.0.1:${ports[0]}`], { sasl: ALICE }), (admin) =>
+        admin.createTopics({ topics: ['alice-1'], partitions: 1 }),
+      );
+    await expect(create()).rejects.toSatisfy((thrown) => hasKafkaError(thrown, 'TOPIC_AUTHORIZATION_FAILED'));
     expect(await cluster.hasTopic('alice-1')).toBe(false);
     const prefix = ['--topic', 'alice-', '--resource-pattern-type', 'prefixed'];
     await acls('--add', '--allow-principal', 'User:alice', '--operation', 'Create', ...prefix);
     await create();
     expect(await cluster.hasTopic('alice-1')).toBe(true);
-    await admin.disconnect();
   }, 60_000);
 
   test("a user can log in at every broker until removed, and every broker knows the user's quota", async () => {
@@ -84,18 +79,14 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
     await configs(first, '--alter', '--add-config', 'SCRAM-SHA-512=[iterations=8192,password=carol-secret]');
     await configs(first, '--alter', '--add-config', 'producer_byte_rate=1048576');
 
-    const sasl: SASLOptions = { mechanism: 'scram-sha-512', username: 'carol', password: 'carol-secret' };
+    const sasl: SASLOptions = { mechanism: 'SCRAM-SHA-512', username: 'carol', password: 'carol-secret' };
     const mayLogIn = async (port: number): Promise<boolean> => {
-      const brokers = [`127.0.0.1:${port}`];
-      const admin = new Kafka({ brokers, sasl, logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
       try {
-        await admin.connect();
+        await pingBroker(`127.0.0.1:${port}`, { sasl });
         return true;
       } catch (thrown) {
-        if (!/authentication/i.test(String(thrown))) throw thrown;
+        if (!hasKafkaError(thrown, 'SASL_AUTHENTICATION_FAILED')) throw thrown;
         return false;
-      } finally {
-        await admin.disconnect();
       }
     };
     for (const port of ports) await until(() => mayLogIn(port), `carol at ${port}`, 30_000);

@@ -1,12 +1,13 @@
 /**
  * Nodes with existing data are adopted, handed back and adopted again, while Kafka is started by mistake in between.
  */
-import { Kafka, logLevel } from 'kafkajs';
+
 import { afterEach, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';
+import { newAdmin, newProducer, send, withClient } from './kafka-client.ts';
 import { expectNumbers } from './numbered-load.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
@@ -25,34 +26,31 @@ describe.skipIf(kafkaProblem() !== null)('moves between Kafka and Quorate', () =
     await nodes.destroy();
   });
 
-  const client = (retries: number): Kafka =>
-    new Kafka({ brokers: nodes.brokers, logLevel: logLevel.NOTHING, retry: { retries } });
   const onAll = <T>(action: (id: number) => T | Promise<T>): Promise<T[]> => Promise.all(nodes.ids.map(action));
   const killAll = (): Promise<unknown> => onAll((id) => nodes.stop(id, 'SIGKILL'));
 
   /** Creates a topic on all three brokers, and writes to it until 30 messages are acknowledged. */
   async function write(topic: string): Promise<void> {
     const numbers = Array.from({ length: 30 }, (_, index) => index);
+    const isReplicated = (): Promise<boolean> =>
+      withClient(newAdmin(nodes.brokers, { retries: 0 }), async (admin) => {
+        if (!(await admin.listTopics()).includes(topic)) await admin.createTopics({ topics: [topic], replicas: 3 });
+        const { topics } = await admin.metadata({ topics: [topic] });
+        return topics.get(topic)?.partitions[0]?.isr.length === 3;
+      });
     const attempt = async (): Promise<boolean> => {
-      const [admin, producer] = [client(0).admin(), client(0).producer({ allowAutoTopicCreation: false })];
-      try {
-        await Promise.all([admin.connect(), producer.connect()]);
-        if (!(await admin.listTopics()).includes(topic))
-          await admin.createTopics({ topics: [{ topic, replicationFactor: 3 }], waitForLeaders: false });
-        const { topics } = await admin.fetchTopicMetadata({ topics: [topic] });
-        if (topics[0]?.partitions[0]?.isr.length !== 3) return false;
-        const messages = numbers.map((number) => ({ value: String(number) }));
-        return (await producer.send({ topic, acks: -1, messages })).length > 0;
-      } finally {
-        await Promise.all([admin.disconnect(), producer.disconnect()]);
-      }
+      if (!(await isReplicated())) return false;
+      await withClient(newProducer(nodes.brokers, { retries: 0 }), (producer) =>
+        send(producer, topic, numbers.map(String)),
+      );
+      return true;
     };
     await until(attempt, `a write to ${topic}`, TIMEOUT_MS);
     acknowledged.set(topic, new Set(numbers));
   }
 
   async function expectAllMessages(): Promise<void> {
-    for (const [topic, numbers] of acknowledged) await expectNumbers(client(20), topic, numbers);
+    for (const [topic, numbers] of acknowledged) await expectNumbers(nodes.brokers, topic, numbers);
   }
 
   const kafkaElections = (id: number): number =>

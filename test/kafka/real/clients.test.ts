@@ -1,10 +1,11 @@
 /** Typical use of Kafka's own clients and tools, on real brokers of two releases. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
+import { GroupReader } from './group-reader.ts';
+import { newProducer, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const TOOLS = 'org.apache.kafka.tools';
@@ -18,7 +19,6 @@ const RECORDS = 1_000_000;
 describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
   let cluster: KafkaProcesses;
   let bootstrap: readonly string[];
-  let kafka: Kafka;
 
   beforeAll(async () => {
     cluster = await KafkaProcesses.start(3, ['default.replication.factor=2']);
@@ -27,7 +27,6 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
       cluster.startBroker(102, { properties: PROPERTIES, version: '3.9.2', logDirs: 2 }),
     ]);
     bootstrap = ['--bootstrap-server', cluster.bootstrap];
-    kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
   }, 240_000);
   afterAll(() => cluster?.destroy());
 
@@ -59,17 +58,17 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
 
   test('consumers read committed transactions and skip aborted ones', async () => {
     await cluster.createTopic('bookings');
-    const producer = kafka.producer({ transactionalId: 'desk', idempotent: true, maxInFlightRequests: 1 });
-    await producer.connect();
+    await cluster.untilBrokersHave('bookings');
+    const producer = newProducer(cluster.brokers, { transactionalId: 'desk', idempotent: true });
     for (const [value, end] of [
       ['aborted', 'abort'],
       ['committed', 'commit'],
     ] as const) {
-      const transaction = await producer.transaction();
-      await transaction.send({ topic: 'bookings', messages: [{ value }] });
+      const transaction = await producer.beginTransaction();
+      await transaction.send({ messages: [{ topic: 'bookings', value }] });
       await transaction[end]();
     }
-    await producer.disconnect();
+    await producer.close();
     const args = [
       '--topic',
       'bookings',
@@ -93,20 +92,14 @@ describe.skipIf(kafkaProblem() !== null)("Kafka's clients and tools", () => {
       [cluster.bootstrap, 'lines', 'counts', join(cluster.dir, 'streams')],
       classPath,
     );
-    const producer = kafka.producer();
-    await producer.connect();
-    await producer.send({ topic: 'lines', messages: [{ value: 'to be or not to be' }] });
-    await producer.disconnect();
-    const counts = new Map<string, number>();
-    const consumer = kafka.consumer({ groupId: 'readers-of-counts' });
-    await consumer.connect();
-    await consumer.subscribe({ topics: ['counts'], fromBeginning: true });
-    await consumer.run({
-      eachMessage: async ({ message: { key, value } }) =>
-        void counts.set(String(key), Number((value ?? Buffer.alloc(8)).readBigInt64BE())),
-    });
-    await until(() => counts.get('be') === 2 && counts.get('or') === 1, 'the counts of the words', 90_000);
-    await consumer.disconnect();
+    await cluster.untilBrokersHave('counts');
+    await withClient(newProducer(cluster.brokers), (producer) => send(producer, 'lines', ['to be or not to be']));
+    const reader = await GroupReader.start(cluster.brokers, 'readers-of-counts', 'counts');
+    const countOf = (word: string): bigint | undefined =>
+      reader.messages.findLast(({ key }) => String(key) === word)?.value.readBigInt64BE();
+    await withClient(reader, () =>
+      until(() => countOf('be') === 2n && countOf('or') === 1n, 'the counts of the words', 90_000),
+    );
     await cluster.kill('streams', 'SIGTERM');
   });
 

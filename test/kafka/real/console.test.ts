@@ -4,14 +4,15 @@ import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:https';
 import { json } from 'node:stream/consumers';
-import { Kafka, logLevel } from 'kafkajs';
+import { ProduceAcks } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import type { ApiFailure } from '../../../src/server/console/api.ts';
 import type { GroupDetail, GroupList, MessagePage, TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
-import { until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';
+import { readInGroup } from './group-reader.ts';
+import { createTopic, newProducer, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
@@ -78,19 +79,15 @@ describe.skipIf(kafkaProblem() !== null)('console with passwords and TLS', () =>
 
   /** One message in each topic, and a group that has read one of them. */
   async function writeAndRead(): Promise<void> {
-    const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
-    const [admin, producer, consumer] = [kafka.admin(), kafka.producer(), kafka.consumer({ groupId: 'billing' })];
-    await Promise.all([admin.connect(), producer.connect(), consumer.connect()]);
-    const topics = ['orders', 'salaries'].map((topic) => ({ topic, numPartitions: 1, replicationFactor: 1 }));
-    await admin.createTopics({ topics });
-    for (const { topic } of topics) await producer.send({ topic, messages: [{ key: 'k', value: `<b>${topic}</b>` }] });
-    let read = 0;
-    await consumer.subscribe({ topics: ['orders'], fromBeginning: true });
-    await consumer.run({ eachMessage: async () => void read++ });
-    await until(() => read === 1, 'the message to be read', 60_000);
-    await consumer.disconnect();
-    await producer.send({ topic: 'orders', messages: [{ value: 'unread' }] });
-    await Promise.all([admin.disconnect(), producer.disconnect()]);
+    const topics = ['orders', 'salaries'];
+    for (const topic of topics) await createTopic(cluster.brokers, topic, 1, 1);
+    await cluster.untilBrokersHave('salaries');
+    await withClient(newProducer(cluster.brokers), async (producer) => {
+      const messages = topics.map((topic) => ({ topic, key: 'k', value: `<b>${topic}</b>` }));
+      await producer.send({ messages, acks: ProduceAcks.ALL });
+      await readInGroup(cluster.brokers, 'billing', 'orders', 1);
+      await send(producer, 'orders', ['unread']);
+    });
   }
 
   async function ask<T>(

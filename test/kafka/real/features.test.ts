@@ -1,6 +1,5 @@
 /** Raises and lowers feature levels of a cluster with real brokers, while a producer runs. */
-import { Kafka, logLevel } from 'kafkajs';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import type { TopicDescription } from '../../../src/schema/commands/commands.ts';
 import { until } from '../../e2e/until.ts';
@@ -35,7 +34,8 @@ describe.skipIf(kafkaProblem() !== null)('feature levels under real brokers', ()
     cluster = await KafkaProcesses.start(1, REPLICATED);
     await Promise.all([101, 102].map((id) => cluster.startBroker(id, { properties: INTERNAL })));
     await cluster.createTopic('load', 4);
-    const load = new NumberedLoad(cluster, 'load');
+    const load = new NumberedLoad(cluster.brokers, 'load', 4);
+    onTestFinished(() => load.stop());
     await load.goesOn();
 
     expect(await features('upgrade', '--release-version', '4.4')).toContain('metadata.version was upgraded to 33.');
@@ -58,8 +58,7 @@ describe.skipIf(kafkaProblem() !== null)('feature levels under real brokers', ()
     await load.goesOn();
     await load.stop();
 
-    const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
-    await expectNumbers(kafka, 'load', load.acknowledged());
+    await expectNumbers(cluster.brokers, 'load', load.acknowledged());
     expect([101, 102].filter((id) => !cluster.isRunning(`broker-${id}`))).toEqual([]);
     expect([101, 102].filter((id) => /FATAL|Encountered .*fault/.test(cluster.log(`broker-${id}`)))).toEqual([]);
   });

@@ -138,9 +138,14 @@ export class KafkaProcesses {
     return this.#controllerPorts.map((port) => `127.0.0.1:${port}`).join(',');
   }
 
-  /** Addresses of the brokers, for Kafka's clients. */
+  /** Addresses of the brokers, for clients. */
+  get brokers(): string[] {
+    return [...this.#brokers.values()].map(({ port }) => `127.0.0.1:${port}`);
+  }
+
+  /** The same addresses as one argument, for Kafka's tools. */
   get bootstrap(): string {
-    return [...this.#brokers.values()].map(({ port }) => `127.0.0.1:${port}`).join(',');
+    return this.brokers.join(',');
   }
 
   /** The name of the process that uses each port. */

@@ -1,11 +1,27 @@
 /** Quotas for creating and deleting partitions, set and exceeded with Kafka's own tools at a real broker. */
-import { Kafka, logLevel } from 'kafkajs';
+import { Connection, createAPI, createTopicsV7 } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const TOPICS = 'org.apache.kafka.tools.TopicCommand';
 const CONFIGS = 'org.apache.kafka.tools.ConfigCommand';
+
+/**
+ * CreateTopics in version 5, the last whose clients do not know THROTTLING_QUOTA_EXCEEDED. The library has only
+ * version 7, whose request has the same fields. The response is not read.
+ */
+const createTopicsV5 = createAPI(19, 5, createTopicsV7.createRequest, () => null);
+
+async function createAsOldClient(broker: string, name: string): Promise<void> {
+  const [host = '', port] = broker.split(':');
+  await withClient(new Connection('old'), async (connection) => {
+    await connection.connect(host, Number(port));
+    const topic = { name, numPartitions: 1, replicationFactor: -1, assignments: [], configs: [] };
+    await createTopicsV5.async(connection, [topic], 25_000, false);
+  });
+}
 
 describe.skipIf(kafkaProblem() !== null)('mutation quotas with a real broker', () => {
   let cluster: KafkaProcesses;
@@ -36,11 +52,7 @@ describe.skipIf(kafkaProblem() !== null)('mutation quotas with a real broker', (
     await expect(tool(TOPICS, '--delete', '--topic', 'large')).rejects.toThrow(/ThrottlingQuotaExceeded/);
     expect(await cluster.hasTopic('next')).toBe(false);
 
-    const admin = new Kafka({ brokers: [cluster.bootstrap], clientId: 'old', logLevel: logLevel.NOTHING }).admin();
-    await admin.connect();
-    const topics = [{ topic: 'of-an-old-client', numPartitions: 1 }];
-    await admin.createTopics({ topics, waitForLeaders: false });
-    await admin.disconnect().catch(() => undefined);
+    await createAsOldClient(cluster.bootstrap, 'of-an-old-client');
     expect(await cluster.hasTopic('of-an-old-client')).toBe(true);
     expect(cluster.events('client-held-back')[0]).toMatch(
       /"command":"CreateTopics","user":"ANONYMOUS","clientId":"admin/,

@@ -1,61 +1,75 @@
-/**
- * A load that can be checked: Kafka's own VerifiableProducer writes numbered messages with acks=all and prints each acknowledged
- * one. (kafkajs reports success if a partition's leader changes between its attempts, but drops the messages.)
- */
-import type { Kafka } from 'kafkajs';
-import { until } from '../../e2e/until.ts';
-import type { KafkaProcesses } from './kafka-processes.ts';
+/** A load that can be checked: writes numbered messages with acks=all, and remembers the acknowledged ones. */
+import { inspect } from 'node:util';
+import { pause, until } from '../../e2e/until.ts';
+import { GroupReader } from './group-reader.ts';
+import { newProducer, type StringProducer, send, withClient } from './kafka-client.ts';
 
-const PER_SECOND = 500;
-const NAME = 'load';
+/** At most 500 messages a second. */
+const BATCH_SIZE = 25;
+const PAUSE_MS = 50;
 
+/** The partitions take turns, and a failed one is tried again. So the load stalls if any partition takes no writes. */
 export class NumberedLoad {
-  readonly #cluster: KafkaProcesses;
+  readonly #acknowledged = new Set<number>();
+  readonly #ended: Promise<void>;
+  #isStopped = false;
+  #lastError: unknown = null;
 
-  constructor(cluster: KafkaProcesses, topic: string) {
-    this.#cluster = cluster;
-    const args = ['--topic', topic, '--acks', '-1', '--throughput', `${PER_SECOND}`, '--max-messages', '-1'];
-    cluster.startTool(NAME, 'org.apache.kafka.tools.VerifiableProducer', [
-      ...args,
-      '--bootstrap-server',
-      cluster.bootstrap,
-    ]);
+  constructor(brokers: readonly string[], topic: string, partitions: number) {
+    const producer = newProducer(brokers, { retries: 0 });
+    this.#ended = withClient(producer, () => this.#run(producer, topic, partitions));
   }
 
   acknowledged(): ReadonlySet<number> {
-    const lines = this.#cluster.log(NAME).matchAll(/"name":"producer_send_success".*?"value":"(\d+)"/g);
-    return new Set([...lines].map(([, number]) => Number(number)));
+    return this.#acknowledged;
   }
 
   /** Waits until `count` more messages are acknowledged, which shows that writing works now. */
   async goesOn(count = 500): Promise<void> {
-    const from = this.acknowledged().size;
-    await until(() => this.acknowledged().size >= from + count, `${count} more acknowledged messages`, 120_000);
+    const wanted = this.#acknowledged.size + count;
+    const isReached = (): boolean => {
+      if (this.#acknowledged.size < wanted && this.#lastError !== null) throw this.#lastError;
+      return this.#acknowledged.size >= wanted;
+    };
+    await until(isReached, `${count} more acknowledged messages`, 120_000);
   }
 
   stop(): Promise<void> {
-    return this.#cluster.kill(NAME, 'SIGTERM');
+    this.#isStopped = true;
+    return this.#ended;
+  }
+
+  async #run(producer: StringProducer, topic: string, partitions: number): Promise<void> {
+    let partition = 0;
+    // Every attempt has new numbers, so that a failed write cannot stand in for a lost one.
+    for (let first = 0; !this.#isStopped; first += BATCH_SIZE) {
+      const numbers = Array.from({ length: BATCH_SIZE }, (_, index) => first + index);
+      try {
+        await send(producer, topic, numbers.map(String), partition);
+        for (const number of numbers) this.#acknowledged.add(number);
+        partition = (partition + 1) % partitions;
+        this.#lastError = null;
+      } catch (thrown) {
+        this.#lastError = new Error(`partition ${partition}: ${inspect(thrown, { depth: 4 })}`);
+        producer.clearMetadata();
+      }
+      await pause(PAUSE_MS);
+    }
   }
 }
 
 /** Rejects if any of `wanted` is missing in the topic, and names the missing ones. */
-export async function expectNumbers(kafka: Kafka, topic: string, wanted: ReadonlySet<number>): Promise<void> {
-  const found = new Set<number>();
-  const consumer = kafka.consumer({ groupId: `check-${topic}` });
-  await consumer.connect();
-  await consumer.subscribe({ topics: [topic], fromBeginning: true });
-  await consumer.run({
-    eachBatch: async ({ batch }) => {
-      for (const { value } of batch.messages) found.add(Number(String(value)));
-    },
-  });
-  const missing = (): number[] => [...wanted].filter((number) => !found.has(number));
-  try {
-    await until(() => missing().length === 0, `all ${wanted.size} acknowledged messages`, 90_000);
-  } catch (thrown) {
-    const some = missing().slice(0, 20).join(', ');
-    throw new Error(`${missing().length} acknowledged messages are gone: ${some}`, { cause: thrown });
-  } finally {
-    await consumer.disconnect();
-  }
+export async function expectNumbers(
+  brokers: readonly string[],
+  topic: string,
+  wanted: ReadonlySet<number>,
+): Promise<void> {
+  const reader = await GroupReader.start(brokers, `check-${topic}`, topic);
+  const hasAll = (): boolean => {
+    const found = new Set(reader.values.map(Number));
+    const missing = [...wanted].filter((number) => !found.has(number));
+    if (missing.length > 0) throw new Error(`${missing.length} are missing: ${missing.slice(0, 20).join(', ')}`);
+    return true;
+  };
+  await withClient(reader, () => until(hasAll, `all ${wanted.size} acknowledged messages`, 90_000));
 }

@@ -1,5 +1,4 @@
 /** Real brokers under load while brokers and controllers are killed, stopped and paused. */
-import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { pause, until } from '../../e2e/until.ts';
@@ -11,7 +10,6 @@ const NAMES = BROKERS.map((id) => `broker-${id}`);
 
 describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under load', () => {
   let cluster: KafkaProcesses;
-  let kafka: Kafka;
   let load: NumberedLoad;
 
   beforeAll(async () => {
@@ -23,12 +21,14 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
       cluster.startBroker(second, { properties, version: '3.9.2' }),
       cluster.startBroker(third, { properties, discovery: 'voters' }),
     ]);
-    kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
     await cluster.createTopic('load', 6);
-    load = new NumberedLoad(cluster, 'load');
+    load = new NumberedLoad(cluster.brokers, 'load', 6);
     await load.goesOn();
   }, 240_000);
-  afterAll(() => cluster?.destroy());
+  afterAll(async () => {
+    await load?.stop();
+    await cluster?.destroy();
+  });
 
   const fullIsrs = (): Promise<void> =>
     until(
@@ -81,7 +81,7 @@ describe.skipIf(kafkaProblem() !== null)('real brokers of 4.4.0 and 3.9.2 under 
     await load.stop();
     const acknowledged = load.acknowledged();
     expect(acknowledged.size).toBeGreaterThan(2000);
-    await expectNumbers(kafka, 'load', acknowledged);
+    await expectNumbers(cluster.brokers, 'load', acknowledged);
     expect(NAMES.filter((name) => !cluster.isRunning(name))).toEqual([]);
     expect(NAMES.filter((name) => /FATAL|Exiting Kafka/.test(cluster.log(name)))).toEqual([]);
   });

@@ -1,7 +1,6 @@
 /** `quorate server` with real brokers: when a node is ready, and what happens when its broker fails. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { connectError } from '../../../src/cli/server/broker-listeners.ts';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
@@ -9,6 +8,7 @@ import { freePorts } from '../../e2e/cluster.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
+import { pingBroker } from './kafka-client.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const SMALL_JAVA = ['KAFKA_HEAP_OPTS=-Xmx224m', 'KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1'];
@@ -87,15 +87,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
   async function expectServesWhenReady(node: TestNode): Promise<void> {
     await until(async () => (await probe(node)) === 'ok\n', 'the node to be ready', START_MS);
     expect(await connectError({ host: '127.0.0.1', port: node.port })).toBeNull();
-    const brokers = [`127.0.0.1:${node.port}`];
-    const client = new Kafka({
-      brokers,
-      logLevel: logLevel.NOTHING,
-      retry: { retries: 0 },
-      connectionTimeout: 30_000,
-    }).admin();
-    await client.connect();
-    await client.disconnect();
+    await pingBroker(`127.0.0.1:${node.port}`);
     expect(await explain(node)).not.toContain('is fenced');
     await until(async () => (await ready(node)).code === 0, '`quorate ready` to agree');
     await until(() => isNotified(node), 'the notification of systemd');

@@ -1,13 +1,14 @@
 /** Compares what the command line and the console say with Kafka's own tools, where only the brokers know the answer. */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Kafka, logLevel, type Producer } from 'kafkajs';
+import { ProduceAcks } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import type { BrokerDetail, SettingList } from '../../../src/server/console/api.ts';
 import type { GroupDetail, MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
+import { newAdmin, newProducer, type StringProducer, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 /** The controller's file has none of these. */
@@ -25,8 +26,7 @@ const BROKER_FILE = [
 
 describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers", { timeout: 240_000 }, () => {
   let cluster: KafkaProcesses;
-  let kafka: Kafka;
-  let producer: Producer;
+  let producer: StringProducer;
   let url = '';
 
   const ours = (line: string): Promise<string> =>
@@ -34,7 +34,7 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
   const theirs = (tool: string, line: string): Promise<string> =>
     cluster.tool(`org.apache.kafka.tools.${tool}`, ['--bootstrap-server', cluster.bootstrap, ...line.split(' ')]);
   const page = async <T>(path: string): Promise<T> => (await fetch(`${url}/api/${path}`)).json() as Promise<T>;
-  const numbered = (count: number): { value: string }[] => Array.from({ length: count }, (_, n) => ({ value: `${n}` }));
+  const numbered = (count: number): string[] => Array.from({ length: count }, (_, n) => `${n}`);
   const offsetsIn = ({ items }: MessagePage): number[] => items.map(({ offset }) => offset);
 
   beforeAll(async () => {
@@ -44,12 +44,10 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
     await Promise.all(
       [101, 102].map((id) => cluster.startBroker(id, { properties: BROKER_FILE, logDirs: id - 100, heap: '224m' })),
     );
-    kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING, retry: { retries: 10 } });
-    producer = kafka.producer();
-    await producer.connect();
+    producer = newProducer(cluster.brokers);
   }, 240_000);
   afterAll(async () => {
-    await producer?.disconnect();
+    await producer?.close();
     await cluster?.destroy();
   });
 
@@ -81,12 +79,16 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
 
   test('counts the lag of an open transaction, and finds the messages before an aborted one', async () => {
     await ours('topics create --topic payments --replica-assignment 101');
-    const [admin, sender] = [kafka.admin(), kafka.producer({ transactionalId: 'pay', transactionTimeout: 600_000 })];
-    await Promise.all([admin.connect(), sender.connect()]);
-    await producer.send({ topic: 'payments', messages: numbered(2) });
-    await admin.setOffsets({ groupId: 'billing', topic: 'payments', partitions: [{ partition: 0, offset: '2' }] });
-    const transaction = await sender.transaction();
-    await transaction.send({ topic: 'payments', messages: numbered(50) });
+    await cluster.untilBrokersHave('payments');
+    await send(producer, 'payments', numbered(2));
+    const topics = [{ name: 'payments', partitionOffsets: [{ partition: 0, offset: 2n }] }];
+    await withClient(newAdmin(cluster.brokers), (admin) =>
+      admin.alterConsumerGroupOffsets({ groupId: 'billing', topics }),
+    );
+    // `timeout` is also the timeout of the transaction.
+    const sender = newProducer(cluster.brokers, { transactionalId: 'pay', idempotent: true, timeout: 600_000 });
+    const transaction = await sender.beginTransaction();
+    await transaction.send({ messages: numbered(50).map((value) => ({ topic: 'payments', value })) });
     expect(await theirs('consumer.group.ConsumerGroupCommand', '--describe --group billing')).toMatch(
       /payments +0 +2 +52 +50 /,
     );
@@ -98,7 +100,7 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
     await transaction.abort();
     await until(async () => (await page<MessagePage>('kafka/messages/payments/0')).stableEnd === 53, 'the abort');
     expect(offsetsIn(await page('kafka/messages/payments/0'))).toEqual([1, 0]);
-    await Promise.all([admin.disconnect(), sender.disconnect()]);
+    await sender.close();
   });
 
   test('shows the offsets and times of kafka-console-consumer for a compacted topic with LogAppendTime', async () => {
@@ -109,10 +111,14 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
       'message.timestamp.type=LogAppendTime',
     ];
     await ours(`topics create --topic prices --replica-assignment 101 --config ${settings.join(' --config ')}`);
-    const send = (key: string, count: number): Promise<unknown> =>
-      producer.send({ topic: 'prices', messages: numbered(count).map((one) => ({ ...one, key, timestamp: '1000' })) });
-    for (const key of ['a', 'b', 'c']) await send(key, 300);
-    await send('d', 1);
+    await cluster.untilBrokersHave('prices');
+    const sendKeyed = (key: string, count: number): Promise<unknown> =>
+      producer.send({
+        messages: numbered(count).map((value) => ({ topic: 'prices', key, value, timestamp: 1000n })),
+        acks: ProduceAcks.ALL,
+      });
+    for (const key of ['a', 'b', 'c']) await sendKeyed(key, 300);
+    await sendKeyed('d', 1);
     await until(async () => offsetsIn(await page('kafka/messages/prices/0')).length === 4, 'the compaction', 90_000);
     const { items } = await page<MessagePage>('kafka/messages/prices/0');
     const print = ['timestamp=true', 'offset=true', 'value=false'].map((what) => `--formatter-property print.${what}`);
@@ -133,7 +139,7 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
     const group = (): Promise<GroupDetail> => page('kafka/groups/workers');
     await until(
       async () => {
-        await producer.send({ topic: 'single', messages: numbered(1) });
+        await send(producer, 'single', numbered(1));
         return cluster.log('worker').split('\n').includes('0');
       },
       'the share consumer to read',
@@ -144,7 +150,7 @@ describe.skipIf(kafkaProblem() !== null)("answers that depend on Kafka's brokers
       members: [{ clientId: 'console-share-consumer', assigned: [{ topic: 'single', partitions: [0] }] }],
     });
     await cluster.kill('worker', 'SIGTERM');
-    await producer.send({ topic: 'single', messages: numbered(7) });
+    await send(producer, 'single', numbered(7));
     const [{ committed = -1, lag = -1 } = {}] = (await group()).partitions;
     expect(lag).toBeGreaterThanOrEqual(7);
     const described = await theirs('consumer.group.ShareGroupCommand', '--describe --group workers');

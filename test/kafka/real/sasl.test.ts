@@ -1,10 +1,11 @@
 /** Real brokers and tools that must authenticate with passwords, with Kafka's own settings on both sides. */
-import { Kafka, logLevel } from 'kafkajs';
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';
+import { createTopic } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
@@ -12,14 +13,6 @@ const SCRAM = 'org.apache.kafka.common.security.scram.ScramLoginModule required'
 const QUORUM = 'org.apache.kafka.tools.MetadataQuorumCommand';
 const SMALL = ['offsets.topic.replication.factor=1', 'transaction.state.log.replication.factor=1'];
 const AUTHORIZER = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
-
-async function createThrough(cluster: KafkaProcesses, topic: string): Promise<void> {
-  const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
-  const admin = kafka.admin();
-  await admin.connect();
-  await admin.createTopics({ topics: [{ topic, numPartitions: 1, replicationFactor: 1 }], waitForLeaders: false });
-  await admin.disconnect();
-}
 
 describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
   let cluster: KafkaProcesses;
@@ -61,7 +54,7 @@ describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
     ]);
 
   test('a client creates a topic through the broker', async () => {
-    await createThrough(cluster, 'orders');
+    await createTopic(cluster.brokers, 'orders', 1, 1);
     expect(cluster.events('topics-created')).toEqual([expect.stringContaining('"principal":"User:ANONYMOUS"')]);
   }, 60_000);
 
@@ -78,7 +71,7 @@ describe.skipIf(kafkaProblem() !== null)('SASL_PLAINTEXT with PLAIN', () => {
     await cluster.launchBroker(102, { properties: broker('of-bröker') });
     await until(() => cluster.events('authentication-failed').some((line) => line.includes('User:broker')), 'the line');
     expect(cluster.isRunning('broker-101')).toBe(true);
-    await createThrough(cluster, 'more-orders');
+    await createTopic(cluster.brokers, 'more-orders', 1, 1);
   }, 120_000);
 
   test('the broker reauthenticates before its sessions expire', () => {
@@ -134,7 +127,7 @@ describe.skipIf(kafkaProblem() !== null)('SASL_SSL with SCRAM-SHA-512', () => {
   });
 
   test('the first broker logs in as the initial user, and forwards the creation of a topic', async () => {
-    await createThrough(cluster, 'orders');
+    await createTopic(cluster.brokers, 'orders', 1, 1);
     expect(cluster.events('topics-created')).toHaveLength(1);
     expect(cluster.events('authentication-failed')).toEqual([]);
   }, 60_000);

@@ -1,10 +1,12 @@
 /** Nodes that are broker and controller in one: on Kafka alone, moved to `quorate server`, and back. */
-import { Kafka, logLevel } from 'kafkajs';
+
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';
+import { readInGroup } from './group-reader.ts';
+import { createTopic, newAdmin, newProducer, send, withClient } from './kafka-client.ts';
 
 const problem = kafkaProblem();
 if (problem !== null) console.warn(`No test on real Kafka brokers: ${problem}`);
@@ -24,44 +26,24 @@ describe.skipIf(problem !== null)('three nodes with the server.properties of Kaf
     const sent: string[] = [];
     /** Sends messages through all brokers, and reads everything from the beginning. */
     const works = async (stage: string): Promise<void> => {
-      const kafka = new Kafka({ brokers: nodes.brokers, logLevel: logLevel.NOTHING, retry: { retries: 20 } });
-      const [admin, producer] = [kafka.admin(), kafka.producer()];
-      const consumer = kafka.consumer({ groupId: `readers-${stage}` });
-      const allServe = async (): Promise<boolean> => {
-        // The cluster still lists a broker that was killed a moment ago, so check each broker.
-        for (const broker of nodes.brokers) {
-          const alone = new Kafka({ brokers: [broker], logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
-          await alone.connect();
-          await alone.disconnect();
-        }
-        await admin.connect();
-        return (await admin.describeCluster()).brokers.length === nodes.ids.length;
-      };
-      await until(allServe, `all brokers ${stage}`, 120_000);
-      for (const topic of sent.length === 0 ? ['orders', stage] : [stage]) {
-        await admin.createTopics({
-          topics: [{ topic, numPartitions: 3, replicationFactor: 3 }],
-          waitForLeaders: false,
-        });
-        const isThere = async (): Promise<boolean> =>
-          (await admin.fetchTopicMetadata({ topics: [topic] })).topics.length > 0;
-        await until(isThere, `the topic ${topic}`, 60_000);
+      const { brokers } = nodes;
+      const metadataAt = (broker: string, topics: string[]) =>
+        withClient(newAdmin([broker], { retries: 0 }), (admin) => admin.metadata({ topics }));
+      // The cluster still lists a broker that was killed a moment ago, so ask each broker.
+      for (const broker of brokers) {
+        const listsAll = async (): Promise<boolean> => (await metadataAt(broker, [])).brokers.size === brokers.length;
+        await until(listsAll, `all brokers ${stage}`, 120_000);
       }
-      await producer.connect();
+      for (const topic of sent.length === 0 ? ['orders', stage] : [stage]) {
+        await createTopic(brokers, topic, 3, 3);
+        for (const broker of brokers)
+          await until(async () => (await metadataAt(broker, [topic])).topics.has(topic), `the topic ${topic}`, 60_000);
+      }
       const values = Array.from({ length: 30 }, (_, index) => `${stage} ${index}`);
-      await producer.send({ topic: 'orders', acks: -1, messages: values.map((value) => ({ value })) });
+      await withClient(newProducer(brokers), (producer) => send(producer, 'orders', values));
       sent.push(...values);
-      const received: string[] = [];
-      await consumer.connect();
-      await consumer.subscribe({ topics: ['orders'], fromBeginning: true });
-      await consumer.run({ eachMessage: async ({ message }) => void received.push(String(message.value)) });
-      const hasAll = (): boolean => {
-        if (received.length < sent.length) throw new Error(`${received.length} of ${sent.length} were received`);
-        return true;
-      };
-      await until(hasAll, `the messages ${stage}`, 120_000);
+      const received = await readInGroup(brokers, `readers-${stage}`, 'orders', sent.length, 120_000);
       expect(received.sort()).toEqual([...sent].sort());
-      await Promise.all([consumer.disconnect(), producer.disconnect(), admin.disconnect()]);
     };
 
     await nodes.formatByKafka((await quorate('storage', 'random-uuid')).trim());

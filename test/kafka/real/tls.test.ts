@@ -1,9 +1,11 @@
 /** A real broker with a controller that uses mtls: checks the rights of clients of Kafka's protocol. */
-import { Kafka, logLevel } from 'kafkajs';
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';
+import { readInGroup } from './group-reader.ts';
+import { createTopic, newProducer, send, withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 describe.skipIf(kafkaProblem() !== null)('a real broker on a controller with mtls', () => {
@@ -43,21 +45,12 @@ describe.skipIf(kafkaProblem() !== null)('a real broker on a controller with mtl
       .filter((line) => line.includes('access-refused'));
 
   test('serves topics, a producer and a consumer group with its own certificate', async () => {
-    const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
-    const admin = kafka.admin();
-    await admin.connect();
-    await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 1, replicationFactor: 1 }] });
-    const producer = kafka.producer({ idempotent: true, maxInFlightRequests: 1 });
-    await producer.connect();
-    await producer.send({ topic: 'orders', messages: [{ value: 'one' }] });
-    const received: string[] = [];
-    const consumer = kafka.consumer({ groupId: 'readers' });
-    await consumer.connect();
-    await consumer.subscribe({ topics: ['orders'], fromBeginning: true });
-    await consumer.run({ eachMessage: async ({ message }) => void received.push(String(message.value)) });
-    await until(() => received.length > 0, 'the message', 60_000);
-    expect(received).toEqual(['one']);
-    await Promise.all([consumer.disconnect(), producer.disconnect(), admin.disconnect()]);
+    await createTopic(cluster.brokers, 'orders', 1, 1);
+    await cluster.untilBrokersHave('orders');
+    await withClient(newProducer(cluster.brokers, { idempotent: true }), (producer) =>
+      send(producer, 'orders', ['one']),
+    );
+    expect(await readInGroup(cluster.brokers, 'readers', 'orders', 1)).toEqual(['one']);
     expect(refusals()).toEqual([]);
   }, 180_000);
 
