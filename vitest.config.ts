@@ -14,7 +14,7 @@ const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
 const SEED = 'test/seed.ts';
 
 /**
- * Each process takes one file after the other: to load everything anew for each took as long as the tests.
+ * Each process takes one file after the other: to load everything again for each took as long as the tests.
  * test/leaves-nothing.ts sees that they do not disturb each other.
  */
 const shared = { isolate: false, setupFiles: [SEED, 'test/leaves-nothing.ts'] };

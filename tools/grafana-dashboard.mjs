@@ -111,7 +111,7 @@ const ROWS = [
       lines('Free disk space', 'Of the whole disk.', 'percentunit', [
         [`quorate_disk_free_bytes{${CHOSEN}} / quorate_disk_size_bytes{${CHOSEN}}`, '{{instance}}'],
       ]),
-      lines('Age of the newest snapshot', 'It is taken anew as the log grows.', 's', [
+      lines('Age of the newest snapshot', 'It is taken again as the log grows.', 's', [
         [`quorate_snapshot_age_seconds{${CHOSEN}}`, '{{instance}}'],
       ]),
     ],

@@ -12,10 +12,10 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
   const problems: ConfigProblem[] = [];
   const indexOfId = new Map<number, number>();
   const takenBy = new Map<string, { readonly index: number; readonly by: string }>();
-  /** `thing` must be the same string for the same thing, however it is written. One controller may use a thing twice. */
-  const take = (thing: string, what: string, path: ConfigPath, index: number, by: string): void => {
-    const other = takenBy.get(thing);
-    if (other === undefined) takenBy.set(thing, { index, by });
+  /** `key` must be the same string for the same thing, however it is written. One controller may use a thing twice. */
+  const take = (key: string, what: string, path: ConfigPath, index: number, by: string): void => {
+    const other = takenBy.get(key);
+    if (other === undefined) takenBy.set(key, { index, by });
     else if (other.index !== index)
       problems.push(problem(path, `${what} is also ${other.by}; allowed: one of the two`));
   };
@@ -60,8 +60,8 @@ export function controllerProblems({ controllers }: ClusterFile, base: string, k
     const foreign = kind === 'yaml' ? foreignPathProblem(entry.dir) : null;
     if (foreign !== null) problems.push(problem([...path, 'dir'], foreign));
     const host = listeners[0]?.reached?.host ?? '';
-    const thing = `${resolve(base, entry.dir)} on ${host.toLowerCase()}`;
-    take(thing, `the directory ${entry.dir} on ${host}`, [...path, 'dir'], index, `that of controller ${entry.id}`);
+    const key = `${resolve(base, entry.dir)} on ${host.toLowerCase()}`;
+    take(key, `the directory ${entry.dir} on ${host}`, [...path, 'dir'], index, `that of controller ${entry.id}`);
   }
   return problems;
 }

@@ -60,13 +60,13 @@ type Problem = readonly [offset: number, what: string];
 function syntaxProblems({ errors: [first] }: Document, text: string): readonly Problem[] {
   if (first === undefined) return [];
   const odd = ODD_BLANK.exec(text);
-  if (odd === null) return [[first.pos[0], `not valid YAML: ${said(first.message)}`]];
+  if (odd === null) return [[first.pos[0], `not valid YAML: ${reword(first.message)}`]];
   const what = 'this is not a normal space, but a special character, as in text copied from web pages';
   return [[odd.index + odd[0].length - 1, `not valid YAML: ${what}; type it again`]];
 }
 
 /** Removes the quoted part of the file at the end of some messages, because it may be a password. */
-function said(message: string): string {
+function reword(message: string): string {
   return message.replace(/(?<=\S): .*$/s, '');
 }
 
@@ -100,7 +100,7 @@ function plainData(file: string, document: Document): unknown {
     return document.toJS();
   } catch (thrown) {
     // Unresolved aliases, and aliases that expand without limit, are found only here.
-    const why = said(messageOf(thrown));
+    const why = reword(messageOf(thrown));
     throw new QuorateError('INVALID_ARGUMENT', `${file}:1:1 not valid YAML: ${why}`);
   }
 }

@@ -191,28 +191,28 @@ export class ControllerCore {
    * responses and need more than the state are answered in one step.
    */
   ask(command: ReadCommand, now: Now, state: StateView = this.#context.state): QuerySteps {
-    const asked = { ...this.#context, state };
+    const context = { ...this.#context, state };
     switch (command.kind) {
       case 'ListTopics':
-        return listTopics(asked);
+        return listTopics(context);
       case 'DescribeTopics':
-        return describeTopics(asked, command);
+        return describeTopics(context, command);
       case 'DescribeBrokers':
         return inOnePart(describeBrokers(this.#queryContext(now), command));
       case 'DescribeConfigs':
-        return describeConfigs(asked, command);
+        return describeConfigs(context, command);
       case 'ListConfigResources':
-        return listConfigResources(asked, command);
+        return listConfigResources(context, command);
       case 'ListPartitionReassignments':
-        return listPartitionReassignments(asked, command);
+        return listPartitionReassignments(context, command);
       case 'DescribeClientQuotas':
-        return describeClientQuotas(asked, command);
+        return describeClientQuotas(context, command);
       case 'DescribeUserScramCredentials':
-        return describeScramCredentials(asked, command);
+        return describeScramCredentials(context, command);
       case 'DescribeDelegationToken':
-        return describeDelegationTokens(asked, command);
+        return describeDelegationTokens(context, command);
       case 'DescribeAcls':
-        return describeAcls(asked, command);
+        return describeAcls(context, command);
       case 'Explain':
         return inOnePart(explain(this.#queryContext(now), command));
       case 'DescribeFeatures':

@@ -1,7 +1,7 @@
 /** Sorts and lists values of the state in steps. */
 import { type Failure, isFailure } from '../base/error.ts';
 import { RunMerge } from '../metadata/run-merge.ts';
-import { type Asked, type Items, StepWork } from './query-steps.ts';
+import { type Items, type ReadContext, StepWork } from './query-steps.ts';
 import { ResponseSizeBudget } from './response-size-budget.ts';
 
 /** The number of values that are sorted at once. */
@@ -57,7 +57,7 @@ export interface Listing<V, Item> {
   readonly cost: number;
 }
 
-export function* listed<V, Item>({ options }: Asked, listing: Listing<V, Item>): Items<Item> {
+export function* listed<V, Item>({ options }: ReadContext, listing: Listing<V, Item>): Items<Item> {
   const { values, isWanted, keyOf, textsOf, itemOf, cost } = listing;
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const work = new StepWork(options);

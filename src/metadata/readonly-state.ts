@@ -21,7 +21,7 @@ export interface ReadonlyState extends StateView {
   readonly openTransactionOffset: number | null;
   readonly features: FeaturesView & Pick<FeatureTable, 'metadataVersion'>;
   readonly brokers: BrokersView & Pick<BrokerTable, 'active' | 'isActive' | 'ownerOf' | 'usable'>;
-  readonly topics: TopicsView & Pick<TopicTable, 'collidingName' | 'comings' | 'comparedNames' | 'freeze'>;
+  readonly topics: TopicsView & Pick<TopicTable, 'collidingName' | 'additions' | 'comparedNames' | 'freeze'>;
   readonly partitions: PartitionRows & Pick<PartitionTable, 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
   readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex };
   readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'valuesOf'>;

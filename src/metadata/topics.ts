@@ -166,7 +166,7 @@ export class TopicTable extends TopicShards {
   readonly #freeNumbers: number[] = [];
   /** Names with a "." or "_", by collision key. Other names cannot collide. */
   readonly #collisions = new Map<string, readonly string[]>();
-  #comings = 0;
+  #additions = 0;
 
   constructor() {
     const topics = new CowMap<Topic>();
@@ -179,8 +179,8 @@ export class TopicTable extends TopicShards {
   }
 
   /** Changes whenever a topic is added or removed. */
-  get comings(): number {
-    return this.#comings;
+  get additions(): number {
+    return this.#additions;
   }
 
   /** An existing name, other than `name`, that looks the same in metrics; or null. */
@@ -215,7 +215,7 @@ export class TopicTable extends TopicShards {
       'topics invariant 1: cannot add a topic that already exists',
     );
     this.#byNumber[topic.number] = topic;
-    this.#comings++;
+    this.#additions++;
     if (!canCollide(topic.name)) return;
     const key = collisionKey(topic.name);
     this.#collisions.set(key, [...(this.#collisions.get(key) ?? []), topic.name]);
@@ -237,7 +237,7 @@ export class TopicTable extends TopicShards {
     const isHere = this.#topics.delete(topic.id) && this.#numbersByName.delete(topic.name);
     assert(isHere, 'topics invariant 1: cannot remove a topic that does not exist');
     this.#byNumber[topic.number] = undefined;
-    this.#comings++;
+    this.#additions++;
     if (!canCollide(topic.name)) return;
     const key = collisionKey(topic.name);
     const left = (this.#collisions.get(key) ?? []).filter((name) => name !== topic.name);

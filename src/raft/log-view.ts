@@ -97,7 +97,7 @@ export class LogView {
    * Everything before this offset is committed, as the log itself shows: a leader appends nothing after its first records
    * until they are committed (invariant 4 of `leadership.ts`). For nodes that do not know the high watermark yet.
    */
-  get leastCommitted(): Offset {
+  get minCommittedOffset(): Offset {
     const start = this.#epochs.startOfLonger(MAX_FIRST_RECORDS, this.#end);
     if (start === null) return ZERO_OFFSET;
     return (start + (this.history.isWrittenOutAt(start + 1) ? MAX_FIRST_RECORDS : 1)) as Offset;

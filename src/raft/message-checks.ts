@@ -35,20 +35,20 @@ export function rejectIfStaleOrMisdirected(
   core: Core,
   replyTo: ReplyTo,
   request: RaftRequest,
-  meant: ReplicaKey | null,
+  intended: ReplicaKey | null,
 ): boolean {
-  if (rejectIfFromAnotherLog(core, replyTo, request, meant)) return true;
+  if (rejectIfFromAnotherLog(core, replyTo, request, intended)) return true;
   if (request.epoch < core.epoch) {
     sometimes('raft: request of an old epoch refused');
     core.refuse(replyTo, request, 'FENCED_LEADER_EPOCH');
     return true;
   }
   const { self } = core.options;
-  if (meant === null || matches(meant, self)) return false;
+  if (intended === null || matches(intended, self)) return false;
   sometimes('raft: request meant for another disk refused');
   core.refuse(replyTo, request, 'INVALID_VOTER_KEY');
-  const named = `${meant.id} with directory ${meant.directoryId ?? 'unknown'}`;
-  const isLost = isUnheardOf(core, meant) ? `; this node has never known that directory: see ${WHAT_TO_DO}` : '';
+  const named = `${intended.id} with directory ${intended.directoryId ?? 'unknown'}`;
+  const isLost = isUnheardOf(core, intended) ? `; this node has never known that directory: see ${WHAT_TO_DO}` : '';
   const actual = `${self.id} with ${self.directoryId}`;
   core.reportRefused(request, `it is addressed to voter ${named}, but this is ${actual}${isLost}`);
   return true;

@@ -48,7 +48,7 @@ export class Outbox {
     const earlier = this.#effects.findIndex((effect) => effect.kind === 'persistState');
     if (earlier < 0) this.#effects.push(write);
     else {
-      sometimes('raft: two changes of the ballot in one write');
+      sometimes('raft: two changes of the quorum state in one write');
       this.#effects[earlier] = write;
     }
   }
@@ -66,7 +66,7 @@ export class Outbox {
   post(message: Message): void {
     if (this.isDurable(this.#neededVersion)) this.#effects.push(message);
     else {
-      sometimes('raft: message waits for the ballot');
+      sometimes('raft: message waits for the quorum state');
       this.#held.push({ version: this.#neededVersion, message });
     }
   }

@@ -16,7 +16,7 @@ import { blankQuorumState, enterFollower } from './transitions.ts';
 export function restoreRole(core: Core): void {
   const { leaderEpoch, leaderId } = core.quorumState;
   if (leaderEpoch < core.log.lastEpoch) {
-    sometimes('raft: restored with a log newer than the ballot');
+    sometimes('raft: restored with a log newer than the quorum state');
     core.changeQuorumState(blankQuorumState(core.log.lastEpoch));
     return;
   }

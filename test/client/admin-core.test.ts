@@ -383,11 +383,11 @@ describe('AdminCore', () => {
   test('a tick at a fractional deadline does what is due, and schedules a later tick', () => {
     const moment = fc.double({ min: 0, max: 1e9, noNaN: true });
     fc.assert(
-      fc.property(moment, fc.array(fc.boolean(), { maxLength: 12 }), (startMs, stands) => {
+      fc.property(moment, fc.array(fc.boolean(), { maxLength: 12 }), (startMs, attempts) => {
         const h = new Harness({ timeoutMs: 1e6 });
         h.nowMs = startMs;
         h.submit(1, LIST);
-        for (const connects of stands) {
+        for (const connects of attempts) {
           if (connects) h.open();
           if (h.settled.size > 0) return;
           h.tick();

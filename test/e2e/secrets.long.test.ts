@@ -27,7 +27,8 @@ const at = (name: string): string[] => [
   ...as(name),
 ];
 const keys = (name: string) => keysOf(cluster, name);
-const reported = (bytes: Uint8Array): number => secrets.filter((secret) => Buffer.from(bytes).includes(secret)).length;
+const countSecrets = (bytes: Uint8Array): number =>
+  secrets.filter((secret) => Buffer.from(bytes).includes(secret)).length;
 
 beforeAll(async () => {
   cluster = await Cluster.create({ controllers: 1, http: true, yaml: SECURITY });
@@ -88,9 +89,9 @@ function followed(name: string, unfolded: boolean): Promise<Buffer> {
 test.each([false, true])(
   'over gRPC, a read-only client gets no secrets, but brokers and admins do (unfolded: %s)',
   async (unfolded) => {
-    expect(reported(await followed('dashboard', unfolded))).toBe(0);
-    expect(reported(await followed('broker', unfolded))).toBe(4);
-    expect(reported(await followed('admin', unfolded))).toBe(4);
+    expect(countSecrets(await followed('dashboard', unfolded))).toBe(0);
+    expect(countSecrets(await followed('broker', unfolded))).toBe(4);
+    expect(countSecrets(await followed('admin', unfolded))).toBe(4);
   },
 );
 
@@ -130,9 +131,9 @@ function fetched(name: string): Promise<Buffer> {
 }
 
 test("over Kafka's protocol, a read-only client gets no secrets, but brokers and admins do", async () => {
-  expect(reported(await fetched('dashboard'))).toBe(0);
-  expect(reported(await fetched('broker'))).toBe(4);
-  expect(reported(await fetched('admin'))).toBe(4);
+  expect(countSecrets(await fetched('dashboard'))).toBe(0);
+  expect(countSecrets(await fetched('broker'))).toBe(4);
+  expect(countSecrets(await fetched('admin'))).toBe(4);
 });
 
 test('the command line and the console show no secrets to anyone', async () => {
@@ -141,15 +142,15 @@ test('the command line and the console show no secrets to anyone', async () => {
     await watch.prints(/key\.password/);
     await watch.stop('SIGINT');
     expect(watch.stdout).toContain('"(hidden)"');
-    expect(reported(Buffer.from(watch.stdout))).toBe(0);
+    expect(countSecrets(Buffer.from(watch.stdout))).toBe(0);
     const log = await page('/api/log?limit=500', name);
     expect(log).toContain('alice');
-    expect(reported(Buffer.from(log))).toBe(0);
+    expect(countSecrets(Buffer.from(log))).toBe(0);
   }
   const dump = await quorate('log', 'dump', '--dir', cluster.controllerDir(1), '-o', 'json');
   expect(dump).toContain('alice');
-  expect(reported(Buffer.from(dump))).toBe(0);
-  expect(reported(readFileSync(cluster.logFile(1)))).toBe(0);
+  expect(countSecrets(Buffer.from(dump))).toBe(0);
+  expect(countSecrets(readFileSync(cluster.logFile(1)))).toBe(0);
 });
 
 const page = async (path: string, name: string) => (await askConsole(cluster, 1, path, name)).text;
@@ -158,9 +159,9 @@ test("a read-only client's backup lists its missing secrets, and restoring it ne
   const [part, whole] = [join(cluster.dir, 'part'), join(cluster.dir, 'whole')];
   const saved = await run(['snapshot', 'save', part, ...at('dashboard')]);
   expect(saved).toMatchObject({ code: 0, stderr: expect.stringContaining('the password of user alice') });
-  expect(reported(readFileSync(part))).toBe(0);
+  expect(countSecrets(readFileSync(part))).toBe(0);
   expect(await run(['snapshot', 'save', whole, '-c', cluster.config])).toMatchObject({ code: 0, stderr: '' });
-  expect(reported(readFileSync(whole))).toBe(4);
+  expect(countSecrets(readFileSync(whole))).toBe(4);
 
   const status = await runJson<{ missingSecrets: string[] }>(['snapshot', 'status', part]);
   expect(status.missingSecrets).toEqual([
@@ -191,8 +192,8 @@ test('a snapshot that is sent to a read-only client has its secrets redacted', a
   await until(hasSnapshot, 'a snapshot', 60_000);
   for (const unfolded of [false, true]) {
     const frames = await followed('dashboard', unfolded);
-    expect(reported(frames)).toBe(0);
-    expect(reported(await followed('broker', unfolded))).toBe(4);
+    expect(countSecrets(frames)).toBe(0);
+    expect(countSecrets(await followed('broker', unfolded))).toBe(4);
   }
-  expect(reported(await fetched('dashboard'))).toBe(0);
+  expect(countSecrets(await fetched('dashboard'))).toBe(0);
 });

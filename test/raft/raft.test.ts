@@ -323,7 +323,7 @@ test.each([
   const log = new LogView(
     restored([], { logStartOffset: offset(19), logEndOffset: offset(53), epochs, controlRecords }),
   );
-  expect(log.leastCommitted).toBe(committed);
+  expect(log.minCommittedOffset).toBe(committed);
 });
 
 test("starts in the log's epoch if the log is ahead of the quorum state", () => {

@@ -290,7 +290,7 @@ function effectText(effect: RaftEffect): string | null {
     case 'snapshotBytes':
       return `gets bytes ${effect.position} to ${effect.position + effect.bytes.length} of ${effect.sizeBytes}`;
     case 'refusedReplica':
-      return `refuses stranger ${effect.replica.id}: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
+      return `refuses node ${effect.replica.id}: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'fetchSizeReduced':
       return `fetches at most ${effect.maxBytes} bytes from now on (${effect.cause})`;
     case 'standstill':

@@ -54,13 +54,15 @@ export const ALLOWED_NAMES = [
   { name: 'answer_bytes' },
   { name: 'read_offset_questions' },
   // A field of log lines.
-  { name: 'untold', paths: ['src/server/node', 'test/server/node'] },
+  { name: 'untold', paths: ['src/server/node', 'src/base/log-events.ts', 'test/server/node'] },
   // Fields of the console's HTTP API.
   { name: 'judgedMs' },
   { name: 'trouble', paths: ['src/server/console', 'console/src/picture/partition-grid.tsx', 'test/server/console'] },
-  // A key in the simulator's stored scenarios, and the names of random streams, which decide what a seed does.
+  // Names from the simulator's stored scenarios, and the names of random streams, which decide what a seed does.
   { name: 'errands', paths: ['test/sim'] },
   { name: 'disk plots', paths: ['test/sim/generate/generate.ts'] },
+  { name: 'op.stranger', paths: ['test/sim/coverage'] },
+  { name: 'rot.ballot', paths: ['test/sim/coverage'] },
   // Names in libraries.
   { name: 'uPlot' },
   { name: 'question', paths: ['src/cli/confirm.ts'] },

@@ -57,10 +57,10 @@ function onTick(tick: Tick): void {
 export function startListening(): void {
   const attend = attention();
   const turn = (): void => {
-    const looks = document.visibilityState === 'visible';
+    const isVisible = document.visibilityState === 'visible';
     // The tab was hidden and received no ticks. That does not mean that the controller was silent.
-    if (looks) heardAt.value = performance.now();
-    attend(looks ? 'looks' : 'rests');
+    if (isVisible) heardAt.value = performance.now();
+    attend(isVisible ? 'looks' : 'rests');
   };
   document.addEventListener('visibilitychange', turn);
   addEventListener('pagehide', () => attend('rests'));

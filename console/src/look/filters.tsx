@@ -78,10 +78,10 @@ export function offsetOf(query: URLSearchParams): number {
 /** The path of an API request with the filters in the address that the server supports. */
 export function pathWithQuery(path: string, names: readonly string[]): string {
   const { query } = address.value;
-  const asked = new URLSearchParams();
+  const requested = new URLSearchParams();
   for (const name of names) {
     const value = query.get(name);
-    if (value !== null && value !== '') asked.set(name, value);
+    if (value !== null && value !== '') requested.set(name, value);
   }
-  return pathWith(path, asked);
+  return pathWith(path, requested);
 }

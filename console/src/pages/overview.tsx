@@ -15,17 +15,17 @@ const JUST_WRITTEN = 6;
 export function OverviewPage({ overview }: { readonly overview: Overview | null }): JSX.Element {
   const { data: quorum } = useResponse<Quorum>('/api/quorum');
   const { samples } = overview ?? {};
-  const isCalm = quorum?.replicas.every(({ state }) => state === 'leader' || state === 'in-step') ?? true;
+  const isSteady = quorum?.replicas.every(({ state }) => state === 'leader' || state === 'in-step') ?? true;
   return (
     <>
       <Title command={overview?.command}>Overview</Title>
       {overview !== null && <Alerts alerts={alertsOf(overview)} />}
-      {overview !== null && isCalm && (
+      {overview !== null && isSteady && (
         <p class="lead">
           <Leader overview={overview} />
         </p>
       )}
-      {quorum !== null && !isCalm && (
+      {quorum !== null && !isSteady && (
         <LogLine quorum={quorum}>{overview !== null && <Leader overview={overview} />}</LogLine>
       )}
       {overview !== null && <Figures overview={overview} />}
@@ -73,7 +73,7 @@ function Leader({ overview: { leader, voters, asOf } }: { readonly overview: Ove
 function Alerts({ alerts }: { readonly alerts: readonly Alert[] }): JSX.Element | null {
   if (alerts.length === 0) return null;
   return (
-    <ul class="troubles">
+    <ul class="alerts">
       {alerts.map(({ count: value, what, meaning, href, tone }) => (
         <li key={href} class={tone}>
           <a href={href}>

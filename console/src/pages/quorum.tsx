@@ -99,8 +99,9 @@ function Replicas(props: {
   );
 }
 
-function columnsOf(toldMs: number): readonly Column<QuorumReplica>[] {
-  const ago = (wallMs: number): string => (toldMs - wallMs < JUST_MS ? 'now' : `${duration(toldMs - wallMs)} ago`);
+function columnsOf(reportedMs: number): readonly Column<QuorumReplica>[] {
+  const ago = (wallMs: number): string =>
+    reportedMs - wallMs < JUST_MS ? 'now' : `${duration(reportedMs - wallMs)} ago`;
   /** The leader is never behind itself. */
   const ofFollower =
     (of: (replica: QuorumReplica) => number | null) =>

@@ -22,7 +22,7 @@ export function Alerts({ topic }: { readonly topic: TopicRow }): JSX.Element {
         const value = name === 'recovering' ? 0 : topic[name];
         return (
           value > 0 && (
-            <span key={name} class={`trouble ${tone}`}>
+            <span key={name} class={`problem ${tone}`}>
               <Changing value={value}>
                 {count(value)} {text}
               </Changing>

@@ -15,7 +15,7 @@ const PROBLEM_COLUMN: Column<PartitionRow> = {
   head: 'Trouble',
   cell: ({ trouble: problem }) => {
     const [, text, tone] = PROBLEMS.find(([name]) => name === problem) ?? [];
-    return text !== undefined && <span class={`trouble ${tone}`}>{text}</span>;
+    return text !== undefined && <span class={`problem ${tone}`}>{text}</span>;
   },
 };
 

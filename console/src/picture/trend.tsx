@@ -27,14 +27,14 @@ const SHOWN_S = 600;
 export function Trend({ title, wallMs, series, format }: TrendProps): JSX.Element {
   const [box, width] = useWidth<HTMLDivElement>();
   const [pointed, point] = useState<number | null>(null);
-  const plot = useRef<uPlot | null>(null);
+  const chart = useRef<uPlot | null>(null);
   const data = [wallMs.map((ms) => ms / 1000), ...series.map(({ values }) => values)] as uPlot.AlignedData;
 
   useEffect(() => {
     if (box.current === null || width === 0) return;
     const options = optionsOf(series, width, format, point);
     const made = new uPlot(options, data, box.current);
-    plot.current = made;
+    chart.current = made;
     const scheme = matchMedia('(prefers-color-scheme: dark)');
     const redraw = (): void => made.redraw();
     scheme.addEventListener('change', redraw);
@@ -43,7 +43,7 @@ export function Trend({ title, wallMs, series, format }: TrendProps): JSX.Elemen
       made.destroy();
     };
   }, [width]);
-  useEffect(() => plot.current?.setData(data), [wallMs]);
+  useEffect(() => chart.current?.setData(data), [wallMs]);
 
   const index = pointed ?? wallMs.length - 1;
   const at = wallMs[index];
@@ -83,8 +83,8 @@ function optionsOf(
     cursor: { y: false, drag: { x: false, y: false }, points: { size: 5 } },
     hooks: { setCursor: [({ cursor }) => point(cursor.idx ?? null)] },
     scales: {
-      x: { range: (_plot, _min, max) => [max - SHOWN_S, max] },
-      y: { range: (_plot, _min, max) => [0, roundUp(Math.max(max || 0, 1))] },
+      x: { range: (_chart, _min, max) => [max - SHOWN_S, max] },
+      y: { range: (_chart, _min, max) => [0, roundUp(Math.max(max || 0, 1))] },
     },
     axes: [
       {
@@ -92,14 +92,14 @@ function optionsOf(
         grid: { show: false },
         size: 20,
         space: 90,
-        values: (_plot, at) => at.map((s) => minuteTime(s * 1000)),
+        values: (_chart, at) => at.map((s) => minuteTime(s * 1000)),
       },
       {
         ...axis,
         grid: { stroke: () => colorOf('--line'), width: 1 },
         size: 54,
-        splits: (_plot, _axis, _min, max) => [0, max],
-        values: (_plot, at) => at.map((value) => (value === 0 ? '0' : format(value))),
+        splits: (_chart, _axis, _min, max) => [0, max],
+        values: (_chart, at) => at.map((value) => (value === 0 ? '0' : format(value))),
       },
     ],
     series: [
@@ -107,15 +107,15 @@ function optionsOf(
       ...series.map(({ color }) => ({
         stroke: () => colorOf(color),
         width: 1.25,
-        points: { show: false, size: 3, filter: lonely },
+        points: { show: false, size: 3, filter: isolatedPoints },
       })),
     ],
   };
 }
 
 /** Finds values between two missing ones. They have no line, so they are drawn as points. */
-function lonely(plot: uPlot, series: number): number[] {
-  const values = plot.data[series] ?? [];
+function isolatedPoints(chart: uPlot, series: number): number[] {
+  const values = chart.data[series] ?? [];
   const isMissing = (index: number): boolean => (values[index] ?? null) === null;
   return [...values.keys()].filter((index) => !isMissing(index) && isMissing(index - 1) && isMissing(index + 1));
 }

@@ -44,7 +44,7 @@ export class Puller {
   /** Partitions whose pull was rejected, and until when they are skipped. */
   readonly #pausedUntilMs = new Map<HostedReplica, number>();
   /** The followed partitions at the time of the last pull. */
-  #asked: readonly Followed[] = [];
+  #requested: readonly Followed[] = [];
   #wakes = 0;
   #call: AbortController | null = null;
   #stopped = false;
@@ -65,8 +65,8 @@ export class Puller {
   recheck(): void {
     const followed = this.#options.followed();
     const isSame =
-      followed.length === this.#asked.length &&
-      followed.every(({ follower }, i) => follower === this.#asked[i]?.follower);
+      followed.length === this.#requested.length &&
+      followed.every(({ follower }, i) => follower === this.#requested[i]?.follower);
     if (!isSame) this.wake();
   }
 
@@ -120,8 +120,8 @@ export class Puller {
   #due(): readonly Followed[] {
     const nowMs = performance.now();
     for (const [hosted, untilMs] of this.#pausedUntilMs) if (untilMs <= nowMs) this.#pausedUntilMs.delete(hosted);
-    this.#asked = this.#options.followed();
-    return this.#asked.filter(({ hosted }) => !this.#pausedUntilMs.has(hosted));
+    this.#requested = this.#options.followed();
+    return this.#requested.filter(({ hosted }) => !this.#pausedUntilMs.has(hosted));
   }
 
   #nextDueMs(): number {

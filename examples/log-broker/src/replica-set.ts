@@ -168,18 +168,18 @@ export class ReplicaSet {
 
   /** Sends an ISR change to the controller, and passes the outcome to the leader that requested it. */
   async #alterIsr(topicId: Uuid, partition: number, members: readonly IsrMember[], replica: Replica): Promise<void> {
-    const asked = replica.role;
-    if (asked.kind !== 'leader') return;
+    const requested = replica.role;
+    if (requested.kind !== 'leader') return;
     const wanted = members.map((member) => (member.brokerEpoch < 0 ? member.brokerId : member));
     try {
       const altered = await this.#client().alterIsr({ topicId }, partition, wanted, {
         leaderRecoveryState: 'RECOVERED',
       });
-      asked.leader.isrAltered(altered.isr, altered.partitionEpoch, performance.now());
+      requested.leader.isrAltered(altered.isr, altered.partitionEpoch, performance.now());
       this.#options.report(`isr of ${replica.name} is ${altered.isr} (leaderEpoch=${altered.leaderEpoch})`);
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
-      if (!UNCLEAR.has(thrown.code)) asked.leader.isrRefused(performance.now());
+      if (!UNCLEAR.has(thrown.code)) requested.leader.isrRefused(performance.now());
       const ids = members.map(({ brokerId }) => brokerId);
       this.#options.report(`isr ${ids} of ${replica.name} was rejected: ${thrown.code}: ${thrown.message}`);
     }

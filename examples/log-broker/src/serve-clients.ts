@@ -88,8 +88,8 @@ export function describeReplicas(
   replicas: ReplicaSet,
   brokerId: number,
 ): DescribeReplicasResponse {
-  const asked = [...replicas.all()].filter(({ topicId }) => (request.topicId ?? topicId) === topicId);
-  return { replicas: asked.map((hosted) => describe(hosted, brokerId)) };
+  const requested = [...replicas.all()].filter(({ topicId }) => (request.topicId ?? topicId) === topicId);
+  return { replicas: requested.map((hosted) => describe(hosted, brokerId)) };
 }
 
 function describe({ topic, topicId, partition, replica }: HostedReplica, brokerId: number): LocalReplica {

@@ -14,7 +14,7 @@ import { fromLong, toLong, toWireError } from './wire-fields.ts';
 /** Longer waits are shortened to this limit. */
 const MAX_WAIT_MS = 10_000;
 
-interface Asked {
+interface PendingPull {
   readonly position: PullPosition;
   readonly pull: Pull;
   readonly hosted: HostedReplica | null;
@@ -22,14 +22,14 @@ interface Asked {
 }
 
 export async function servePull(request: PullRequest, replicas: ReplicaSet): Promise<PullResponse> {
-  const asked = (request.positions ?? []).map((position) => take(request, position, replicas));
-  const watched = asked.flatMap(({ hosted }) => (hosted === null ? [] : [hosted.watchers]));
+  const requested = (request.positions ?? []).map((position) => take(request, position, replicas));
+  const watched = requested.flatMap(({ hosted }) => (hosted === null ? [] : [hosted.watchers]));
   const waitMs = Math.min(request.maxWaitMs ?? 0, MAX_WAIT_MS);
-  await waitForChange(watched, waitMs, () => asked.some((one) => hasUpdate(responseTo(one))));
-  return { partitions: asked.flatMap((one) => toWire(one, responseTo(one))) };
+  await waitForChange(watched, waitMs, () => requested.some((one) => hasUpdate(responseTo(one))));
+  return { partitions: requested.flatMap((one) => toWire(one, responseTo(one))) };
 }
 
-function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet): Asked {
+function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet): PendingPull {
   const topicId = position.topicId ?? '';
   const partition = position.partition ?? 0;
   const pull = {
@@ -47,7 +47,7 @@ function take(request: PullRequest, position: PullPosition, replicas: ReplicaSet
   return { position, pull, hosted, refused: hosted.replica.notePull(pull, performance.now()) };
 }
 
-function responseTo({ hosted, pull, refused }: Asked): PullResult {
+function responseTo({ hosted, pull, refused }: PendingPull): PullResult {
   if (refused !== null) return { kind: 'refused', failure: refused };
   if (hosted === null) throw new Error('a pull without a replica must have been rejected');
   return hosted.replica.handlePull(pull);
@@ -58,7 +58,7 @@ function hasUpdate(result: PullResult): boolean {
 }
 
 /** Returns nothing if the follower is up to date. */
-function toWire({ position, pull }: Asked, result: PullResult): PulledPartition[] {
+function toWire({ position, pull }: PendingPull, result: PullResult): PulledPartition[] {
   const where = { topicId: position.topicId ?? '', partition: position.partition ?? 0, leaderEpoch: pull.leaderEpoch };
   if (result.kind === 'refused') return [{ ...where, error: toWireError(result.failure) }];
   if (result.kind === 'diverging') {

@@ -35,14 +35,17 @@ export async function checkKafka(
   rules: CheckRules,
 ): Promise<readonly Finding[]> {
   const { KAFKA_HOME } = env;
-  const unfit = KAFKA_HOME ? releaseProblem(KAFKA_HOME) : mavenProblem();
+  const installProblem = KAFKA_HOME ? releaseProblem(KAFKA_HOME) : mavenProblem();
   const version = KAFKA_HOME ? (releaseIn(KAFKA_HOME) ?? '') : KAFKA_VERSION;
   const noJava = version.startsWith('3.') ? javaProblem(OLDEST_JAVA_OF_3) : javaProblem();
   const java = noJava === null ? ok('java', `${javaProgram()} is new enough`) : problem('java', noJava);
-  if (unfit !== null)
+  if (installProblem !== null)
     return [
       java,
-      problem('kafka', KAFKA_HOME ? unfit : `${unfit}. Or set KAFKA_HOME to the folder of a Kafka release`),
+      problem(
+        'kafka',
+        KAFKA_HOME ? installProblem : `${installProblem}. Or set KAFKA_HOME to the folder of a Kafka release`,
+      ),
     ];
   if (noJava !== null) return [java];
   if (!KAFKA_HOME && !isFetched() && !rules.fetchesKafka) {

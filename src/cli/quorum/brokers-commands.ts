@@ -95,16 +95,16 @@ async function unregister(
   };
   if (options.dryRun === true || options.yes !== true) {
     const [broker] = await describedBrokers(io, options, [id]);
-    const lives = broker?.fenced === false;
-    const what = lives
+    const isLive = broker?.fenced === false;
+    const what = isLive
       ? `broker ${id} is active and leads ${broker.leaderCount} partitions: it will stop serving them until its process is restarted`
       : `broker ${id} is fenced`;
     if (options.dryRun === true) {
-      print({ ...data, lives, dryRun: true }, () => [what, ...warnings]);
+      print({ ...data, lives: isLive, dryRun: true }, () => [what, ...warnings]);
       return;
     }
     warn();
-    await confirm(io, options, lives ? what : `${what}, and will be unregistered`, !lives);
+    await confirm(io, options, isLive ? what : `${what}, and will be unregistered`, !isLive);
   } else warn();
   await execute(io, options, { kind: 'UnregisterBroker', brokerId: id });
   print(data, () => [`Broker ${id} is no longer registered.`]);

@@ -71,15 +71,15 @@ async function update(
     const named = levels.map(([feature, level]) => `${feature}=${level}`).join(', ');
     await confirm(io, options, `metadata that the lower levels cannot hold is deleted (${named})`);
   }
-  const asked = options.minInsyncReplicas ?? null;
+  const requested = options.minInsyncReplicas ?? null;
   const mayTurnOnElr = updates.some(({ feature, maxVersionLevel }) => feature === ELR_FEATURE && maxVersionLevel > 0);
-  if (asked !== null && !mayTurnOnElr)
+  if (requested !== null && !mayTurnOnElr)
     throw usageError(`--min-insync-replicas only works together with turning on ${ELR_FEATURE}`);
   const minimum = await withAdmin(io, options, async (admin) => {
     const command = { kind: 'UpdateFeatures', updates } as const;
     let common: CommonMinimum | null = null;
     if (mayTurnOnElr && !(await isElrOn(admin)))
-      common = asked === null ? await findCommonMinimum(io, admin, options) : { value: asked, mustBeSet: true };
+      common = requested === null ? await findCommonMinimum(io, admin, options) : { value: requested, mustBeSet: true };
     if (common?.mustBeSet === true) {
       await admin.execute({ ...command, validateOnly: true });
       await setCommonMinimum(admin, common.value, validateOnly);

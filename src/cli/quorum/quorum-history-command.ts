@@ -32,8 +32,8 @@ export async function history({ io, print }: CliContext, options: OptionsOf<type
   for (const { outcome } of results) if (typeof outcome === 'string') io.err(`warning: no history: ${outcome}\n`);
   const histories = results.flatMap(({ outcome }) => (typeof outcome === 'string' ? [] : [outcome]));
   if (histories.length === 0) {
-    const asked = results.map(({ address }) => address).join(', ');
-    throw new QuorateError('UNREACHABLE', `no controller returned its history; asked: ${asked}`);
+    const queried = results.map(({ address }) => address).join(', ');
+    throw new QuorateError('UNREACHABLE', `no controller returned its history; asked: ${queried}`);
   }
   const changes = mergedByTime(histories);
   print({ changes }, () => historyLines(changes));

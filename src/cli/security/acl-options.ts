@@ -121,7 +121,7 @@ function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])
   if ((producer === true || consumer === true) && operation.length > 0) {
     throw usageError('--operation cannot be used with --producer or --consumer');
   }
-  const whom = [
+  const principals = [
     ...whoOf('ALLOW', options.allowPrincipal, options.allowHost, 'allow'),
     ...whoOf('DENY', options.denyPrincipal, options.denyHost, 'deny'),
   ];
@@ -137,7 +137,7 @@ function entriesOf(options: EntryOptions): readonly (readonly [Resource, Entry])
         `${each} is not an operation on a ${resource.resourceType}; allowed: ALL, ${allowed.join(', ')}`,
       );
     }
-    return whom.map((who) => [resource, { ...who, operation: each }] as const);
+    return principals.map((who) => [resource, { ...who, operation: each }] as const);
   });
 }
 

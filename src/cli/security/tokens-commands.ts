@@ -67,7 +67,7 @@ async function create({ io, print }: CliContext, options: OptionsOf<typeof CREAT
     kind: 'CreateDelegationToken',
     owner: options.ownerPrincipal ?? null,
     renewers: options.renewerPrincipal ?? [],
-    maxLifetimeMs: asked(options.maxLifeTimePeriod),
+    maxLifetimeMs: requested(options.maxLifeTimePeriod),
     validateOnly,
   });
   const secret = Buffer.from(hmac).toString('base64');
@@ -84,7 +84,7 @@ async function create({ io, print }: CliContext, options: OptionsOf<typeof CREAT
 async function renew(context: CliContext, options: OptionsOf<typeof RENEW>, id?: string): Promise<void> {
   const token = selectorOf(id, options);
   const validateOnly = options.dryRun === true;
-  const periodMs = asked(options.renewTimePeriod);
+  const periodMs = requested(options.renewTimePeriod);
   const reply = await execute(context.io, options, { kind: 'RenewDelegationToken', token, periodMs, validateOnly });
   printChanged(context, options, reply.result, ({ tokenId, expires }) =>
     validateOnly ? `Token ${tokenId} can be renewed until ${expires}.` : `Token ${tokenId} is valid until ${expires}.`,
@@ -130,7 +130,7 @@ async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>):
 }
 
 /** In Kafka's tool, -1 means the controllers' default. */
-function asked(periodMs: number | undefined): number | null {
+function requested(periodMs: number | undefined): number | null {
   return periodMs === undefined || periodMs < 0 ? null : periodMs;
 }
 

@@ -42,7 +42,7 @@ export class BrokerSupervisor {
     this.#giveUp = resolve;
   });
   readonly #options: SupervisorOptions;
-  readonly #life: BrokerProcessState;
+  readonly #state: BrokerProcessState;
   readonly #checks: NodeJS.Timeout;
   #child: SupervisedProcess | null = null;
   #restart: NodeJS.Timeout | null = null;
@@ -56,7 +56,7 @@ export class BrokerSupervisor {
   /** Starts the broker. */
   constructor(options: SupervisorOptions) {
     this.#options = options;
-    this.#life = new BrokerProcessState(options.registrationTimeoutMs);
+    this.#state = new BrokerProcessState(options.registrationTimeoutMs);
     this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
     this.#reportIfGone();
     this.#start();
@@ -65,7 +65,7 @@ export class BrokerSupervisor {
   /** Why the broker is not ready, as a clause; null: it is ready. */
   get problem(): string | null {
     if (this.#isStopping) return 'the broker is stopping';
-    return this.#life.problem(this.#options.registration(), performance.now());
+    return this.#state.problem(this.#options.registration(), performance.now());
   }
 
   /** Stops the broker. It first hands over the leadership of its partitions. */
@@ -88,7 +88,7 @@ export class BrokerSupervisor {
   #start(): void {
     const { broker, command, logger } = this.#options;
     const output = new BrokerOutput();
-    this.#life.noteStart(this.#options.registration(), performance.now());
+    this.#state.noteStart(this.#options.registration(), performance.now());
     let file: string;
     let args: readonly string[];
     try {
@@ -122,8 +122,8 @@ export class BrokerSupervisor {
       return;
     }
     this.#reportIfGone();
-    const reason = this.#life.isStarting && failure !== '' ? `${how} (${failure})` : how;
-    const pauseMs = this.#life.noteEnd(reason, this.#options.registration(), performance.now());
+    const reason = this.#state.isStarting && failure !== '' ? `${how} (${failure})` : how;
+    const pauseMs = this.#state.noteEnd(reason, this.#options.registration(), performance.now());
     logger.log('error', 'kafka-broker-ended', { how, ...(pauseMs !== null && { startsAgainInMs: pauseMs }) });
     this.#publish();
     if (pauseMs !== null) this.#restart = setTimeout(() => this.#start(), pauseMs);
@@ -135,13 +135,13 @@ export class BrokerSupervisor {
 
   async #check(): Promise<void> {
     this.#publish();
-    if (!this.#life.isStarting || this.#isProbing) return;
+    if (!this.#state.isStarting || this.#isProbing) return;
     const child = this.#child;
     this.#isProbing = true;
     const listens = await isListening(this.#options.broker);
     this.#isProbing = false;
     if (!listens || child !== this.#child) return;
-    this.#life.noteListening(this.#options.registration(), performance.now());
+    this.#state.noteListening(this.#options.registration(), performance.now());
     this.#publish();
   }
 

@@ -86,17 +86,17 @@ function fields(fieldsOf: () => Record<string, unknown>): TreeFile {
 // --- topics -----------------------------------------------------------------------------------------------------------
 
 /** Caches sorted names: sorting a million of them takes a second, and each completion with Tab needs them. */
-const SORTED_NAMES = new WeakMap<MetadataState, { readonly comings: number; readonly names: readonly string[] }>();
+const SORTED_NAMES = new WeakMap<MetadataState, { readonly additions: number; readonly names: readonly string[] }>();
 
 function topicsByName(state: MetadataState): TreeDirectory {
   return {
     kind: 'directory',
     names: () => {
-      const { comings } = state.topics;
+      const { additions } = state.topics;
       const known = SORTED_NAMES.get(state);
-      if (known?.comings === comings) return known.names;
+      if (known?.additions === additions) return known.names;
       const names = Array.from(state.topics.all(), ({ name }) => name).sort();
-      SORTED_NAMES.set(state, { comings, names });
+      SORTED_NAMES.set(state, { additions, names });
       return names;
     },
     child: (name) => topicNode(state, state.topics.byName(name)),

@@ -136,14 +136,14 @@ export class MetadataShell {
     yield* sideBySide(some, columns);
   }
 
-  /** Yields the output of `say` for each node that the paths match. */
+  /** Yields the output of `render` for each node that the paths match. */
   *each(
     command: string,
     paths: readonly string[],
-    say: (found: FoundNode) => Iterable<Output>,
+    render: (found: FoundNode) => Iterable<Output>,
   ): Generator<Output, void> {
     for (const found of this.#found(command, paths)) {
-      if ('node' in found) yield* say(found);
+      if ('node' in found) yield* render(found);
       else yield found;
     }
   }

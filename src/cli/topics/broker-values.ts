@@ -31,13 +31,13 @@ export async function withBrokerValues(
   for (let from = 0; from < resources.length; from += step) {
     const some = resources.slice(from, from + step);
     const name = some[0]?.resourceName;
-    const asked =
+    const requested =
       type !== 'BROKER' || typeof brokers === 'string'
         ? brokers
         : brokers.filter(({ brokerId }) => `${brokerId}` === name);
     const query = { resources: some.map(({ configs: _, ...resource }) => resource), names: null };
     const response =
-      name === '' ? 'see those of one broker with --broker' : await requestConfigs(io, options, asked, query);
+      name === '' ? 'see those of one broker with --broker' : await requestConfigs(io, options, requested, query);
     const reports = typeof response === 'string' ? [] : response;
     for (const [index, resource] of some.entries()) {
       const effective = effectiveConfigs(resource.configs, reports, index);

@@ -142,14 +142,15 @@ async function describe({ io, print }: CliContext, options: OptionsOf<typeof DES
 }
 
 /** The names of all entities of this type. */
-async function namesOf(admin: Admin, type: EntityType, asked: Query): Promise<readonly string[]> {
-  if (type === 'topics') return (await admin.execute({ kind: 'ListTopics', ...asked })).topics.map(({ name }) => name);
+async function namesOf(admin: Admin, type: EntityType, requested: Query): Promise<readonly string[]> {
+  if (type === 'topics')
+    return (await admin.execute({ kind: 'ListTopics', ...requested })).topics.map(({ name }) => name);
   if (type === 'brokers') {
-    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...asked });
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...requested });
     return [...brokers.map(({ brokerId }) => String(brokerId)), ''];
   }
   const types = [ENTITY_TYPES[type].resourceType];
-  const { resources } = await admin.execute({ kind: 'ListConfigResources', types, ...asked });
+  const { resources } = await admin.execute({ kind: 'ListConfigResources', types, ...requested });
   return resources.map(({ resourceName }) => resourceName);
 }
 

@@ -67,8 +67,12 @@ export async function elect(context: CliContext, options: ElectOptions): Promise
       printOutcome(context, electionType, await electForecast(admin, forecasts));
       return;
     }
-    const asked = options.leader === undefined ? electionType : 'DESIGNATED';
-    printOutcome(context, electionType, await admin.execute({ kind: 'ElectLeaders', electionType: asked, partitions }));
+    const requested = options.leader === undefined ? electionType : 'DESIGNATED';
+    printOutcome(
+      context,
+      electionType,
+      await admin.execute({ kind: 'ElectLeaders', electionType: requested, partitions }),
+    );
   });
 }
 
@@ -156,16 +160,16 @@ async function forecastsOf(
   const named = partitions ?? (await partitionsInNeed(admin, type));
   const forecasts: Forecast[] = [];
   for (let from = 0; from < named.length; from += AT_ONCE) {
-    const asked = named.slice(from, from + AT_ONCE);
+    const requested = named.slice(from, from + AT_ONCE);
     const reply = await admin.execute({
       kind: 'Explain',
       brokerIds: [],
-      partitions: asked.map(({ topic, partition }) => ({ topic, partition })),
+      partitions: requested.map(({ topic, partition }) => ({ topic, partition })),
     });
     const explanations = reply.partitions.map((explanation) => succeeded(explanation));
     for (const [at, explained] of (type === 'PREFERRED' ? explanations : await addLogEnds(explanations)).entries()) {
       const { topic, partition, preferredElection, uncleanElection } = explained;
-      const leader = asked[at]?.leader;
+      const leader = requested[at]?.leader;
       const forecast = type === 'PREFERRED' ? preferredElection : uncleanElection;
       forecasts.push({ topic, partition, ...(leader === undefined ? forecast : designated(explained, leader)) });
     }

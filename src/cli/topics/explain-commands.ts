@@ -34,9 +34,9 @@ export async function explainPartition(
   options: OptionsOf<typeof PARTITION>,
   name: string | undefined,
 ): Promise<void> {
-  const asked = [chosenPartition(options, name)];
+  const requested = [chosenPartition(options, name)];
   const partition = await withAdmin(io, options, async (admin) => {
-    const { partitions } = await askOn(io, admin, options, { kind: 'Explain', brokerIds: [], partitions: asked });
+    const { partitions } = await askOn(io, admin, options, { kind: 'Explain', brokerIds: [], partitions: requested });
     const explained = succeeded(partitions[0] ?? NOTHING);
     return (await withLogEnds(io, admin, options, [explained]))[0] ?? explained;
   });

@@ -11,9 +11,9 @@ export type Propose = () => Promise<NonNullable<Proposal>>;
 /** All other requests are sent through `admin`. */
 export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Propose): Promise<HealthFindings> {
   const { controllers } = survey;
-  const asked = controllers.filter(({ status }) => typeof status !== 'string');
+  const queried = controllers.filter(({ status }) => typeof status !== 'string');
   const statuses = await Promise.all(
-    asked.map(({ address }) => orWhy(() => admin.describeElectionHistory({ address }))),
+    queried.map(({ address }) => orWhy(() => admin.describeElectionHistory({ address }))),
   );
   const histories = statuses.flatMap((history) => (typeof history === 'string' ? [] : [history]));
   if (typeof survey.quorum === 'string')

@@ -156,16 +156,16 @@ function silentMessage(
   const ms = msSince(voter.lastFetchTimestampMs, quorum);
   const since = ms === null ? `in epoch ${quorum.leaderEpoch}` : `for ${seconds(ms)}`;
   const what = `voter ${voter.id} has not fetched ${since}`;
-  const asked = controllers.find(({ id }) => id === voter.id);
-  if (asked === undefined) return `${what}, and its address is not known`;
-  if (typeof asked.status === 'string')
-    return `${what} and does not answer (${asked.status}): start it, or see its log`;
-  const where = `although its process answers at ${asked.address}`;
-  const problem = directoryProblem(voter, asked.status);
+  const queried = controllers.find(({ id }) => id === voter.id);
+  if (queried === undefined) return `${what}, and its address is not known`;
+  if (typeof queried.status === 'string')
+    return `${what} and does not answer (${queried.status}): start it, or see its log`;
+  const where = `although its process answers at ${queried.address}`;
+  const problem = directoryProblem(voter, queried.status);
   if (problem !== null) return `${what} ${where}: ${problem}`;
-  if (asked.status.diskIsFull === true)
+  if (queried.status.diskIsFull === true)
     return `${what} ${where}: its disk is full; free some space, and it resumes by itself`;
-  const kept = asked.status.logEndOffset - (voter.logEndOffset ?? 0);
+  const kept = queried.status.logEndOffset - (voter.logEndOffset ?? 0);
   if (voter.logEndOffset !== null && kept > 0)
     return `${what} ${where}: its disk is slow, ${records(kept)} that it has received are not flushed; see its log`;
   return `${what} ${where}: its disk is slow, or it cannot reach the leader; see its log`;

@@ -26,17 +26,17 @@ export interface Survey {
 /** Throws UNREACHABLE if no controller answers, CLUSTER_AUTHORIZATION_FAILED if some answer with a refusal. */
 export async function surveyControllers(admin: HealthAdmin, bootstrap: readonly string[]): Promise<Survey> {
   const refusals: QuorateError[] = [];
-  const asked = await Promise.all([...new Set(bootstrap)].map((address) => ask(admin, address, null, refusals)));
-  const reachable = asked.filter(({ status }) => typeof status !== 'string');
+  const queried = await Promise.all([...new Set(bootstrap)].map((address) => ask(admin, address, null, refusals)));
+  const reachable = queried.filter(({ status }) => typeof status !== 'string');
   if (reachable.length === 0) {
     const [refusal] = refusals;
     if (refusal !== undefined) throw refusal;
-    throw new QuorateError('UNREACHABLE', `no controller answers (${asked.map(({ status }) => status).join('; ')})`);
+    throw new QuorateError('UNREACHABLE', `no controller answers (${queried.map(({ status }) => status).join('; ')})`);
   }
   const knowsLeader = reachable.some(({ status }) => typeof status !== 'string' && status.leader !== null);
   const quorum = knowsLeader ? await orWhy(() => admin.describeQuorum()) : 'no controller that answers knows a leader';
-  const statuses = typeof quorum === 'string' ? [] : await askOthers(admin, asked, quorum);
-  return { controllers: eachOnce([...asked, ...statuses]), quorum };
+  const statuses = typeof quorum === 'string' ? [] : await askOthers(admin, queried, quorum);
+  return { controllers: eachOnce([...queried, ...statuses]), quorum };
 }
 
 /** Returns the message of a typed error as text. Errors that `passes` accepts are thrown. */
@@ -60,15 +60,15 @@ export function refusedCaller({ code }: QuorateError): boolean {
 /** Asks the members of the quorum that have not answered at other addresses. */
 async function askOthers(
   admin: HealthAdmin,
-  asked: readonly SurveyedController[],
+  queried: readonly SurveyedController[],
   quorum: QuorumDescription,
 ): Promise<readonly SurveyedController[]> {
-  const known = new Set(asked.map(({ id }) => id));
+  const known = new Set(queried.map(({ id }) => id));
   const others = [...quorum.voters, ...quorum.observers].flatMap(({ id, endpoints }) => {
     const endpoint = endpoints.find(({ name }) => name === 'QUORATE');
     return endpoint === undefined || known.has(id) ? [] : [{ id, address: addressText(endpoint) }];
   });
-  const before = new Map(asked.map((controller) => [controller.address, controller]));
+  const before = new Map(queried.map((controller) => [controller.address, controller]));
   return Promise.all(
     others.map(async ({ id, address }) => {
       const earlier = before.get(address);

@@ -146,7 +146,7 @@ export class Spread {
 
   /** Moves items from the brokers with the most to those with the fewest, first those that are not at home. */
   #moveDirectly(): void {
-    const onBroker = Array.from(this.#load, (): [strangers: number[], natives: number[]] => [[], []]);
+    const onBroker = Array.from(this.#load, (): [misplaced: number[], atHome: number[]] => [[], []]);
     for (let item = 0; item < this.#items; item++) {
       for (let broker = 0; broker < this.#brokers; broker++) {
         if (this.has(item, broker)) onBroker[broker]?.[this.#home[item * this.#brokers + broker] as 0 | 1].push(item);

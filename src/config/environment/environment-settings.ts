@@ -87,10 +87,10 @@ class Overlay implements Overlaid {
     for (const start of entries) {
       const place = [...start, ...path];
       if (!put(this.data, place, structuredClone(read.value))) continue;
-      const said = pathText(place);
+      const setAt = pathText(place);
       for (const below of this.#setBy.keys())
-        if (below.startsWith(`${said}.`) || below.startsWith(`${said}[`)) this.#setBy.delete(below);
-      this.#setBy.set(said, name);
+        if (below.startsWith(`${setAt}.`) || below.startsWith(`${setAt}[`)) this.#setBy.delete(below);
+      this.#setBy.set(setAt, name);
     }
   }
 
@@ -98,11 +98,11 @@ class Overlay implements Overlaid {
   leaveOut(name: string, known: readonly string[]): void {
     const synonym = [...KAFKA_SYNONYMS].find(([key]) => variableName(key) === name)?.[1];
     const bare = (variable: string): string => variable.slice(PREFIX.length);
-    const meant =
+    const intended =
       synonym === undefined
         ? closestName(bare(name), known.map(bare))
         : bare(variableName(`${synonym.section}.${synonym.name}`));
-    const guess = meant === null ? '' : ` (did you mean ${PREFIX}${meant}?)`;
+    const guess = intended === null ? '' : ` (did you mean ${PREFIX}${intended}?)`;
     this.warnings.push(problem([name], `is not a setting, and is ignored${guess}`));
   }
 

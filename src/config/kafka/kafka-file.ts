@@ -189,8 +189,8 @@ export class KafkaFile {
     const text = pathText(path);
     if (text === 'controllers') return 'controller.quorum.voters';
     if (text.endsWith('.dir')) return this.has('metadata.log.dir') ? 'metadata.log.dir' : 'log.dirs';
-    const said = this.#setBy.get(text);
-    if (said !== undefined) return said;
+    const setAt = this.#setBy.get(text);
+    if (setAt !== undefined) return setAt;
     if (text.includes('.advertised')) return this.has('advertised.listeners') ? 'advertised.listeners' : 'listeners';
     return text.includes('.listeners') ? 'listeners' : text;
   }

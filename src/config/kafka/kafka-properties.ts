@@ -118,9 +118,9 @@ function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]):
   for (const key of file.keys()) {
     if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
     // No other key of Kafka's is that close to one of these.
-    const meant = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
-    if (meant === null) ignored.push(key);
-    else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${meant}?)` });
+    const intended = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
+    if (intended === null) ignored.push(key);
+    else file.warnings.push({ path: [key], atKey: true, message: `is not known (did you mean ${intended}?)` });
   }
   const fromVariables = file.written().flatMap(({ key, variable }) => (variable === null ? [] : [key]));
   const [first, ...others] = ignored

@@ -90,17 +90,17 @@ const MAP = 'listener.security.protocol.map';
 
 /** The protocol of each listener. */
 function readProtocols(file: KafkaFile, listenerNames: readonly string[]): ReadonlyMap<string, string> {
-  const said = new Map(
+  const declared = new Map(
     file.list(MAP).map((mapping) => {
       const [name = '', protocol = ''] = mapping.split(':').map((part) => part.trim().toUpperCase());
       return [name, protocol] as const;
     }),
   );
-  const isOpen = [...said.values()].every((protocol) => protocol === 'PLAINTEXT');
+  const isOpen = [...declared.values()].every((protocol) => protocol === 'PLAINTEXT');
   return new Map(
     listenerNames.map((name) => {
-      const protocol = said.get(name) ?? (PROTOCOLS.includes(name) ? name : 'PLAINTEXT');
-      if (!isOpen && !said.has(name)) file.warn(MAP, `does not name ${name}, so its protocol is ${protocol}`);
+      const protocol = declared.get(name) ?? (PROTOCOLS.includes(name) ? name : 'PLAINTEXT');
+      if (!isOpen && !declared.has(name)) file.warn(MAP, `does not name ${name}, so its protocol is ${protocol}`);
       if (PROTOCOLS.includes(protocol)) return [name, protocol];
       const allowed = PROTOCOLS.map((each) => `${name}:${each}`).join(', ');
       file.refuse(MAP, `${shown(`${name}:${protocol}`)} is not available; allowed: ${allowed}`);

@@ -57,7 +57,7 @@ function readNumber(file: KafkaFile, key: string, setting: NumberSetting): numbe
   const low = Math.max(setting.min, MINIMUMS[key] ?? 0) / factor;
   const high = setting.max / factor;
   const used = Math.min(Math.max(number, low), high);
-  if (used !== number) giveWay(file, key, number, used, number < low ? 'the lowest value' : 'the highest value');
+  if (used !== number) warnOverridden(file, key, number, used, number < low ? 'the lowest value' : 'the highest value');
   return used * factor;
 }
 
@@ -69,17 +69,17 @@ function fitTimers(file: KafkaFile, numbers: Map<string, number>): void {
     const fetch = numbers.get(FETCH_TIMEOUT) ?? (election > ours ? KAFKA_FETCH_TIMEOUT_MS : ours);
     numbers.set(FETCH_TIMEOUT, fetch);
     if (election > fetch) {
-      giveWay(file, ELECTION_TIMEOUT, election, fetch, `the same as ${FETCH_TIMEOUT} and the highest value`);
+      warnOverridden(file, ELECTION_TIMEOUT, election, fetch, `the same as ${FETCH_TIMEOUT} and the highest value`);
       numbers.set(ELECTION_TIMEOUT, fetch);
     }
   }
   const heartbeat = numbers.get(HEARTBEAT_INTERVAL);
   const half = Math.floor((numbers.get(SESSION_TIMEOUT) ?? SETTINGS.timers.brokerSessionTimeoutMs.default) / 2);
   if (heartbeat === undefined || heartbeat <= half) return;
-  giveWay(file, HEARTBEAT_INTERVAL, heartbeat, half, `half of ${SESSION_TIMEOUT} and the highest value`);
+  warnOverridden(file, HEARTBEAT_INTERVAL, heartbeat, half, `half of ${SESSION_TIMEOUT} and the highest value`);
   numbers.set(HEARTBEAT_INTERVAL, half);
 }
 
-function giveWay(file: KafkaFile, key: string, given: number, used: number, why: string): void {
+function warnOverridden(file: KafkaFile, key: string, given: number, used: number, why: string): void {
   file.warn(key, `is ${given}; ${used} is used, ${why} that Quorate supports`);
 }

@@ -99,7 +99,7 @@ export class BrokerSessions {
     return session;
   }
 
-  /** Whether the broker may still be running, judging by its last contact. */
+  /** Whether the broker may still be running, based on its last contact. */
   isLive(brokerId: number, nowMs: number): boolean {
     const session = this.#sessions.get(brokerId);
     return session !== undefined && !session.ended && nowMs < session.lastContactMs + this.#timeoutMs;

@@ -4,7 +4,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
 import type { ConfigResource } from '../../schema/commands/commands.ts';
-import type { Asked } from '../query-steps.ts';
+import type { ReadContext } from '../query-steps.ts';
 import { BROKER_CONFIGS } from './broker-configs.ts';
 import type { ConfigDefinitions } from './config-types.ts';
 import { CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, otherConfigProblem } from './other-configs.ts';
@@ -23,7 +23,7 @@ export const RESOURCE_NAMES = { GROUP: 'a group', CLIENT_METRICS: 'client metric
 
 /** Why there is no such resource, or null if there is one. */
 export function resourceProblem(
-  { state, isController }: Pick<Asked, 'state' | 'isController'>,
+  { state, isController }: Pick<ReadContext, 'state' | 'isController'>,
   { resourceType, resourceName }: ConfigResource,
 ): Failure | null {
   switch (resourceType) {

@@ -12,7 +12,7 @@ import type {
   DescribeConfigsReply,
   ListConfigResourcesCommand,
 } from '../../schema/commands/commands.ts';
-import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { listed } from '../values-in-order.ts';
 import { SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
@@ -24,16 +24,16 @@ import { brokerConfigFor, CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, HIDDEN_GROUP_CO
 import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
-type Context = Pick<Asked, 'state' | 'options'>;
+type Context = Pick<ReadContext, 'state' | 'options'>;
 
 const UNKNOWN: Omit<ConfigDefinition, 'what'> = { values: TEXT, defaultValue: null, brokerConfig: null };
 
 /** The work to describe and send one config of a resource. */
 const DESCRIBE = 1_000;
 
-export function listConfigResources(asked: Asked, { types }: ListConfigResourcesCommand): QuerySteps {
-  const items = listed(asked, {
-    values: asked.state.configs.all(),
+export function listConfigResources(context: ReadContext, { types }: ListConfigResourcesCommand): QuerySteps {
+  const items = listed(context, {
+    values: context.state.configs.all(),
     isWanted: ({ resourceType }) => types.length === 0 || types.includes(resourceType),
     keyOf: ({ resourceName }) => resourceName,
     textsOf: ({ resourceName }) => [resourceName],
@@ -44,19 +44,19 @@ export function listConfigResources(asked: Asked, { types }: ListConfigResources
 }
 
 /** Describes the configs of each resource. */
-export function describeConfigs(asked: Asked, command: DescribeConfigsCommand): QuerySteps {
-  return inParts(describedResources(asked, command), (resources) => ({ kind: 'DescribeConfigs', resources }));
+export function describeConfigs(context: ReadContext, command: DescribeConfigsCommand): QuerySteps {
+  return inParts(describedResources(context, command), (resources) => ({ kind: 'DescribeConfigs', resources }));
 }
 
 function* describedResources(
-  asked: Asked,
+  context: ReadContext,
   command: DescribeConfigsCommand,
 ): Items<DescribeConfigsReply['resources'][number]> {
-  const budget = new ResponseSizeBudget(asked.options.maxResponseBytes);
-  const work = new StepWork(asked.options);
+  const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
+  const work = new StepWork(context.options);
   for (const { names, ...resource } of command.resources) {
-    const problem = resourceProblem(asked, resource);
-    const all = problem === null ? configsOf(asked, resource) : [];
+    const problem = resourceProblem(context, resource);
+    const all = problem === null ? configsOf(context, resource) : [];
     const documented = command.includeDocumentation === true;
     const configs = (names === null ? all : all.filter(({ name }) => names.includes(name))).map((config) =>
       documented ? withDocumentation(resource.resourceType, config) : config,

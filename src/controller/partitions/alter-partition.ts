@@ -26,7 +26,7 @@ const PARTITIONS_PER_STEP = 2000;
  * Partition epochs are 32-bit integers, as in Kafka, where they wrap around to negative numbers. Here, the last 1/128 of them
  * are reserved for changes that must not fail, such as those after the loss of a broker.
  */
-const LAST_EPOCH_ASKED_FOR = 2 ** 31 - 2 ** 24;
+const MAX_REQUESTED_EPOCH = 2 ** 31 - 2 ** 24;
 
 /** Decides ISR changes. */
 export function alterPartition(decision: Decision, command: AlterPartitionCommand): Outcome {
@@ -94,7 +94,7 @@ function alterOne(
     sometimes('controller: ISR change asks for what is there');
     return asAltered(partition);
   }
-  if (partition.partitionEpoch >= LAST_EPOCH_ASKED_FOR) return usedUp(name);
+  if (partition.partitionEpoch >= MAX_REQUESTED_EPOCH) return usedUp(name);
   builder.addChange(change);
   const after = changedPartition(partition, change);
   if (after.leader === partition.leader) return asAltered(after);

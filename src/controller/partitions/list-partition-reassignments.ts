@@ -5,7 +5,7 @@ import type {
   ListPartitionReassignmentsCommand,
   ListPartitionReassignmentsReply,
 } from '../../schema/commands/commands.ts';
-import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { valuesInOrder } from '../values-in-order.ts';
 
@@ -16,17 +16,20 @@ const FIND = 500;
 const DESCRIBE = 1_000;
 
 /** Lists reassignments of the named partitions, or of all. */
-export function listPartitionReassignments(asked: Asked, command: ListPartitionReassignmentsCommand): QuerySteps {
-  return inParts(reassigned(asked, command), (topics) => ({ kind: 'ListPartitionReassignments', topics }));
+export function listPartitionReassignments(
+  context: ReadContext,
+  command: ListPartitionReassignmentsCommand,
+): QuerySteps {
+  return inParts(reassigned(context, command), (topics) => ({ kind: 'ListPartitionReassignments', topics }));
 }
 
-function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignmentsCommand): Items<Reassigned> {
-  const { partitions } = asked.state;
-  const work = new StepWork(asked.options);
-  const budget = new ResponseSizeBudget(asked.options.maxResponseBytes);
+function* reassigned(context: ReadContext, { topics: named }: ListPartitionReassignmentsCommand): Items<Reassigned> {
+  const { partitions } = context.state;
+  const work = new StepWork(context.options);
+  const budget = new ResponseSizeBudget(context.options.maxResponseBytes);
   /** By topic id. The rows of a topic are in partition order. */
   const found = new Map<string, { readonly topic: Topic; readonly rows: Set<number> }>();
-  for (const [topic, row] of named === null ? allRows(asked) : namedRows(asked, named)) {
+  for (const [topic, row] of named === null ? allRows(context) : namedRows(context, named)) {
     if (work.spend(FIND)) yield null;
     if (partitions.addingOf(row).length + partitions.removingOf(row).length === 0) continue;
     let ofTopic = found.get(topic.id);
@@ -64,7 +67,7 @@ function* reassigned(asked: Asked, { topics: named }: ListPartitionReassignments
   return null;
 }
 
-function* allRows({ state }: Asked): Generator<readonly [Topic, number]> {
+function* allRows({ state }: ReadContext): Generator<readonly [Topic, number]> {
   for (const row of state.partitions.rowsWithExtras()) {
     const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
     if (topic !== undefined && state.partitions.isLive(row)) yield [topic, row];
@@ -72,7 +75,7 @@ function* allRows({ state }: Asked): Generator<readonly [Topic, number]> {
 }
 
 function* namedRows(
-  { state }: Asked,
+  { state }: ReadContext,
   named: NonNullable<ListPartitionReassignmentsCommand['topics']>,
 ): Generator<readonly [Topic, number]> {
   for (const { name, partitions } of named) {

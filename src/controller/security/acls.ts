@@ -20,7 +20,7 @@ import type {
 } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import { inBatches, type Outcome, type Records, unit } from '../outcome.ts';
-import { type Asked, inParts, type QuerySteps } from '../query-steps.ts';
+import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
 /** How many ACLs one step processes. */
@@ -87,15 +87,15 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
     const all = [...state.acls.values()];
     let compared = 0;
     for (const filter of filters) {
-      const meant = all.filter((acl) => matchesFilter(filter, acl));
-      const inOrder = sortedByKey(meant.map(({ id: _, ...acl }) => [sortKey(acl), acl] as const));
+      const intended = all.filter((acl) => matchesFilter(filter, acl));
+      const inOrder = sortedByKey(intended.map(({ id: _, ...acl }) => [sortKey(acl), acl] as const));
       results.push({ acls: inOrder.map(([, acl]) => acl) });
       compared += all.length;
       if (compared >= COMPARISONS_PER_STEP) {
         compared = 0;
         yield null;
       }
-      for (const { id } of validateOnly ? [] : meant) {
+      for (const { id } of validateOnly ? [] : intended) {
         if (removed.has(id)) continue;
         removed.add(id);
         yield { kind: 'RemoveAccessControlEntry', id };
@@ -105,9 +105,9 @@ export function deleteAcls({ state, options }: Decision, { filters, validateOnly
   return unit('removal of ACLs', inBatches(options, records()), () => ({ kind: 'DeleteAcls', results }));
 }
 
-export function describeAcls(asked: Asked, { filter }: DescribeAclsCommand): QuerySteps {
-  const items = listed(asked, {
-    values: asked.state.acls.values(),
+export function describeAcls(context: ReadContext, { filter }: DescribeAclsCommand): QuerySteps {
+  const items = listed(context, {
+    values: context.state.acls.values(),
     isWanted: (acl) => matchesFilter(filter, acl),
     keyOf: sortKey,
     textsOf: ({ resourceName, principal, host }) => [resourceName, principal, host],

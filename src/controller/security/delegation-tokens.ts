@@ -22,7 +22,7 @@ import {
 } from '../../schema/commands/tokens.ts';
 import type { Decision } from '../context.ts';
 import { failed, inBatches, type Outcome, type Records, type Steps, type TickOutcome, unit } from '../outcome.ts';
-import { type Asked, inParts, type QuerySteps } from '../query-steps.ts';
+import { inParts, type QuerySteps, type ReadContext } from '../query-steps.ts';
 import { listed } from '../values-in-order.ts';
 
 /** For one principal. Texts in Kafka's records have at most 32,767 bytes, and a character takes up to three. */
@@ -138,8 +138,8 @@ function expired({ tokenId, expiryTimestampMs }: DelegationToken): Failure {
 }
 
 /** The requested time, limited to the allowed one. 0 and less mean the allowed time. */
-function shorter(askedMs: number | null, maxMs: number): number {
-  return askedMs === null || askedMs <= 0 ? maxMs : Math.min(askedMs, maxMs);
+function shorter(requestedMs: number | null, maxMs: number): number {
+  return requestedMs === null || requestedMs <= 0 ? maxMs : Math.min(requestedMs, maxMs);
 }
 
 function ownerProblem(owner: string): Failure | null {
@@ -173,10 +173,10 @@ function principalProblem(principal: string, form: RegExp, what: string): Failur
   );
 }
 
-export function describeDelegationTokens(asked: Asked, { owners }: DescribeDelegationTokenCommand): QuerySteps {
+export function describeDelegationTokens(context: ReadContext, { owners }: DescribeDelegationTokenCommand): QuerySteps {
   const wanted = owners === null ? null : new Set(owners);
-  const items = listed(asked, {
-    values: asked.state.delegationTokens.values(),
+  const items = listed(context, {
+    values: context.state.delegationTokens.values(),
     isWanted: ({ owner, renewers }) => wanted === null || [owner, ...renewers].some((each) => wanted.has(each)),
     keyOf: ownerAndAge,
     textsOf: ({ tokenId, owner, requester, renewers }) => [tokenId, owner, requester, ...renewers],

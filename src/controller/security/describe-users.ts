@@ -9,7 +9,7 @@ import type {
   DescribeUserScramCredentialsReply,
   QuotaFilter,
 } from '../../schema/commands/commands.ts';
-import { type Asked, type Items, inOnePart, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { type Items, inOnePart, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { repeatedIn } from '../repeated.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { listed, valuesInOrder } from '../values-in-order.ts';
@@ -18,12 +18,12 @@ const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
 /** The work to describe and send an entity or a user. */
 const DESCRIBE = 2_000;
 
-export function describeClientQuotas(asked: Asked, { filter }: DescribeClientQuotasCommand): QuerySteps {
+export function describeClientQuotas(context: ReadContext, { filter }: DescribeClientQuotasCommand): QuerySteps {
   if (repeatedIn(filter.parts.map(({ type }) => type)).size > 0) {
     return inOnePart(failure('INVALID_REQUEST', 'the filter names a type twice'));
   }
-  const items = listed(asked, {
-    values: asked.state.clientQuotas.values(),
+  const items = listed(context, {
+    values: context.state.clientQuotas.values(),
     isWanted: ({ entity }) => matchesFilter(filter, entity),
     keyOf: ({ entity }) => entityKey(entity),
     textsOf: ({ entity, values }) => [...entity.map(({ name }) => name ?? ''), ...values.keys()],
@@ -42,12 +42,15 @@ function matchesFilter({ parts, strict }: QuotaFilter, entity: QuotaEntity): boo
   });
 }
 
-export function describeScramCredentials(asked: Asked, command: DescribeUserScramCredentialsCommand): QuerySteps {
-  return inParts(describedUsers(asked, command), (users) => ({ kind: 'DescribeUserScramCredentials', users }));
+export function describeScramCredentials(
+  context: ReadContext,
+  command: DescribeUserScramCredentialsCommand,
+): QuerySteps {
+  return inParts(describedUsers(context, command), (users) => ({ kind: 'DescribeUserScramCredentials', users }));
 }
 
 function* describedUsers(
-  { state, options }: Asked,
+  { state, options }: ReadContext,
   command: DescribeUserScramCredentialsCommand,
 ): Items<DescribeUserScramCredentialsReply['users'][number]> {
   const budget = new ResponseSizeBudget(options.maxResponseBytes);

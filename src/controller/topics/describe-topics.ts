@@ -11,7 +11,7 @@ import type {
   TopicSelector,
 } from '../../schema/commands/commands.ts';
 import { findTopic } from '../lookups.ts';
-import { type Asked, type Items, inParts, type QuerySteps, StepWork } from '../query-steps.ts';
+import { type Items, inParts, type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { valuesInOrder } from '../values-in-order.ts';
 
@@ -26,13 +26,13 @@ type Described = DescribeTopicsReply['topics'][number];
 type Refused = Failure & { readonly topic: TopicSelector };
 
 /** All topics, by name. */
-export function listTopics(asked: Asked): QuerySteps {
-  return inParts(listed(asked), (topics) => ({ kind: 'ListTopics', topics }));
+export function listTopics(context: ReadContext): QuerySteps {
+  return inParts(listed(context), (topics) => ({ kind: 'ListTopics', topics }));
 }
 
-function* listed(asked: Asked): Items<ListTopicsReply['topics'][number]> {
-  const work = new StepWork(asked.options);
-  const topics = yield* allByName(asked, work);
+function* listed(context: ReadContext): Items<ListTopicsReply['topics'][number]> {
+  const work = new StepWork(context.options);
+  const topics = yield* allByName(context, work);
   if (isFailure(topics)) return topics;
   for (const { name, id: topicId, partitionCount: partitions } of topics) {
     yield { name, topicId, partitions };
@@ -42,36 +42,36 @@ function* listed(asked: Asked): Items<ListTopicsReply['topics'][number]> {
 }
 
 /** Topics with all their partitions. */
-export function describeTopics(asked: Asked, command: DescribeTopicsCommand): QuerySteps {
-  return inParts(described(asked, command), (topics) => ({ kind: 'DescribeTopics', topics }));
+export function describeTopics(context: ReadContext, command: DescribeTopicsCommand): QuerySteps {
+  return inParts(described(context, command), (topics) => ({ kind: 'DescribeTopics', topics }));
 }
 
-function* described(asked: Asked, command: DescribeTopicsCommand): Items<Described> {
-  const { state, options } = asked;
+function* described(context: ReadContext, command: DescribeTopicsCommand): Items<Described> {
+  const { state, options } = context;
   const work = new StepWork(options);
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   const found: (Topic | Refused)[] = [];
-  const wanted = command.topics ?? (yield* allByName(asked, work));
+  const wanted = command.topics ?? (yield* allByName(context, work));
   if (isFailure(wanted)) return wanted;
   for (const each of wanted) {
     if (work.spend(LOOK_UP)) yield null;
     const topic = each instanceof Topic ? each : findTopic(state, each);
     const problem = isFailure(topic)
       ? budget.reserveTexts([topic.message])
-      : yield* reserveTopic(asked, budget, topic, work);
+      : yield* reserveTopic(context, budget, topic, work);
     if (problem !== null) return problem;
     found.push(isFailure(topic) ? { ...topic, topic: each as TopicSelector } : topic);
   }
   for (const topic of found) {
     if (isFailure(topic)) yield topic;
-    else yield* describeTopic(asked, topic);
+    else yield* describeTopic(context, topic);
     if (work.spend(DESCRIBE * (1 + (isFailure(topic) ? 0 : topic.partitionCount)))) yield null;
   }
   return null;
 }
 
 /** Returns a failure if the topics alone are too large for a response. */
-function allByName({ state, options }: Asked, work: StepWork): Generator<null, readonly Topic[] | Failure, void> {
+function allByName({ state, options }: ReadContext, work: StepWork): Generator<null, readonly Topic[] | Failure, void> {
   const budget = new ResponseSizeBudget(options.maxResponseBytes);
   return valuesInOrder(
     state.topics.all(),
@@ -83,7 +83,7 @@ function allByName({ state, options }: Asked, work: StepWork): Generator<null, r
 
 /** Reserves space for a topic with its partitions. Returns the failure if it does not fit, or null. */
 function* reserveTopic(
-  { state }: Asked,
+  { state }: ReadContext,
   budget: ResponseSizeBudget,
   topic: Topic,
   work: StepWork,
@@ -101,7 +101,7 @@ function* reserveTopic(
 }
 
 /** Pieces of a large topic are separate parts of the response; see {@link isContinued}. */
-function* describeTopic({ state }: Asked, topic: Topic): Items<Described> {
+function* describeTopic({ state }: ReadContext, topic: Topic): Items<Described> {
   const { name, id: topicId } = topic;
   let configs = sortedByKey(state.configs.configsOf('TOPIC', name)).map(([key, value]) => ({ name: key, value }));
   const isLarge = topic.partitionCount > PIECE;

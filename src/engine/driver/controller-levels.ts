@@ -16,7 +16,7 @@ export interface MembershipDependencies extends Pick<DriverContext, 'clock' | 'r
 }
 
 /** The version to assume for a release that does not report one. */
-const UNSAID = 21;
+const ASSUMED_VERSION = 21;
 
 type Levels = Pick<FetchRequest, 'newestMetadataVersion' | 'newestQuorateVersion'>;
 
@@ -43,7 +43,7 @@ export class ControllerLevels {
     const { epoch, replica, newestQuorateVersion } = request;
     if (this.#epoch !== epoch) this.#levels = new Map();
     this.#epoch = epoch;
-    const newestMetadataVersion = request.newestMetadataVersion || UNSAID;
+    const newestMetadataVersion = request.newestMetadataVersion || ASSUMED_VERSION;
     const known = this.#levels.get(replica.id);
     if (known?.newestMetadataVersion === newestMetadataVersion && known.newestQuorateVersion === newestQuorateVersion)
       return;

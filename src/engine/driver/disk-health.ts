@@ -35,7 +35,7 @@ export class DiskHealth {
   }
 
   /** A flush was requested. */
-  flushAsked(): void {
+  flushRequested(): void {
     this.#flushes.asked(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 

@@ -207,8 +207,8 @@ export class Driver implements ControllerService {
     }
   }
 
-  describeQuorum(...asked: Parameters<ControllerService['describeQuorum']>): void {
-    this.#quorum.describe(...asked);
+  describeQuorum(...args: Parameters<ControllerService['describeQuorum']>): void {
+    this.#quorum.describe(...args);
   }
 
   changeVoters(...[change, dryRun, done]: Parameters<ControllerService['changeVoters']>): void {
@@ -310,7 +310,7 @@ export class Driver implements ControllerService {
 
   #flush(): void {
     this.#log.flush();
-    this.#diskHealth.flushAsked();
+    this.#diskHealth.flushRequested();
   }
 
   #releaseReplies(): void {
@@ -330,7 +330,7 @@ export class Driver implements ControllerService {
     this.#held.run(this.#stopping || this.#raft.hasLeader, this);
     if (this.#machine.active.run(now + STEP_MS)) more = true;
     this.#logEnds.run();
-    this.#resignIfAsked();
+    this.#resignIfRequested();
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
     if (this.#stateWatch.run(clock.monotonicMs() + STEP_MS, this.#stableOffset())) more = true;
@@ -480,7 +480,7 @@ export class Driver implements ControllerService {
     this.#resignReason ??= reason;
   }
 
-  #resignIfAsked(): void {
+  #resignIfRequested(): void {
     const reason = this.#resignReason;
     if (reason === null) return;
     this.#resignReason = null;
@@ -498,7 +498,7 @@ export class Driver implements ControllerService {
     return leader === null ? null : { id: leader.id, epoch, endpoints: leader.endpoints };
   }
 
-  // --- trouble and the end -------------------------------------------------------------------------------------------
+  // --- errors and shutdown -------------------------------------------------------------------------------------------
 
   #close(): void {
     this.#held.run(true, this);

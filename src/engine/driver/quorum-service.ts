@@ -159,9 +159,9 @@ export class QuorumService {
   }
 
   /** Answers within a turn. Once a change is committed or refused, the response stays true even if the node stops meanwhile. */
-  #respond(give: (leader: LeaderAddress | null) => void): void {
+  #respond(callback: (leader: LeaderAddress | null) => void): void {
     const leader = this.#context.leader();
-    const respond = (): void => give(leader);
+    const respond = (): void => callback(leader);
     this.#context.withinTurn(respond, respond);
   }
 }

@@ -86,7 +86,7 @@ export class QuorumStateFile {
       this.#hasSpace = error === null;
       if (error !== null) {
         // A later state replaces this one.
-        sometimes('storage: no space for the ballot');
+        sometimes('storage: no space for the quorum state');
         this.#waiting ??= next;
         this.#events.onNoSpace();
         return;

@@ -17,14 +17,14 @@ const CLIENT_ID = 'quorate';
 export async function authenticateOn(socket: Socket, user: SaslUser): Promise<void> {
   let count = 0;
   const handshake = encodeRequest('SaslHandshake', 1, count, CLIENT_ID, { mechanism: user.mechanism });
-  const { body } = decodeResponse('SaslHandshake', 1, await asked(socket, handshake));
+  const { body } = decodeResponse('SaslHandshake', 1, await send(socket, handshake));
   if (body.errorCode !== 0) {
     const known = body.mechanisms.length === 0 ? 'none' : body.mechanisms.join(', ');
     throw refused(`the controller does not accept the mechanism ${user.mechanism}; it accepts: ${known}`);
   }
   await authenticate(user, async (message) => {
     const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
-    const response = decodeResponse('SaslAuthenticate', 1, await asked(socket, request)).body;
+    const response = decodeResponse('SaslAuthenticate', 1, await send(socket, request)).body;
     if (response.errorCode !== 0) throw refused(response.errorMessage ?? `error ${response.errorCode}`);
     return response.authBytes;
   });
@@ -34,7 +34,7 @@ function refused(why: string): QuorateError {
   return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', why);
 }
 
-function asked(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
+function send(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
   const size = Buffer.alloc(SIZE_BYTES);
   size.writeInt32BE(request.length);
   socket.write(Buffer.concat([size, request]));

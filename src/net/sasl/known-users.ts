@@ -40,7 +40,7 @@ export class KnownUsers {
   exchange(mechanism: SaslMechanism): SaslExchange {
     return mechanism === 'PLAIN'
       ? plainExchange((user) => this.#plain.filter(({ name }) => name === user).map(({ password }) => password))
-      : new ScramExchange(mechanism, (name, asked, isToken) => this.#scramUser(name, asked, isToken));
+      : new ScramExchange(mechanism, (name, requested, isToken) => this.#scramUser(name, requested, isToken));
   }
 
   #scramUser(name: string, mechanism: ScramMechanism, isToken: boolean): ScramUser | null {

@@ -29,7 +29,7 @@ const FINAL = /^(c=([A-Za-z0-9+/=]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,[A-Za-z]+=[^,]
 const TOKEN_EXTENSION = ',tokenauth=true';
 
 /** The state after the client's first message. */
-interface Asked {
+interface Challenge {
   readonly name: string;
   readonly isToken: boolean;
   readonly secret: ScramSecret;
@@ -43,7 +43,7 @@ export class ScramExchange implements SaslExchange {
   readonly #mechanism: ScramMechanism;
   readonly #find: FindScramUser;
   readonly #serverNonce: string;
-  #asked: Asked | null = null;
+  #challenge: Challenge | null = null;
 
   /** `serverNonce`: random by default; tests choose their own. */
   constructor(mechanism: ScramMechanism, find: FindScramUser, serverNonce: string = newNonce()) {
@@ -54,7 +54,7 @@ export class ScramExchange implements SaslExchange {
 
   next(message: Uint8Array): SaslStep {
     const text = textOf(message) ?? '';
-    return this.#asked === null ? this.#ask(text) : this.#verify(text, this.#asked);
+    return this.#challenge === null ? this.#ask(text) : this.#verify(text, this.#challenge);
   }
 
   #ask(text: string): SaslStep {
@@ -69,11 +69,11 @@ export class ScramExchange implements SaslExchange {
     const secret = this.#find(name, this.#mechanism, isToken)?.secret ?? secretOfUnknownUser(name, this.#mechanism);
     const nonce = clientNonce + this.#serverNonce;
     const first = `r=${nonce},s=${Buffer.from(secret.salt).toString('base64')},i=${secret.iterations}`;
-    this.#asked = { name, isToken, secret, nonce, header, messages: `${bare},${first}` };
+    this.#challenge = { name, isToken, secret, nonce, header, messages: `${bare},${first}` };
     return { kind: 'challenge', bytes: Buffer.from(first) };
   }
 
-  #verify(text: string, { name, isToken, secret, nonce, header, messages }: Asked): SaslStep {
+  #verify(text: string, { name, isToken, secret, nonce, header, messages }: Challenge): SaslStep {
     const refused = (why: string): SaslStep => ({ kind: 'refused', user: name, why });
     const [, withoutProof = '', binding = '', repeated = '', proofText = ''] = FINAL.exec(text) ?? [];
     if (withoutProof === '') return refused(`it sent an invalid final ${this.#mechanism} message`);

@@ -38,7 +38,7 @@ export class TlsSource {
   #seen = '';
   /** Why the last files are not in use; null: they are. */
   #refusal: string | null = null;
-  #looking = false;
+  #isPolling = false;
   #closed = false;
 
   /**
@@ -82,10 +82,10 @@ export class TlsSource {
 
   async #poll(): Promise<void> {
     // Only one check runs at a time, even if the file system hangs.
-    if (this.#looking) return;
-    this.#looking = true;
-    const look = await lookAt(this.#files);
-    this.#looking = false;
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    const look = await fingerprint(this.#files);
+    this.#isPolling = false;
     if (this.#closed) return;
     const isUnchanged = look === this.#seen;
     this.#seen = look;
@@ -113,7 +113,7 @@ export class TlsSource {
 }
 
 /** Describes the state of the files, to notice changes. A missing file is a state too. */
-async function lookAt({ certificateFile, keyFile, caFile }: TlsFiles): Promise<string> {
+async function fingerprint({ certificateFile, keyFile, caFile }: TlsFiles): Promise<string> {
   const looks = [certificateFile, keyFile, caFile].map(async (file) => {
     const path = file === null ? null : readReference(file).path;
     if (path === null) return '';

@@ -24,7 +24,7 @@ export const WHAT_TO_DO = 'docs/disaster.md, "A majority was emptied"';
 /** The voters with their directories, from the newest record that is known to be committed. */
 export function committedVoters(core: Core): readonly ReplicaKey[] {
   const { log } = core;
-  const committed = Math.max(core.highWatermark ?? 0, log.leastCommitted);
+  const committed = Math.max(core.highWatermark ?? 0, log.minCommittedOffset);
   return log.history
     .writtenBefore(committed)
     .filter(({ directoryId }) => directoryId !== null)
@@ -48,15 +48,15 @@ export function rejectIfFromAnotherLog(
   core: Core,
   replyTo: ReplyTo,
   request: RaftRequest,
-  meant: ReplicaKey | null,
+  intended: ReplicaKey | null,
 ): boolean {
-  if (meant === null || meant.directoryId !== null || committedVoters(core).length === 0) return false;
+  if (intended === null || intended.directoryId !== null || committedVoters(core).length === 0) return false;
   if (request.kind === 'Vote' && request.preVote && request.lastOffset === 0) return false;
   const { id, directoryId } = request.replica;
   const { self } = core.options;
   const known = voterWithId(core.voters, id)?.directoryId ?? directoryId;
   if (known === directoryId || voterWithId(core.voters, self.id)?.directoryId !== self.directoryId) return false;
-  sometimes('raft: request of a cluster that was formed anew refused');
+  sometimes('raft: request of a cluster that was formed again refused');
   if (request.kind === 'BeginQuorumEpoch') core.foreignLeader = { id, epoch: request.epoch };
   refuseAnotherLog(core, replyTo, request);
   return true;

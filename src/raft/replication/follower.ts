@@ -199,7 +199,7 @@ function appendBatches(core: Core, batches: readonly StoredBatch[]): boolean {
 
 function cutDivergence(core: Core, role: Follower, leaderEnd: OffsetAndEpoch): boolean {
   const cut = core.log.cutFor(leaderEnd);
-  if (cut === null || cut < Math.max(core.highWatermark ?? 0, core.log.leastCommitted)) {
+  if (cut === null || cut < Math.max(core.highWatermark ?? 0, core.log.minCommittedOffset)) {
     leaveForeignLeader(core, role);
     return false;
   }

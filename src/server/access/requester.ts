@@ -7,7 +7,7 @@ import type { Caller } from './caller.ts';
 export type CallerIdentity = Pick<Caller, 'name' | 'isAnonymous' | 'isSuper'>;
 
 /** The command with its requester. `caller` null: clients do not authenticate, and everybody may do everything. */
-export function askedBy(caller: CallerIdentity | null, command: Command): Command {
+export function withRequester(caller: CallerIdentity | null, command: Command): Command {
   switch (command.kind) {
     case 'CreateDelegationToken':
     case 'RenewDelegationToken':

@@ -31,11 +31,11 @@ export class BrokerConnections {
   async ask<A extends unknown[], R>(
     broker: BrokerAddress,
     { api }: { readonly api: API<A, R> },
-    ...asked: A
+    ...args: A
   ): Promise<R> {
     const connection = await this.#pool.get(broker);
     try {
-      return await api.async(connection, ...asked);
+      return await api.async(connection, ...args);
     } catch (thrown) {
       if (!(thrown instanceof ResponseError) || !thrown.errors.every(isPartial)) throw thrown;
       return thrown.response as R;
@@ -64,14 +64,14 @@ export class BrokerConnections {
   /** The responses of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the request. */
   async all<T>(
     ask: (broker: BrokerAddress) => Promise<T>,
-  ): Promise<{ readonly answers: readonly T[]; readonly silent: readonly number[] }> {
+  ): Promise<{ readonly responses: readonly T[]; readonly silent: readonly number[] }> {
     const settled = await Promise.allSettled(this.#brokers.map(ask));
-    const answers = settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
+    const responses = settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
     const failures = settled.flatMap((one) => (one.status === 'rejected' ? [one.reason as unknown] : []));
     const rejection = failures.find((failure) => failure instanceof ResponseError);
-    if (rejection !== undefined || answers.length === 0) throw rejection ?? failures[0];
+    if (rejection !== undefined || responses.length === 0) throw rejection ?? failures[0];
     return {
-      answers,
+      responses,
       silent: this.#brokers.filter((_, index) => settled[index]?.status === 'rejected').map(({ id }) => id),
     };
   }

@@ -27,11 +27,11 @@ export type Readers = Pick<BrokerReader, keyof BrokerReader> &
 export type BrokerQuery = keyof Readers;
 
 /** From the controller to the thread. */
-export interface Asked<K extends BrokerQuery = BrokerQuery> {
+export interface WorkerRequest<K extends BrokerQuery = BrokerQuery> {
   readonly id: number;
   readonly login: BrokerLogin;
   readonly query: K;
-  readonly asked: Parameters<Readers[K]>[0];
+  readonly args: Parameters<Readers[K]>[0];
 }
 
 /** From the thread to the controller. */

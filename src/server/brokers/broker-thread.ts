@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { ERROR_NUMBERS, type ErrorCode, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
-import type { Asked, BrokerLogin, BrokerQuery, Readers, WorkerResult } from './broker-queries.ts';
+import type { BrokerLogin, BrokerQuery, Readers, WorkerRequest, WorkerResult } from './broker-queries.ts';
 
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/broker-worker.js'));
@@ -34,7 +34,7 @@ export class BrokerThread {
   }
 
   /** Rejects with errors of the brokers, by Kafka's name if Quorate has it too, and with REQUEST_TIMED_OUT, OVERLOADED or UNREACHABLE. */
-  ask<K extends BrokerQuery>(login: BrokerLogin, query: K, asked: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
+  ask<K extends BrokerQuery>(login: BrokerLogin, query: K, args: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
     const result = new Promise<unknown>((resolve, reject) => {
       if (this.#waiting.size >= MAX_QUERIES)
         throw new QuorateError(
@@ -45,7 +45,7 @@ export class BrokerThread {
       const askedMs = performance.now();
       const timer = setTimeout(() => this.#giveUp(id, askedMs), TIMEOUT_MS);
       this.#waiting.set(id, { resolve, reject, timer });
-      this.#started().postMessage({ id, login, query, asked } satisfies Asked<K>);
+      this.#started().postMessage({ id, login, query, args } satisfies WorkerRequest<K>);
     });
     return result as ReturnType<Readers[K]>;
   }

@@ -5,28 +5,28 @@ import { QuorateError } from '../../base/error.ts';
 import { BrokerReader } from '../console/kafka/broker-reader.ts';
 import { improveDecompression } from '../console/kafka/decompression.ts';
 import { BrokerConnections } from './broker-connections.ts';
-import type { Asked, BrokerLogin, BrokerQuery, WorkerResult } from './broker-queries.ts';
+import type { BrokerLogin, BrokerQuery, WorkerRequest, WorkerResult } from './broker-queries.ts';
 import { ConfigReader } from './config-reader.ts';
 import { ReplicaReader } from './replica-reader.ts';
 
 improveDecompression();
-parentPort?.on('message', (asked: Asked) => {
-  void execute(asked).then((result) => parentPort?.postMessage(result));
+parentPort?.on('message', (request: WorkerRequest) => {
+  void execute(request).then((result) => parentPort?.postMessage(result));
 });
 
-async function execute({ id, login, query, asked }: Asked): Promise<WorkerResult> {
+async function execute({ id, login, query, args }: WorkerRequest): Promise<WorkerResult> {
   try {
-    return { id, result: await withConnections(login, (connections) => read(connections, query, asked as never)) };
+    return { id, result: await withConnections(login, (connections) => read(connections, query, args as never)) };
   } catch (thrown) {
     return { id, failure: failureOf(thrown) };
   }
 }
 
-function read(connections: BrokerConnections, query: BrokerQuery, asked: never): Promise<unknown> {
-  if (query === 'configs') return new ConfigReader(connections).configs(asked);
+function read(connections: BrokerConnections, query: BrokerQuery, args: never): Promise<unknown> {
+  if (query === 'configs') return new ConfigReader(connections).configs(args);
   return query === 'logEnds' || query === 'hostedReplicas'
-    ? new ReplicaReader(connections)[query](asked)
-    : new BrokerReader(connections)[query](asked);
+    ? new ReplicaReader(connections)[query](args)
+    : new BrokerReader(connections)[query](args);
 }
 
 function tlsOptions({ context, checksHostName }: NonNullable<BrokerLogin['tls']>): ConnectionOptions {

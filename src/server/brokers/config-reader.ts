@@ -34,7 +34,7 @@ export class ConfigReader {
       resourceName,
       configurationKeys: names === null ? null : [...names],
     }));
-    const { answers } = await this.#brokers.all(async (broker): Promise<ConfigReport> => {
+    const { responses } = await this.#brokers.all(async (broker): Promise<ConfigReport> => {
       const { results } = await this.#brokers.ask(broker, describeConfigsV4, wanted, true, false);
       const byName = new Map(
         results.map((result) => [`${result.resourceType} ${result.resourceName}`, result.configs]),
@@ -42,7 +42,7 @@ export class ConfigReader {
       const found = wanted.map(({ resourceType, resourceName }) => byName.get(`${resourceType} ${resourceName}`) ?? []);
       return { brokerId: broker.id, resources: found.map((configs) => configs.map(described)) };
     });
-    return answers;
+    return responses;
   }
 }
 

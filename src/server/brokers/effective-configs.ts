@@ -36,11 +36,11 @@ export function effectiveConfigs(
     const [first] = reported;
     if (first === undefined) {
       // A broker that reports other settings of the resource, but not this one, is of a release without it.
-      const lacksIt = ({ resources }: ConfigReport): boolean => {
+      const isMissing = ({ resources }: ConfigReport): boolean => {
         const configs = resources[index] ?? [];
         return configs.length > 0 && configs.every(({ name }) => name !== config.name);
       };
-      return { config, isKnown: isDynamic(config) || reports.some(lacksIt), difference: null };
+      return { config, isKnown: isDynamic(config) || reports.some(isMissing), difference: null };
     }
     const differ = reported.some(({ found }) => found.value !== first.found.value);
     const each = reported.map(({ brokerId, found }) => `broker ${brokerId} has ${found.value}`);

@@ -155,8 +155,8 @@ export async function explainPartition(
   topic: string,
   partition: number,
 ): Promise<ExplainedPartition> {
-  const asked = [{ topic, partition }];
-  const { partitions } = await client.execute({ kind: 'Explain', brokerIds: [], partitions: asked });
+  const requested = [{ topic, partition }];
+  const { partitions } = await client.execute({ kind: 'Explain', brokerIds: [], partitions: requested });
   return {
     ...unlessFailed(partitions[0]),
     ...withCommandLine(client.node, 'partitions', 'explain', `${topic}-${partition}`),

@@ -16,7 +16,7 @@ import { shared } from './shared-result.ts';
 
 const FRESH_MS = 1_000;
 
-interface Asked {
+interface StatusResults {
   readonly quorum: QuorumDescription;
   /** Why `quorum` does not come from the leader; null: it does. */
   readonly problem: string | null;
@@ -29,11 +29,11 @@ interface Asked {
 export function quorumView(client: ConsoleClient): () => Promise<Quorum> {
   const sharedStatus = shared(FRESH_MS, () => ask(client), client.node.history);
   return async () => {
-    const asked = await sharedStatus();
-    const { quorum, problem } = asked;
+    const statuses = await sharedStatus();
+    const { quorum, problem } = statuses;
     const leaderEnd = quorum.voters.find(({ id }) => id === quorum.leaderId)?.logEndOffset ?? null;
     const describe = (isVoter: boolean) => (replica: ReplicaDescription) =>
-      describeReplica(replica, isVoter, leaderEnd, asked);
+      describeReplica(replica, isVoter, leaderEnd, statuses);
     return {
       leaderId: quorum.leaderId === -1 ? null : quorum.leaderId,
       epoch: quorum.leaderEpoch,
@@ -46,7 +46,7 @@ export function quorumView(client: ConsoleClient): () => Promise<Quorum> {
   };
 }
 
-async function ask(client: ConsoleClient): Promise<Asked> {
+async function ask(client: ConsoleClient): Promise<StatusResults> {
   const described = await quorumOf(client);
   const wallMs = Date.now();
   const members = [...described.quorum.voters, ...described.quorum.observers];
@@ -55,7 +55,7 @@ async function ask(client: ConsoleClient): Promise<Asked> {
   return { ...described, wallMs, controllers: new Map(reachable) };
 }
 
-async function quorumOf(client: ConsoleClient): Promise<Pick<Asked, 'quorum' | 'problem'>> {
+async function quorumOf(client: ConsoleClient): Promise<Pick<StatusResults, 'quorum' | 'problem'>> {
   const quorum = await orWhy(() => client.describeQuorum());
   if (typeof quorum !== 'string' && quorum.leaderId !== -1) return { quorum, problem: null };
   const here = await client.describeQuorumHere();
@@ -83,7 +83,7 @@ function describeReplica(
   replica: ReplicaDescription,
   isVoter: boolean,
   leaderEnd: number | null,
-  { quorum, problem, wallMs, controllers }: Asked,
+  { quorum, problem, wallMs, controllers }: StatusResults,
 ): QuorumReplica {
   const { id, directoryId, endpoints, lastFetchTimestampMs, lastCaughtUpTimestampMs } = replica;
   const own = controllers.get(id) ?? null;

@@ -21,7 +21,7 @@ interface Ordered {
   /** The topics at the time of sorting. Use {@link currentTopic} to get their present state. */
   readonly topics: readonly Topic[];
   readonly state: ReadonlyState;
-  readonly comings: number;
+  readonly additions: number;
   readonly restsUntilMs: number;
 }
 
@@ -44,7 +44,7 @@ export class TopicOrder {
     }, KEPT_MS).unref();
     const { state } = this.#node.driver.inspect();
     const last = this.#last;
-    const isGood = last?.comings === state.topics.comings || performance.now() < (last?.restsUntilMs ?? 0);
+    const isGood = last?.additions === state.topics.additions || performance.now() < (last?.restsUntilMs ?? 0);
     if (last?.state === state && isGood) return last.topics;
     this.#next ??= this.#order(state).finally(() => {
       this.#next = null;
@@ -53,11 +53,11 @@ export class TopicOrder {
   }
 
   async #order(state: ReadonlyState): Promise<Ordered> {
-    const { comings } = state.topics;
+    const { additions } = state.topics;
     const startMs = performance.now();
     const topics = await this.#slices.run(inOrder(state.topics.freeze()));
     const nowMs = performance.now();
-    this.#last = { topics, state, comings, restsUntilMs: nowMs + REST * (nowMs - startMs) };
+    this.#last = { topics, state, additions, restsUntilMs: nowMs + REST * (nowMs - startMs) };
     return this.#last;
   }
 }

@@ -34,7 +34,7 @@ import { failureOf } from '../../schema/refuse.ts';
 import { wholeOf } from '../access/allowed-part.ts';
 import type { Caller } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
-import { askedBy } from '../access/requester.ts';
+import { withRequester } from '../access/requester.ts';
 import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';
 
 /** The approximate maximum size of a frame with several answers. */
@@ -152,7 +152,7 @@ export class CommandStream {
       return false;
     }
     if (next !== null) {
-      this.#take(next.number, isFailure(next.command) ? next.command : askedBy(this.#caller, next.command));
+      this.#take(next.number, isFailure(next.command) ? next.command : withRequester(this.#caller, next.command));
       return true;
     }
     this.#frames.shift();

@@ -68,8 +68,8 @@ export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexSt
     call.on('data', (bytes: Buffer) => {
       try {
         files ??= fileSet.decode(descriptors()).files.map(describedFile);
-        const asked = request.decode(bytes);
-        const result = { validHost: asked.host, originalRequest: bytes, response: responseTo(asked, files) };
+        const decoded = request.decode(bytes);
+        const result = { validHost: decoded.host, originalRequest: bytes, response: responseTo(decoded, files) };
         if (!call.write(asBuffer(response.encode(result)))) call.pause();
       } catch (error) {
         call.emit('error', failedCall(failureOf(error)));
@@ -80,10 +80,11 @@ export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexSt
   };
 }
 
-function responseTo(asked: Request, files: readonly DescribedFile[]): ReflectionResult {
-  const { fileByFilename: fileName, fileContainingSymbol: symbol } = asked;
-  if (asked.listServices !== null) return { kind: 'services', names: files.flatMap(({ services }) => services).sort() };
-  if (asked.fileContainingExtension !== null || asked.extensionNumbersOfType !== null)
+function responseTo(request: Request, files: readonly DescribedFile[]): ReflectionResult {
+  const { fileByFilename: fileName, fileContainingSymbol: symbol } = request;
+  if (request.listServices !== null)
+    return { kind: 'services', names: files.flatMap(({ services }) => services).sort() };
+  if (request.fileContainingExtension !== null || request.extensionNumbersOfType !== null)
     return notFound('this schema has no extensions');
   if (fileName === null && symbol === null)
     return { kind: 'error', code: Status.INVALID_ARGUMENT, message: 'the reflection request is empty' };

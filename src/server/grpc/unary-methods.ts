@@ -27,7 +27,7 @@ import { changeVoters, describeQuorum, transferLeadership } from '../../schema/q
 import { failureOf } from '../../schema/refuse.ts';
 import { wholeOf } from '../access/allowed-part.ts';
 import { givenBy } from '../access/mutation-client.ts';
-import { askedBy } from '../access/requester.ts';
+import { withRequester } from '../access/requester.ts';
 import type { AccessControl } from './access-control.ts';
 import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
@@ -93,7 +93,7 @@ export class UnaryMethods {
   #command({ kind, request, reply: replyOf }: Declaration<Command, Reply>): UnaryHandler {
     return this.#bounded((call) => {
       const caller = this.#access?.callerOf(call) ?? null;
-      const command = askedBy(caller, request.decode(call.request));
+      const command = withRequester(caller, request.decode(call.request));
       const part = caller?.allowed(command) ?? wholeOf(command);
       if (isFailure(part)) {
         this.#fail(call, part);

@@ -50,8 +50,8 @@ export interface Route {
 export const REST = '/*';
 
 /** The parameters of a path that matches the route; null: it does not match. Throws INVALID_ARGUMENT for an invalid escape. */
-export function parametersOf({ path }: Route, asked: string): Readonly<Record<string, string>> | null {
-  const [wanted, given] = [path.split('/'), asked.split('/')];
+export function parametersOf({ path }: Route, requested: string): Readonly<Record<string, string>> | null {
+  const [wanted, given] = [path.split('/'), requested.split('/')];
   const rest = wanted.at(-1) === '*';
   if (rest ? given.length < wanted.length : given.length !== wanted.length) return null;
   const parameters: Record<string, string> = {};

@@ -77,7 +77,7 @@ export class BrokerFollower {
 
   /** A chunk of a snapshot that the broker was offered; null: it no longer exists. */
   snapshot(id: OffsetAndEpoch, position: number, maxBytes: number, done: (piece: SnapshotPiece | null) => void): void {
-    const read = (feed: SnapshotFeed): void => feed.ask(position, maxBytes, (piece) => this.#give(piece, done));
+    const read = (feed: SnapshotFeed): void => feed.ask(position, maxBytes, (piece) => this.#respond(piece, done));
     const isWanted = (other: OffsetAndEpoch): boolean => other.offset === id.offset && other.epoch === id.epoch;
     const offered = this.#stream?.snapshot ?? null;
     if (offered !== null && isWanted(offered.id)) {
@@ -91,13 +91,13 @@ export class BrokerFollower {
       done: (followed) => {
         const feed = this.#stream?.snapshot ?? null;
         if (feed !== null && followed.kind === 'snapshot' && isWanted(followed.id)) read(feed);
-        else this.#give(null, done);
+        else this.#respond(null, done);
       },
     });
   }
 
   /** Without a chunk, the broker starts again with the newest snapshot at that time. */
-  #give(piece: SnapshotPiece | null, done: (piece: SnapshotPiece | null) => void): void {
+  #respond(piece: SnapshotPiece | null, done: (piece: SnapshotPiece | null) => void): void {
     if (piece === null) this.close();
     done(piece);
   }
@@ -180,7 +180,7 @@ class FollowedStream implements FollowSink {
 
   batches(batches: readonly Uint8Array[]): boolean {
     // There is no later snapshot yet: this request times out, and the next one tries again.
-    if (this.#beyond !== null && this.snapshot === null) return this.#giveNothing();
+    if (this.#beyond !== null && this.snapshot === null) return this.#respondEmpty();
     for (const bytes of batches) this.#released.push(...this.#hold.push(bytes));
     // There is nothing to send yet: all batches belong to an open transaction, or there are none.
     if (this.#released.length === 0) return true;
@@ -190,7 +190,7 @@ class FollowedStream implements FollowSink {
   }
 
   snapshotBegin(id: OffsetAndEpoch): boolean {
-    if (id.offset <= this.#has) return this.#giveNothing();
+    if (id.offset <= this.#has) return this.#respondEmpty();
     this.snapshot = new SnapshotFeed(id, this.#brokerId, this.#encoded, () => this.#handle.resume());
     this.#offering = true;
     this.#encoded.turns.defer(() => this.#goOn());
@@ -213,7 +213,7 @@ class FollowedStream implements FollowSink {
     this.#finish({ kind: 'failed', failure: why });
   }
 
-  #giveNothing(): boolean {
+  #respondEmpty(): boolean {
     // No broker requests this offset, so its next request begins a new stream.
     this.next = offset(Number.MAX_SAFE_INTEGER);
     return false;

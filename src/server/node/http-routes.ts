@@ -30,10 +30,10 @@ export function httpRoutes(node: ServedNode): readonly Route[] {
 
 /** `/metrics`, for Prometheus. */
 function metricsRoute(metrics: NodeMetrics): Route {
-  const respond = async (asked: string | null): Promise<HttpResponse> => {
-    const compat = METRICS_COMPAT.find((known) => known === asked);
-    if (asked !== null && compat === undefined)
-      return refusal('INVALID_ARGUMENT', `compat is '${asked}'; allowed: ${METRICS_COMPAT.join(', ')}`, 400);
+  const respond = async (requested: string | null): Promise<HttpResponse> => {
+    const compat = METRICS_COMPAT.find((known) => known === requested);
+    if (requested !== null && compat === undefined)
+      return refusal('INVALID_ARGUMENT', `compat is '${requested}'; allowed: ${METRICS_COMPAT.join(', ')}`, 400);
     return { type: EXPOSITION_TYPE, body: await metrics.text(compat) };
   };
   return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => respond(query.get('compat')) };

@@ -22,17 +22,17 @@ const pencil = (): ScramUser => {
 };
 const standard = (): ScramExchange => new ScramExchange('SCRAM-SHA-256', () => pencil(), SERVER_NONCE);
 const said = (exchange: SaslExchange, text: string): SaslStep => exchange.next(Buffer.from(text));
-const reported = (step: SaslStep): string => ('bytes' in step ? Buffer.from(step.bytes).toString() : step.why);
+const textOf = (step: SaslStep): string => ('bytes' in step ? Buffer.from(step.bytes).toString() : step.why);
 
 describe('SCRAM', () => {
   test('produces the messages of the example in RFC 7677', () => {
     const exchange = standard();
-    expect(reported(said(exchange, `n,,n=user,r=${NONCE}`))).toBe(
+    expect(textOf(said(exchange, `n,,n=user,r=${NONCE}`))).toBe(
       `r=${NONCE}${SERVER_NONCE},s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096`,
     );
     const last = said(exchange, FINAL);
     expect(last).toMatchObject({ kind: 'accepted', identity: { user: 'user', validForMs: null } });
-    expect(reported(last)).toBe('v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=');
+    expect(textOf(last)).toBe('v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=');
   });
 
   test.each([
@@ -66,7 +66,7 @@ describe('SCRAM', () => {
   test('gives an unknown user a stable challenge and rejects it only at the end', () => {
     const first = [1, 2].map(() => {
       const exchange = new ScramExchange('SCRAM-SHA-256', () => null, SERVER_NONCE);
-      const text = reported(said(exchange, `n,,n=nobody,r=${NONCE}`));
+      const text = textOf(said(exchange, `n,,n=nobody,r=${NONCE}`));
       expect(said(exchange, FINAL)).toMatchObject({ kind: 'refused', user: 'nobody' });
       return text;
     });

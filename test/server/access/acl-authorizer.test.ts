@@ -9,7 +9,7 @@ import type { Command, NewTopic, Reply } from '../../../src/schema/commands/comm
 import { AclAuthorizer, type AclSource } from '../../../src/server/access/acl-authorizer.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { Caller } from '../../../src/server/access/caller.ts';
-import { askedBy } from '../../../src/server/access/requester.ts';
+import { withRequester } from '../../../src/server/access/requester.ts';
 import { heartbeatCommand } from '../../fixtures/records.ts';
 
 const ORDERS = 'kNKVMSSPSBCWNs_EbeSDVA' as Uuid;
@@ -107,7 +107,7 @@ describe('authorization by ACLs', () => {
   test('does not issue a delegation token to a client that has not authenticated', () => {
     const command = { kind: 'CreateDelegationToken', renewers: [], maxLifetimeMs: null, validateOnly: false } as const;
     const refused = (caller: Caller): boolean =>
-      caller.refusal(askedBy(caller, { ...command, owner: 'User:tools' })) !== null;
+      caller.refusal(withRequester(caller, { ...command, owner: 'User:tools' })) !== null;
     expect(refused(callerOf('User:tools'))).toBe(false);
     expect(refused(callerOf(null, 'User:tools'))).toBe(true);
   });

@@ -8,7 +8,7 @@ const LISTENER = `
   const server = createServer();
   server.listen({ port: 0, host: '127.0.0.1', backlog: 1 }, () => {
     parentPort.postMessage(server.address().port);
-    // Whoever stands still accepts nobody.
+    // A blocked process accepts no connections.
     setImmediate(() => Atomics.wait(workerData, 0, 0));
   });
 `;

@@ -9,7 +9,7 @@ test('logs the first rejection of each limit at once, and later ones once a minu
     () => [one.use(5), two.use(0)],
     (level, event, detail) => lines.push({ level, event, ...detail }),
   );
-  const reported = (nowMs: number): unknown[] => {
+  const loggedAt = (nowMs: number): unknown[] => {
     watch(nowMs);
     return lines.splice(0);
   };
@@ -18,14 +18,14 @@ test('logs the first rejection of each limit at once, and later ones once a minu
     event: 'bound-reached',
     ...{ bound: limitName, inUse, limit, refused, more },
   });
-  expect(reported(0)).toEqual([]);
+  expect(loggedAt(0)).toEqual([]);
   one.noteRefused();
   one.noteRefused();
-  expect(reported(1_000)).toEqual([line('one', 5, 5, 2, 2)]);
+  expect(loggedAt(1_000)).toEqual([line('one', 5, 5, 2, 2)]);
   one.noteRefused();
   two.noteRefused();
-  expect(reported(2_000)).toEqual([line('two', 0, 1, 1, 1)]);
-  expect(reported(60_999)).toEqual([]);
-  expect(reported(61_000)).toEqual([line('one', 5, 5, 3, 1)]);
-  expect(reported(600_000)).toEqual([]);
+  expect(loggedAt(2_000)).toEqual([line('two', 0, 1, 1, 1)]);
+  expect(loggedAt(60_999)).toEqual([]);
+  expect(loggedAt(61_000)).toEqual([line('one', 5, 5, 3, 1)]);
+  expect(loggedAt(600_000)).toEqual([]);
 });

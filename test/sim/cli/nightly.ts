@@ -27,7 +27,7 @@ export interface Progress {
   readonly done: Readonly<Record<Profile, BatchResult>>;
 }
 
-/** Returns whether all seeds passed and all floors were reached. `share` is the part of the whole run to do. */
+/** Returns whether all seeds passed and the minimum coverage was reached. `share` is the part of the whole run to do. */
 export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share' | 'minutes'>): Promise<boolean> {
   const file = `sim-failures/nightly-${commit()}.json`;
   let progress = load(file);

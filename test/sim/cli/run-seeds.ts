@@ -52,7 +52,7 @@ export function printTotals(profile: Profile, total: BatchResult, wantsCounters:
   const counters = new Counters();
   for (const [name, count] of total.counts) counters.add(name, count);
   if (wantsCounters) print(`${formatTotals(counters)}\n${formatUnreached(counters)}`);
-  // The floors are for complete lite runs.
+  // The minimum coverage applies to complete lite runs.
   if (profile !== 'lite' || total.failures > 0) return true;
   const short = shortfalls(
     [...markCoverage(), ...FAULT_COVERAGE, ...COMMAND_COVERAGE, ...INVARIANT_COVERAGE],

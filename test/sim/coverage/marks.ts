@@ -29,17 +29,18 @@ export function marksOfSource(): string[] {
 /** Marks that the simulator does not reach, and why: limits of the simulator, and branches that only guard against bugs. */
 export const UNREACHED: Readonly<Record<string, string>> = {
   'raft: leader of another log left': 'only where disks are lost and formatted again: test/sim/formation',
-  'raft: request of a cluster that was formed anew refused': 'as for a leader of another log',
+  'raft: request of a cluster that was formed again refused': 'as for a leader of another log',
   'raft: told of a second leader in an epoch': 'as for a leader of another log',
   'raft: vote denied, there is a log of this cluster': 'as for a leader of another log',
   'raft: flush voided by a cut': 'a follower fetches, and so is told to cut, only when all it has is flushed',
   'storage: cut while a group is being written': 'as for a flush voided by a cut',
   'storage: new segment no longer wanted': 'as for a flush voided by a cut',
-  'raft: restored with a log newer than the ballot': 'a guard: who has such a disk does not start',
+  'raft: restored with a log newer than the quorum state': 'a guard: a node with such a disk does not start',
   'driver: read of the log voided by a new start':
     'who becomes active has read all, so that no read is under way when it ends',
-  'driver: standby starts anew with a read under way': 'as for a read voided by a new start',
-  'controller: ISR change refused, NOT_CONTROLLER': 'a guard: whoever is active has applied all that brokers were told',
+  'driver: standby starts from scratch.with a read under way': 'as for a read voided by a new start',
+  'controller: ISR change refused, NOT_CONTROLLER':
+    'a guard: the active controller has applied all that brokers have received',
   'storage: read again for a large batch': 'only in swarm runs: their batches are larger than what is read at once',
   'raft: log has overtaken a snapshot':
     'who receives a snapshot fetches no log until it is installed; planted bugs get there: unit tests of raft',
@@ -63,9 +64,9 @@ export const RARE: ReadonlySet<string> = new Set([
   'driver: follower is ahead and waits',
   'driver: heartbeat held by a transaction',
   'driver: leadership lost within a transaction',
-  'driver: local answer made anew after a roll back',
+  'driver: local result computed again after a roll back',
   'driver: snapshot dropped by a roll back',
-  'storage: no space for the ballot',
+  'storage: no space for the quorum state',
   'storage: read overtaken by a cut',
   'client: hint of an old epoch ignored',
   'client: ISR wish overtaken by metadata',

@@ -16,7 +16,7 @@ export interface Life {
 /** Controllers that run at the same time for this long have heard from each other. */
 const HEARD_MS = 400;
 const INVARIANT =
-  'a leader has all that was acknowledged; empty ones begin anew only where nobody with the log was heard';
+  'a leader has all that was acknowledged; empty ones start a new log only where nobody with the log was heard';
 
 export class Ledger {
   /** Since the disks were lost. */

@@ -12,7 +12,7 @@ const MIN_COVERAGE: Readonly<Record<string, number>> = {
   'emptied.sameDirectoryIds': 1,
   'end.standstill': 8,
   'end.anewBesideTheLog': 8,
-  'end.anew': 2,
+  'end.again': 2,
 };
 
 const [seeds = 200, first = 1] = process.argv.slice(2).map(Number);

@@ -5,7 +5,7 @@
  * - F2: no message from another controller ends a controller.
  * - F3: with a majority of the disks there is one leader, and everybody follows it.
  * - F4: controllers with the old log keep it unchanged, even if a new log is started beside it.
- * - F5: controllers that wait in vain for a leader log why, and what to do.
+ * - F5: controllers that find no leader log why, and what to do.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import { Violation } from '../oracles/oracle.ts';
@@ -81,7 +81,7 @@ function lookAtEnd(world: FormationWorld, kept: ReadonlyMap<NodeId, Uint8Array>)
   }
   if (what === 'all') {
     expectAgreement(world, running);
-    counters.add('end.anew');
+    counters.add('end.again');
     return;
   }
   counters.add(ledger.isFormedAgain ? 'end.anewBesideTheLog' : 'end.standstill');
@@ -92,12 +92,12 @@ function lookAtEnd(world: FormationWorld, kept: ReadonlyMap<NodeId, Uint8Array>)
     );
   for (const id of full) {
     const [before, now] = [kept.get(id) ?? new Uint8Array(0), world.logOf(id)];
-    const invariant = 'who has the log keeps it, whatever is formed anew beside it';
+    const invariant = 'a node with the log keeps it, even if a new cluster forms beside it';
     const isWhole = now.length >= before.length && before.every((byte, at) => byte === now[at]);
     if (!isWhole)
       throw new Violation('F4', invariant, `controller ${id} had ${before.length} bytes, and now ${now.length}`);
   }
   const silent = (ledger.isFormedAgain ? full : running).filter((id) => !reported.has(id));
-  const invariant = 'whoever waits in vain for a leader says why, and what to do';
+  const invariant = 'a controller that finds no leader logs why, and what to do';
   if (silent.length > 0) throw new Violation('F5', invariant, `${silent.join(', ')} did not`);
 }

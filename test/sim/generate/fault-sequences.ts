@@ -1,4 +1,4 @@
-/** Generates plots: combinations of a few faults and operations that are dangerous only together, and rarely occur by chance. */
+/** Generates fault sequences: combinations of a few faults and operations that are dangerous only together, and rarely occur by chance. */
 
 import type { Random } from '../../../src/base/random.ts';
 import { ASKED } from '../admin-op-schema.ts';
@@ -27,7 +27,7 @@ const PROBABILITY = 0.15;
 const FIRST_MS = 1_000;
 const LEAST_GAP_MS = 10_000;
 
-/** Probabilities in addition to the plots above. */
+/** Probabilities in addition to the sequences above. */
 const CONTEST_PROBABILITY = 0.12;
 const DEPOSED_PROBABILITY = { voters: 0.15, withJoiners: 0.5 } as const;
 /** Probability in scenarios with observers that may become voters. */
@@ -37,7 +37,7 @@ const TRANSFER_PROBABILITY = 0.8;
 /** The share of these in which the voter has a longer log of its own. */
 const LEFT_BEHIND = 0.4;
 
-/** All plots of a scenario. */
+/** All fault sequences of a scenario. */
 export interface FaultSequences extends Pick<FaultSequence, 'ops' | 'faults'> {
   readonly quiet: readonly { readonly fromMs: number; readonly toMs: number }[];
 }
@@ -283,7 +283,7 @@ export function slowNetwork(
 }
 
 /**
- * Plots for the transfer of snapshots. A voter is away while the beginning of the log is deleted. It then gets a snapshot in small pieces
+ * Fault sequences for the transfer of snapshots. A voter is away while the beginning of the log is deleted. It then gets a snapshot in small pieces
  * over slow links, while new records are written, the leader changes, and the receiver dies. Or it is a disconnected leader that has
  * written more than its successor, whose log begins after the point where the two diverge.
  */

@@ -62,7 +62,7 @@ function register(state: BrokerState, incarnation: string, output: BrokerOutput 
   return { kind: 'there', incarnation, epoch: output.epoch, newest: output.epoch };
 }
 
-/** Somebody uses the current epoch. It must be the known one, or it reveals an unknown one. */
+/** A client uses the current epoch. It must be the known one, or it reveals an unknown one. */
 function settled(state: BrokerState, epoch: number): BrokerState | null {
   if (state.kind === 'absent') return null;
   if (state.epoch === null) return epoch > state.newest ? { ...state, epoch, newest: epoch } : null;

@@ -15,7 +15,7 @@ import {
 } from '../../fixtures/records.ts';
 import type { CompletedCommand, ReceivedCommand, RecordOracle } from './oracle.ts';
 
-const random = new SeededRandom(1, 'record laws');
+const random = new SeededRandom(1, 'record oracles');
 export const uuid = (): Uuid => randomUuid(random);
 export const TOPIC = uuid();
 export const DIRECTORIES = [uuid(), uuid(), uuid(), uuid()];

@@ -145,8 +145,7 @@ function broken(id: keyof typeof INVARIANTS, what: string): never {
 /** Checks who must be in the ELR, and who must not. The election invariants check that no replica enters it from outside the ISR. */
 export class EligibleReplicas extends RecordOracle {
   readonly id = 'M3';
-  readonly invariant =
-    'below the minimum, whoever leaves the ISR stays eligible, unless it has lost what it had: then it is eligible nowhere';
+  readonly invariant = 'below the minimum, a replica that leaves the ISR stays eligible, unless it has lost its data';
   /** By incarnation: the epoch of the previous incarnation, if that shut down cleanly. */
   readonly #previousEpochs = new Map<string, number | null>();
   /** Replicas that are neither in the ISR nor in the ELR any more, for the current transaction. */

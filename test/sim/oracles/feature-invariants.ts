@@ -16,7 +16,7 @@ interface Levels {
 export class FeatureLevels extends RecordOracle<{ readonly now: () => number; readonly maxStalenessMs: number }> {
   readonly id = 'M19';
   readonly invariant =
-    'feature levels change together, as somebody has asked, up by an upgrade and down by a downgrade; nothing stays that a level lacks';
+    'feature levels change together, as a client has requested, up by an upgrade and down by a downgrade; nothing stays that a level lacks';
   /** Commands without an answer, or with an unknown outcome. */
   readonly #asked = new Map<number, UpdateFeaturesCommand>();
   /** Oldest first. */

@@ -48,7 +48,7 @@ export class UnknownSenders extends VoidMessages<{ readonly clusterId: string }>
 
   override response(from: NodeId, to: NodeId, response: RaftResponse, asked: RaftRequest): void {
     if (to === UNKNOWN_NODE_ID && asked.replica.id !== OUTSIDER_ID && response.error === 'NONE') {
-      this.fail(`node ${from} answers the ${response.kind} of a stranger`);
+      this.fail(`node ${from} answers the ${response.kind} of an unknown node`);
     }
     if (response.error !== 'INCONSISTENT_CLUSTER_ID') return;
     if (response.leader !== null || response.epoch !== 0) {
@@ -139,7 +139,7 @@ const MAX_IGNORED = 5;
 export class ProcessedResponses extends Oracle<{ readonly view: (node: NodeId) => NodeView | null }> {
   readonly id = 'R28';
   readonly invariant =
-    'no vote or pre-vote for a log behind the own one, a fetch is answered from where it asked, and a leader heeds a newer epoch';
+    'no vote or pre-vote for a log behind the own one, a fetch is answered from where it asked, and a leader adopts a newer epoch';
   /** By leader and epoch. */
   readonly #ignored = new Map<string, number>();
 

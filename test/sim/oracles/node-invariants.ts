@@ -80,7 +80,7 @@ export class BoundedQueues extends Oracle<ScenarioConfig> {
     };
     // One request to each controller, and a follower's request for a read offset.
     check('requests of its own without an answer', requests, controllers + 1);
-    check('messages that wait for the ballot', held, MAX_HELD);
+    check('messages that wait for the quorum state', held, MAX_HELD);
     // One for each controller, and one for each outside client that uses a controller's id.
     check('parked fetches', parked, 2 * controllers + 1);
     check('questions for a read offset', readOffsets, 2 * controllers + 1);
@@ -122,7 +122,7 @@ const WITHIN_MS = 200;
 /** Requests of one node to another since the last answer without an error. */
 export class RetryBackoff extends Oracle<{ readonly now: () => number }> {
   readonly id = 'R26';
-  readonly invariant = 'whoever asks another controller in vain pauses before it asks again';
+  readonly invariant = 'a controller whose request fails backs off before it retries';
   /** The times of the last requests, by both ids. */
   readonly #failedRequests = new Map<string, number[]>();
 
@@ -137,7 +137,7 @@ export class RetryBackoff extends Oracle<{ readonly now: () => number }> {
     const takenMs = this.given.now() - (times.shift() ?? 0);
     if (takenMs < WITHIN_MS)
       this.fail(
-        `node ${from} has asked ${to} ${MAX_FAILED_REQUESTS} times in vain within ${takenMs.toFixed(1)} ms, and now sends a ${kind}`,
+        `node ${from} has asked ${to} ${MAX_FAILED_REQUESTS} times without success within ${takenMs.toFixed(1)} ms, and now sends a ${kind}`,
       );
   }
 

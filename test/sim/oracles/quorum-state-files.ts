@@ -12,7 +12,7 @@ export class QuorumStateFiles extends Oracle<{
 }> {
   readonly id = 'R29';
   readonly invariant =
-    'after a crash at any step, the vote file holds a ballot that the node had, and the node resumes it';
+    'after a crash at any step, the vote file holds a quorum state that the node had, and the node resumes it';
 
   override started({ id, raft }: NodeView): void {
     const file = this.given.witness.disk(id).names.file(QUORUM_STATE);
@@ -30,7 +30,7 @@ export class QuorumStateFiles extends Oracle<{
     const { names } = this.given.witness.disk(node);
     if (raft === undefined || names.damaged) return;
     if (op.kind !== 'rename' || op.to !== QUORUM_STATE)
-      this.fail(`node ${node} changes its vote file in place (${op.kind}), so a crash may leave no ballot`);
+      this.fail(`node ${node} changes its vote file in place (${op.kind}), so a crash may leave no quorum state`);
     const next = names.file(op.from);
     if (next === undefined || !next.durable.holds(0, next.volatile.read(0, next.volatile.size)))
       this.fail(`node ${node} replaces its vote file by one that is not durable`);

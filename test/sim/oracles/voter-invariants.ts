@@ -188,7 +188,7 @@ function nameOf({ id, directoryId }: Pick<Voter, 'id' | 'directoryId'>): string 
 /** Only operators remove voters, so a voter that the committed log drops was removed. */
 export class RemovedVoters extends Oracle<{ readonly committed: () => readonly NodeId[] }> {
   readonly id = 'R24';
-  readonly invariant = 'whoever was removed from the voters gets no vote unless somebody adds it';
+  readonly invariant = 'a removed voter gets no vote until it is added again';
   #voters = this.given.committed();
   readonly #removed = new Set<NodeId>();
   /** Nodes that an operator wants to add. Such a request may exist before the removal is committed, and wait for it. */

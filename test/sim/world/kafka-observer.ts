@@ -88,7 +88,7 @@ export class KafkaObserver extends Client {
     const { counters } = this.world;
     this.#leave();
     if (chance(this.random, 0.3)) {
-      counters.add('kafka.beganAnew');
+      counters.add('kafka.beganAgain');
       this.#client = this.#newClient();
     } else if (chance(this.random, 0.4)) {
       counters.add(this.#client.image.isInTransaction ? 'kafka.restarted.inTransaction' : 'kafka.restarted');

@@ -279,7 +279,7 @@ export class SimNode {
   }
 }
 
-/** A running controller as oracles see it: the present state of its driver, and the disk's log book for data that is no longer in memory. */
+/** A running controller as oracles see it: the present state of its driver, and the mirror of the disk's log for data that is no longer in memory. */
 export function driverView(process: SimProcess, driver: Driver, mirror: LogMirror, nowMs: number): NodeView {
   const { raft, state, stableOffset, active, log } = driver.inspect();
   return {
@@ -297,7 +297,7 @@ export function driverView(process: SimProcess, driver: Driver, mirror: LogMirro
       if (at >= log.endOffset) return null;
       if (at < log.startOffset) return mirror.epochInSnapshot(at);
       const cached = log.readCached(offset(at), log.endOffset, 1)?.[0];
-      // Records that are no longer in memory are on disk, and in the disk's log book.
+      // Records that are no longer in memory are on disk, and in the mirror of the disk's log.
       return cached === undefined ? mirror.epochAt(at) : readBatchHeader(cached).epoch;
     },
   };

@@ -26,7 +26,7 @@ import { type Command, isBrokerCommand } from '../../../src/schema/commands/comm
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import { followRequest } from '../../../src/schema/follow-messages.ts';
 import { changeVoters } from '../../../src/schema/quorum-requests.ts';
-import { askedBy, type CallerIdentity } from '../../../src/server/access/requester.ts';
+import { type CallerIdentity, withRequester } from '../../../src/server/access/requester.ts';
 import type { Turns } from '../../../src/server/kafka/turns.ts';
 import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { deliver, framing } from './follow-frames.ts';
@@ -202,7 +202,7 @@ export class RpcConnection {
     const number = ++this.#calls;
     const request = encodeCommandFrame(number, command);
     this.#send(`rpc.${command.kind}`, request, (service) => {
-      const settled = this.#tap.submitted(this.#client.nodeId, this.#to, askedBy(who, command));
+      const settled = this.#tap.submitted(this.#client.nodeId, this.#to, withRequester(who, command));
       const received = only(decodeCommandFrame(stream, request));
       this.#tap.carried({ number, command }, received);
       this.#broker?.noteCommand(command);
@@ -218,7 +218,7 @@ export class RpcConnection {
         this.#respond('rpc.result', frame, take, () => `${command.kind}: ${describeResult(result)}`);
       };
       if (isFailure(received.command)) respond({ kind: 'failed', failure: received.command, leader: null });
-      else service.submit(askedBy(who, received.command), respond);
+      else service.submit(withRequester(who, received.command), respond);
     });
   }
 

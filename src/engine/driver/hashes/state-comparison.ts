@@ -88,13 +88,13 @@ export class StateComparison {
         return right?.members.some((holder) => matches(member, holder)) ?? false;
       });
     // A disk that has lost its vote stays a member for a while without sending hashes. The present voter with its id counts instead.
-    const speaksFor = (id: NodeId): ComparedMember[] => {
+    const membersOf = (id: NodeId): ComparedMember[] => {
       const all = remaining.filter((member) => member.id === id);
       const voting = all.filter(({ isVoter }) => isVoter);
       return voting.length > 0 ? voting : all;
     };
     const ids = new Set(remaining.map(({ id }) => id));
-    if (ids.size > 0) return [...ids].every((id) => speaksFor(id).some(holdsRight));
+    if (ids.size > 0) return [...ids].every((id) => membersOf(id).some(holdsRight));
     return later.some((at) => at > offset && rightOf(this.#groups(at, members), members) !== null);
   }
 

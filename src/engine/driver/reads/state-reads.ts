@@ -179,7 +179,7 @@ export class StateReads {
   rolledBack(): void {
     this.#endLong();
     for (const read of this.#waiting) {
-      if (read.result !== null) sometimes('driver: local answer made anew after a roll back');
+      if (read.result !== null) sometimes('driver: local result computed again after a roll back');
       read.result = null;
     }
   }

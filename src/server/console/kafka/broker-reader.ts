@@ -89,7 +89,7 @@ export class BrokerReader {
   }
 
   async #listed(): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
-    const { answers: responses, silent } = await this.#brokers.all(async (coordinator) => {
+    const { responses, silent } = await this.#brokers.all(async (coordinator) => {
       const { groups } = await this.#brokers.ask(coordinator, listGroupsV5, [], []);
       return groups.map(({ groupId: id, groupState: state, groupType }) => ({
         id,
@@ -179,8 +179,8 @@ export class BrokerReader {
   }
 
   /** The last messages below the offset `before`, the newest first; null: the partition has no leader. */
-  async messages(asked: Place & { before: number | null; limit: number }): Promise<Found<MessagePage> | null> {
-    const { limit, before: wanted, ...place } = asked;
+  async messages(request: Place & { before: number | null; limit: number }): Promise<Found<MessagePage> | null> {
+    const { limit, before: wanted, ...place } = request;
     const offsetOf = async (timestamp: bigint, isolation?: number): Promise<number | undefined> =>
       (await this.#offsets([place], timestamp, isolation)).get(keyOf(place));
     // The end is requested first, so that messages which arrive in between do not look like an open transaction.
@@ -202,10 +202,10 @@ export class BrokerReader {
     return async (offset, isStable) => {
       const position = { fetchOffset: BigInt(offset), partitionMaxBytes: FETCH_BYTES };
       const partition = { partition: place.partition, ...position, currentLeaderEpoch: NONE, lastFetchedEpoch: NONE };
-      const asked = [{ topicId, partitions: [partition] }];
+      const request = [{ topicId, partitions: [partition] }];
       const atOnce = [0, 0, FETCH_BYTES] as const;
       const isolation = isStable ? READ_COMMITTED : READ_UNCOMMITTED;
-      const { responses } = await this.#brokers.ask(leader, fetchV17, ...atOnce, isolation, 0, NONE, asked, [], '');
+      const { responses } = await this.#brokers.ask(leader, fetchV17, ...atOnce, isolation, 0, NONE, request, [], '');
       const found = responses[0]?.partitions[0];
       if (found?.errorCode !== 0)
         throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `broker ${leader.id} no longer leads ${keyOf(place)}`);
@@ -228,11 +228,11 @@ export class BrokerReader {
     }
     const responses = await Promise.all(
       [...byLeader].map(async ([leader, led]) => {
-        const asked = byTopic(led).map(({ name, partitions }) => ({
+        const request = byTopic(led).map(({ name, partitions }) => ({
           name,
           partitions: partitions.map((partitionIndex) => ({ partitionIndex, currentLeaderEpoch: NONE, timestamp })),
         }));
-        return (await this.#brokers.ask(leader, listOffsetsV8, NONE, isolation, asked)).topics;
+        return (await this.#brokers.ask(leader, listOffsetsV8, NONE, isolation, request)).topics;
       }),
     );
     const found = partitionsIn(responses.flat()).filter(([, { errorCode }]) => errorCode === 0);
@@ -241,10 +241,8 @@ export class BrokerReader {
 
   /** The size of the largest replica of each partition, by {@link keyOf}. */
   async #bytes(places: readonly Place[]): Promise<ReadonlyMap<string, number>> {
-    const asked = byTopic(places);
-    const { answers: responses } = await this.#brokers.all((broker) =>
-      this.#brokers.ask(broker, describeLogDirsV4, asked),
-    );
+    const request = byTopic(places);
+    const { responses } = await this.#brokers.all((broker) => this.#brokers.ask(broker, describeLogDirsV4, request));
     const sizes = new Map<string, number>();
     const all = responses.flatMap(({ results }) => results.flatMap(({ topics }) => topics));
     for (const [place, { partitionSize }] of partitionsIn(all))

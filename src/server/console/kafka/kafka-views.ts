@@ -38,8 +38,8 @@ export class KafkaViews {
   async groups(query: Query, request: SessionRequest): Promise<GroupList> {
     const { offset, limit } = query.page();
     const login = this.#loginOf(request);
-    const asked = { text: query.text('text'), offset, limit: Math.min(limit, MAX_GROUPS) };
-    const found = await this.#thread.ask(login, 'groups', asked);
+    const search = { text: query.text('text'), offset, limit: Math.min(limit, MAX_GROUPS) };
+    const found = await this.#thread.ask(login, 'groups', search);
     return { asOf: asOf(this.#node), ...found, command: toolLine(login, 'kafka-consumer-groups', '--list') };
   }
 

@@ -80,11 +80,11 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
   }));
   const documented = body.includeDocumentation ? ({ includeDocumentation: true } as const) : {};
   const own = String(context.service.status().nodeId);
-  const describe = (configs: readonly ConfigDescription[], asked: (typeof resources)[number] | undefined) => {
-    const isBroker = asked?.resourceType === 'BROKER';
-    const all = configs.map((config) => described(config, body, isBroker && asked.resourceName === ''));
-    return isBroker && asked.resourceName === own
-      ? withOwnConfigs(all, context.node, asked.names, body.includeSynonyms)
+  const describe = (configs: readonly ConfigDescription[], requested: (typeof resources)[number] | undefined) => {
+    const isBroker = requested?.resourceType === 'BROKER';
+    const all = configs.map((config) => described(config, body, isBroker && requested.resourceName === ''));
+    return isBroker && requested.resourceName === own
+      ? withOwnConfigs(all, context.node, requested.names, body.includeSynonyms)
       : all;
   };
   const resultsOf = (part: Pick<Replies['DescribeConfigs'], 'resources'>, first: number): readonly Result[] =>
@@ -157,12 +157,12 @@ function ofUnknownType(resource: Named): Response {
   return resultOf(resource, failure('INVALID_REQUEST', 'this resource type has no configs'));
 }
 
-/** The results in the reply. Without a reply, all resources that were `asked` for have the `problem`. */
+/** The results in the reply. Without a reply, all resources that were `requested` for have the `problem`. */
 function responses(
-  asked: readonly ConfigResource[],
+  requested: readonly ConfigResource[],
   reply: Pick<AlterConfigsReply, 'resources'> | null,
   problem: Failure,
 ): readonly Response[] {
-  const results = reply?.resources ?? asked.map((resource) => ({ ...resource, failure: problem }));
+  const results = reply?.resources ?? requested.map((resource) => ({ ...resource, failure: problem }));
   return results.map((one) => resultOf({ ...one, resourceType: CONFIG_RESOURCE_TYPES[one.resourceType] }, one.failure));
 }

@@ -1,7 +1,7 @@
 /**
  * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No response may make it exit:
  *
- * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, whoever leads.
+ * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, even if the leader changes.
  * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. A response never names a leader without its endpoint.
  */

@@ -115,9 +115,9 @@ export function withNodes(
 
 export function topicOf(topic: Described, up: ReadonlySet<number>): MetadataTopic {
   if (isFailure(topic)) {
-    const { topic: asked } = topic;
-    const name = 'name' in asked ? asked.name : null;
-    const topicId = 'topicId' in asked ? asked.topicId : ZERO_UUID;
+    const { topic: requested } = topic;
+    const name = 'name' in requested ? requested.name : null;
+    const topicId = 'topicId' in requested ? requested.topicId : ZERO_UUID;
     return { errorCode: kafkaError(topic), name, topicId, partitions: [] };
   }
   const { name, topicId, partitions } = topic;

@@ -36,8 +36,8 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
   const areInternal = topics.every(({ name }) => INTERNAL_TOPICS.includes(name));
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.createTopics);
   const { validateOnly } = body;
-  const asked = apiVersion < CONFIGS_SINCE ? {} : ({ includeDefaultConfigs: true } as const);
-  const command = { kind: 'CreateTopics', topics, validateOnly, client, ...asked } as const;
+  const requested = apiVersion < CONFIGS_SINCE ? {} : ({ includeDefaultConfigs: true } as const);
+  const command = { kind: 'CreateTopics', topics, validateOnly, client, ...requested } as const;
   const done = (reply: CreateTopicsReply | null, failure: Failure): void => {
     const resultOf = ({ name, result }: CreateTopicsReply['topics'][number]): Created => {
       if (isFailure(result)) return { name, topicId: ZERO_UUID, ...problemOf(result) };

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes the key stores of this folder anew, with Java's keytool and with openssl. Unless it says otherwise,
+# Writes the key stores of this folder again, with Java's keytool and with openssl. Unless it says otherwise,
 # each has the password changeit.
 set -euo pipefail
 cd "$(dirname "$0")"
