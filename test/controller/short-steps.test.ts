@@ -14,7 +14,7 @@ const GROWTH = NAMES.map((name) => ({ name, count: 3, assignments: null }));
 
 test.each<[string, Command]>([
   ['a dry run of CreateTopics', { kind: 'CreateTopics', topics: CREATION, validateOnly: true }],
-  ['CreatePartitions of unknown topics', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: false }],
+  ['a failing CreatePartitions', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: false }],
   ['a dry run of CreatePartitions', { kind: 'CreatePartitions', topics: GROWTH, validateOnly: true }],
 ])('answers %s for 20,000 topics in steps and writes no record', (_, command) => {
   const world = worldOf('native');

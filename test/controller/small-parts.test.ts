@@ -127,7 +127,7 @@ test.each([
   ['native', 2, 1, 2],
   [null, 2, 1, 2],
 ] as const)(
-  'with %s brokers, min.insync.replicas %i and %i replicas, the effective minimum ISR is %i',
+  'with broker kind %s, min.insync.replicas %i and replication factor %i, the minimum ISR is %i',
   (kind, minIsr, replicas, needed) => {
     expect(neededInSync({ clusterKind: () => kind }, minIsr, replicas)).toBe(needed);
   },

@@ -33,13 +33,13 @@ const CASES: readonly Case[] = [
   {
     limitName: 'observers',
     options: { maxObservers: 2 },
-    asked: 'fetches of a snapshot',
+    asked: 'snapshot fetches',
     request: (id) => ({ kind: 'FetchSnapshot', ...head(id), ...SNAPSHOT }),
   },
   {
     limitName: 'read_offset_questions',
     options: { maxParkedFetches: 2 },
-    asked: 'questions',
+    asked: 'read offset requests',
     request: (id) => ({ kind: 'ReadOffset', ...head(id) }),
   },
 ];
@@ -57,7 +57,7 @@ function use(raft: Raft, name: string, nowMs = 0): unknown {
 }
 
 test.each(CASES)(
-  '$bound rejects requests beyond its limit with OVERLOADED, and keeps the count after resigning',
+  'rejects $asked beyond the limit $limitName, and keeps the count after resigning',
   ({ limitName: limitUse, options, request }) => {
     const raft = newLeader(options);
     expect(use(raft, limitUse)).toEqual({ name: limitUse, inUse: 0, limit: 2, refused: 0 });

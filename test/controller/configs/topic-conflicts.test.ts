@@ -17,15 +17,15 @@ const LAGS = { 'min.compaction.lag.ms': '10', 'max.compaction.lag.ms': '5' };
 const REMOTE = { 'remote.storage.enable': 'true' };
 
 test.each([
-  ['kafka', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10, but must be at most max/],
-  ['native', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10/],
-  ['kafka', false, REMOTE, /^INVALID_CONFIG: .*set defaults.remoteStorageEnable/],
-  ['kafka', true, REMOTE, /^done$/],
-  ['native', false, REMOTE, /^done$/],
-  ['kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
+  ["rejects a minimum compaction lag above the maximum for Kafka's brokers", 'kafka', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10, but must be at most max/],
+  ['rejects a minimum compaction lag above the maximum for native brokers', 'native', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10/],
+  ["rejects tiered storage if Kafka's brokers lack it", 'kafka', false, REMOTE, /^INVALID_CONFIG: .*set defaults.remoteStorageEnable/],
+  ["accepts tiered storage if Kafka's brokers have it", 'kafka', true, REMOTE, /^done$/],
+  ['always accepts tiered storage for native brokers', 'native', false, REMOTE, /^done$/],
+  ['rejects tiered storage together with compaction', 'kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
 ] as const)(
-  'with %s brokers and tiered storage %s, checks a new topic with %j for conflicts',
-  (kind, hasTiers, settings, expected) => {
+  'topic creation %s',
+  (_name, kind, hasTiers, settings, expected) => {
     expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
   },
 );

@@ -20,9 +20,9 @@ function createTopic(node: SingleNode, replicas: readonly number[]): void {
 
 describe('the limit on partitions per request', () => {
   test.each([
-    [{}, 'failed'],
-    [{ maxPartitionsPerRequest: 10_001 }, 'reply'],
-  ])('with limits %j, creating 10,001 partitions at once gives %s', (limits, outcome) => {
+    ['rejects 10,001 partitions by default', {}, 'failed'],
+    ['accepts 10,001 partitions if it is raised', { maxPartitionsPerRequest: 10_001 }, 'reply'],
+  ])('%s', (_name, limits, outcome) => {
     const node = new SingleNode(limits);
     node.run(node.registerBroker(1, 'kafka'));
     const topic = { name: 't', partitions: 10_001, replicationFactor: 1, assignments: null, configs: [] };
@@ -33,10 +33,10 @@ describe('the limit on partitions per request', () => {
 });
 
 test.each([
-  ['', 'INVALID_CONFIG'],
-  ['remoteStorageEnable: true', undefined],
-  ['remote.log.storage.system.enable: true', undefined],
-])('with defaults {%s}, creating a topic with tiered storage gives %s', (defaults, code) => {
+  ['is rejected by default', '', 'INVALID_CONFIG'],
+  ['is accepted with remoteStorageEnable', 'remoteStorageEnable: true', undefined],
+  ["is accepted with Kafka's name for that setting", 'remote.log.storage.system.enable: true', undefined],
+])('a topic with tiered storage %s', (_name, defaults, code) => {
   const node = nodeWith(defaults);
   node.run(node.registerBroker(1, 'kafka'));
   const configs = [{ name: 'remote.storage.enable', value: 'true' }];
@@ -47,10 +47,10 @@ test.each([
 });
 
 test.each([
-  ['', 'reply'],
-  ['deleteTopicEnable: false', 'failed'],
-  ['delete.topic.enable: false', 'failed'],
-])('with defaults {%s}, deleting a topic gives %s', (defaults, outcome) => {
+  ['is allowed by default', '', 'reply'],
+  ['fails if deleteTopicEnable is false', 'deleteTopicEnable: false', 'failed'],
+  ['fails if delete.topic.enable is false', 'delete.topic.enable: false', 'failed'],
+])('deleting a topic %s', (_name, defaults, outcome) => {
   const node = nodeWith(defaults);
   node.addBroker(1);
   createTopic(node, [1]);
@@ -60,9 +60,9 @@ test.each([
 });
 
 test.each([
-  ['', -1],
-  ['uncleanLeaderElection: true', 2],
-])('with defaults {%s}, the leader is %d after the last in-sync replica is lost', (defaults, leader) => {
+  ['stays without a leader by default', '', -1],
+  ['gets a leader with uncleanLeaderElection', 'uncleanLeaderElection: true', 2],
+])('a partition that loses its last in-sync replica %s', (_name, defaults, leader) => {
   const node = nodeWith(defaults);
   const [first, second] = [node.registerBroker(1), node.registerBroker(2)];
   for (const heartbeat of [first, second]) node.run(heartbeat);

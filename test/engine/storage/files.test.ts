@@ -151,7 +151,7 @@ describe('quorum state file', () => {
     [formatQuorumState(VOTED).replace('"votedId":2', '"votedId":3'), 'does not match its content'],
     [formatQuorumState(VOTED).replace('crc32c', 'crc'), 'it has the keys'],
     [formatQuorumState(VOTED).replace('"data', ' "data'), 'does not match its content'],
-  ])('rejects the content %j', (text, why) => {
+  ])('rejects the malformed content %j', (text, why) => {
     expect(() => parseQuorumState(text)).toThrow(`${QUORUM_STATE} cannot be read: `);
     expect(() => parseQuorumState(text)).toThrow(why);
   });
@@ -195,7 +195,7 @@ describe('meta.properties', () => {
     [DIRECTORY, 'AAAAAAAAAAAAAAAAAAAAAg', 'is reserved'],
     [DIRECTORY, `${DIRECTORY.slice(0, 21)}B`, 'last character is not canonical'],
     ['cluster.id=', 'cluster=', 'cluster.id is missing'],
-  ])('rejects a file without a checksum in which %s is replaced by %s', (from, to, why) => {
+  ])('rejects a file without a checksum in which %j is replaced by %j', (from, to, why) => {
     const text = formatMetaProperties(properties).replace(/^#.*\n/m, '');
     expect(parseMetaProperties(text)).toEqual(properties);
     expect(() => parseMetaProperties(text.replace(from, to))).toThrow(why);

@@ -75,7 +75,7 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   ['a registration with a negative broker id', { ...broker, brokerId: -1 }, 'broker id'],
   ['a registration with an older broker epoch', { ...broker, brokerEpoch: 0 }, 'go back'],
   ['a second incarnation with the same broker epoch', { ...broker, brokerEpoch: 1, incarnationId: I2 }, 'incarnations'],
-  ["register: another broker's directory", { ...broker, brokerId: 2, brokerEpoch: 5 }, 'belongs to broker 1'],
+  ["a registration with another broker's directory", { ...broker, brokerId: 2, brokerEpoch: 5 }, 'belongs to broker 1'],
   ['a registration that lists a directory twice', { ...broker, brokerEpoch: 5, logDirs: [D2, D2] }, 'twice'],
   ['a registration with a reserved directory id', { ...broker, brokerEpoch: 5, logDirs: [ONE_UUID] }, 'reserved'],
   ['unregistering an unknown broker', { kind: 'UnregisterBroker', brokerId: 9, brokerEpoch: 1 }, 'not registered'],

@@ -9,7 +9,7 @@ const NAMES: readonly (readonly [der: string, text: string])[] = JSON.parse(
   readFileSync(new URL('java-names.json', import.meta.url), 'utf8'),
 );
 
-test.each(NAMES)('formats the DER name %s as Java does', (der, text) => {
+test.each(NAMES)('formats a distinguished name as Java does (sample %#)', (der, text) => {
   expect(nameText(Buffer.from(der, 'hex'))).toBe(text);
 });
 

@@ -218,7 +218,7 @@ describe('authorization by ACLs', () => {
         partitions: names.map((topic) => ({ topic, partition: 0 })),
       },
       { kind: 'Explain', brokerIds: [], partitions: names.map((topic) => ({ topic, partition: 0 })) },
-    ])('is rejected in $kind even if an ACL on the cluster allows the command', (command) => {
+    ])('stays denied in $kind even if an ACL on the cluster allows the command', (command) => {
       const list = 'partitions' in command ? 'partitions' : 'topics';
       const response = responded('User:alice', command, (left) => {
         const entries = (left as unknown as Record<string, readonly object[]>)[list] ?? [];

@@ -217,7 +217,7 @@ describe('a listener with mTLS', () => {
     ['reader', { raft: false, broker: false, admin: false, read: true }],
     ['nobody', { raft: false, broker: false, admin: false, read: false }],
     ['root', { raft: true, broker: true, admin: true, read: true }],
-  ])('the client %s may do exactly what its role allows (%j)', async (name, allowed) => {
+  ])('the client %s may do exactly what its role allows', async (name, allowed) => {
     const from = client(name);
     const isLetIn = (error: ServiceError | null): boolean => error?.code !== Status.PERMISSION_DENIED;
     const request = sent('BrokerHeartbeatRequest', { brokerId: 7 });

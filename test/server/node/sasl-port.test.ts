@@ -107,8 +107,8 @@ test('an mTLS port requires either a certificate or a password', async () => {
   expect(await comesIn(port, { tls: { caFile } })).toContain('it presented no certificate');
 });
 
-test.each(['another password', 'removed'])(
-  'closes the open connections of a user whose credential changes (%s)',
+test.each(['given another password', 'removed'])(
+  'closes the open connections of a user that is %s',
   async (change) => {
     const port = await start('plaintext');
     // The clients of the changed user report its rejection only when they give up.
