@@ -43,7 +43,7 @@ function defaultsFor(fetchTimeoutMs = 400, electionTimeoutMs = 150) {
     lingerMs: 0,
     /** An election round ends after this plus a random time up to the jitter. */
     electionTimeoutMs,
-    /** Random extra time, so that candidates do not collide for ever. */
+    /** Random extra time, so that candidates do not collide forever. */
     electionJitterMs: electionTimeoutMs,
     /** A leader resigns after this time without fetches from a majority. */
     checkQuorumTimeoutMs: fetchTimeoutMs * 1.5,

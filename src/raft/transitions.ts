@@ -22,7 +22,7 @@ export function enterUnattached(
   const role = core.role;
   let electionDeadlineMs = core.nowMs + (electionDelayMs ?? core.randomElectionTimeoutMs());
   if (electionDelayMs === undefined && quorumState.leaderEpoch > core.epoch) {
-    // Epochs that others begin must not postpone our own election for ever.
+    // Epochs that others begin must not postpone our own election forever.
     if (role.kind === 'unattached') electionDeadlineMs = role.electionDeadlineMs;
     if (role.kind === 'candidate' && role.deadlineMs !== NEVER) electionDeadlineMs = role.deadlineMs;
   }

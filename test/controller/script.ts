@@ -3,7 +3,7 @@
  * to a heartbeat of a broker that has caught up and keeps working is omitted. Commands (words in brackets are optional):
  *   options name=value…           first of all, if at all
  *   activate | failover | begin <id>…      begin: activate; then these brokers register, and are unfenced
- *   time <ms>                     time goes on, then everything due is done
+ *   time <ms>                     time continues, then everything due is done
  *   register <id> [rack=a] [dirs=x,y] [incarnation=x] [kind=kafka] [cluster=x] [previous=n|epoch] [feature=name:min:max]
  *   controllers <id>:<newest metadata.version>|<id>:silent… [observers]    the other ones
  *   heartbeat <id>… [end=n] [epoch=n] [fence] [shutdown] [offline=x,y] [cordoned=x,y|none]

@@ -50,7 +50,7 @@ function encoded(view: StateView): Uint8Array[] {
   return slices;
 }
 
-/** One topic of so many partitions, no two slices of which are alike. */
+/** One topic of this many partitions, no two slices of which are alike. */
 function withLargeTopic(partitions: number): MetadataState {
   const state = fresh();
   const topicId = ONE_UUID;

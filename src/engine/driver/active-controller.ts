@@ -234,7 +234,7 @@ export class ActiveController {
   }
 
   /**
-   * Consensus has appended a control batch, which ends at `endOffset`. A state that was rolled back to before a transaction stays
+   * Consensus has appended a control batch, which ends at `endOffset`. A state that was rolled back to the start of a transaction stays
    * there until the abort is in the log: a reader that started in between would see the abort of a transaction that never began.
    */
   passOver(endOffset: Offset): void {

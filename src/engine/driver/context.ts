@@ -18,7 +18,7 @@ import type { RecoveredNode } from './recover-node.ts';
 export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, RecoveredNode {
   readonly options: DriverOptions;
   /**
-   * The limits of the active controller, which is recreated with the state while the count of refusals goes on. Heartbeats
+   * The limits of the active controller, which is recreated with the state while the count of refusals continues. Heartbeats
    * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
    * bytes, but the active controller counts the refusals, because a transaction waits for space instead.
    */

@@ -1,6 +1,6 @@
 /**
  * Notices a disk that is full or slow, logs it once, and gives up leadership. Pending writes are done when that is
- * possible again; the node itself goes on.
+ * possible again; the node itself continues.
  */
 
 import { sometimes } from '../../base/coverage.ts';

@@ -430,7 +430,7 @@ export class Driver implements ControllerService {
     }
   }
 
-  /** Replaces the state by that of a snapshot; the log goes on from its offset. */
+  /** Replaces the state by that of a snapshot; the log continues from its offset. */
   #replaceState(state: MetadataState): void {
     this.#stateWatch.hashes.abandon();
     // Commands that were sent to this node as the new leader are refused for now.

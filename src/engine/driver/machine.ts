@@ -21,7 +21,7 @@ export interface Machine {
   readonly active: ActiveController;
 }
 
-/** Builds these parts for `state`, and goes on from the last record that it has applied. */
+/** Builds these parts for `state`, and continues from the last record that it has applied. */
 export function buildMachine(context: Dependencies, state: MetadataState, { hashes, levels }: StateWatch): Machine {
   const { options, controllerOptions, random } = context;
   const isController = (id: number): boolean =>

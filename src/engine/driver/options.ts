@@ -39,7 +39,7 @@ export interface DriverObserver {
   shutdownComplete(): void;
 }
 
-/** Reading so many offsets from the log takes about as long as taking a new snapshot and reading that. */
+/** Reading this many offsets from the log takes about as long as taking a new snapshot and reading that. */
 export const SNAPSHOT_LOG_OFFSETS = 50_000;
 
 /** Large enough for one write to a socket, small enough to serve many followers in turn. */
@@ -100,7 +100,7 @@ export interface DriverOptions {
     readonly maxPartitionsPerRequest?: number;
     /** Size of one message to a follower of metadata: batches, or a chunk of a snapshot. Default {@link FOLLOW_MESSAGE_BYTES}. */
     readonly followMessageBytes?: number;
-    /** A new follower reads so many offsets of log instead of waiting for a snapshot. Default {@link SNAPSHOT_LOG_OFFSETS}. */
+    /** A new follower reads this many offsets of log instead of waiting for a snapshot. Default {@link SNAPSHOT_LOG_OFFSETS}. */
     readonly snapshotLogOffsets?: number;
   };
   /** Allowed ranges of group settings, by setting name. Default: Kafka's own. */

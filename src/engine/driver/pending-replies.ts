@@ -1,5 +1,5 @@
 /**
- * Replies that wait until everything in the log at the time of the decision is stable. Errors and answers
+ * Replies that wait until everything in the log at the time of the decision is stable. Errors and responses
  * that wrote nothing wait as well: they may be based on a record that is lost.
  *
  * Invariants:

@@ -38,7 +38,7 @@ export interface RaftInbox {
   requestCancelled(replyTo: ReplyTo): void;
   /** The records of a fetch response have been checked and split into batches (content kind `batches`). */
   response(from: NodeId, correlationId: CorrelationId, response: RaftResponse): void;
-  /** More bytes of a response have arrived that takes long to arrive completely. */
+  /** More bytes of a slowly arriving response have been received. */
   responseArriving(from: NodeId): void;
   /** The sender of this fetch reports that it is still receiving the response. */
   responseInTransit(fetch: RequestHead): void;

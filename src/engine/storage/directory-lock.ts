@@ -204,7 +204,7 @@ function startTimeOf(pid: number): number | null {
     // The program's name is in parentheses and may contain anything. The start time is the 20th field after it.
     const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const start = Number(fields[18]);
-    // A zombie (Z) has ended, but its parent has not asked how yet. In containers that can take for ever.
+    // A zombie (Z) has ended, but its parent has not reaped it yet. In containers that can take forever.
     return state !== 'Z' && Number.isSafeInteger(start) ? start : null;
   } catch {
     // No such process, or no /proc.

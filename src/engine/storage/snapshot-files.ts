@@ -37,7 +37,7 @@ export interface SnapshotFile {
 /** Number of bytes that are written or read at once. */
 const PIECE_BYTES = 1024 * 1024;
 
-/** Taking or receiving a snapshot pauses while so many bytes wait for the disk. */
+/** Taking or receiving a snapshot pauses while this many bytes wait for the disk. */
 export const MAX_WAITING_BYTES = 8 * 1024 * 1024;
 /** How long it pauses in that case. */
 export const DISK_PAUSE_MS = 5;

@@ -84,7 +84,7 @@ export class ClientChannel {
     return this.#kept(this.#client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, request));
   }
 
-  /** The call goes on to its end even if the connection is closed meanwhile. */
+  /** The call continues to its end even if the connection is closed meanwhile. */
   unary(
     { path, requestSerialize, responseDeserialize }: BytesMethod,
     request: Buffer,

@@ -3,7 +3,7 @@
  * server does not answer it blocks one of Node's few threads for many seconds. So:
  *
  * 1. There is one look-up at a time for each name, shared by all callers: one that hangs blocks one thread, not all of them.
- * 2. If a response is late, or the name service fails, the last answer is used.
+ * 2. If a response is late, or the name service fails, the last response is used.
  * 3. IP addresses need no look-up.
  */
 import { lookup } from 'node:dns/promises';
@@ -16,7 +16,7 @@ import { BoundedMap } from '../bounded-map.ts';
 export type AskSystem = (name: string) => Promise<readonly string[]>;
 
 export interface NameLookupOptions {
-  /** After this time the last answer is used, milliseconds (default 20): less than a reconnect may take. */
+  /** After this time the last response is used, milliseconds (default 20): less than a reconnect may take. */
   readonly timeoutMs?: number;
   /** Number of names that are looked up at once (default 256); further ones are refused. As many responses are kept. */
   readonly maxNames?: number;

@@ -24,7 +24,7 @@ class NameResolver implements experimental.Resolver {
   readonly #address: experimental.HostPort;
   readonly #listener: experimental.ResolverListener;
   readonly #way: Way;
-  /** A new symbol for each resolution, so that outdated answers are ignored; null: none was requested yet. */
+  /** A new symbol for each resolution, so that outdated responses are ignored; null: none was requested yet. */
   #wanted: symbol | null = null;
 
   constructor(target: experimental.GrpcUri, listener: experimental.ResolverListener, options: ChannelOptions) {

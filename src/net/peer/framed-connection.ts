@@ -24,7 +24,7 @@ export interface PeerConnectionEvents {
 export interface FramedConnectionEvents extends PeerConnectionEvents {
   /** The other side supports only gRPC. */
   unknown(): void;
-  /** More bytes of a frame have arrived that takes long to arrive completely. The other side is notified too. */
+  /** More bytes of a slowly arriving frame have been received. The other side is notified too. */
   arriving?(): void;
 }
 

@@ -20,7 +20,7 @@ import { decodeResponseFrame, encodeRequestFrame, raftStreamOf } from './raft-me
 /** What a link reports to its owner, never from within a call of the link. */
 export interface PeerLinkEvents {
   response(correlationId: CorrelationId, response: RaftResponse): void;
-  /** More bytes of a response have arrived that takes long to arrive completely. */
+  /** More bytes of a slowly arriving response have been received. */
   arriving(): void;
   failed(correlationId: CorrelationId): void;
   connectionLost(): void;

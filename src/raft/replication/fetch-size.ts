@@ -44,7 +44,7 @@ export class FetchSize {
     return this.#shrinkTo(Math.min(this.#bytes, LARGE_RESPONSE_BYTES) / 4);
   }
 
-  /** Notes a complete response with so many bytes of the log or a snapshot. Returns whether the size has shrunk. */
+  /** Notes a complete response with this many bytes of the log or a snapshot. Returns whether the size has shrunk. */
   noteResponse(bytes: number, nowMs: number): boolean {
     const targetMs = this.#timeoutMs / 3;
     const transferMs = nowMs - (this.#arrivingSinceMs ?? nowMs);

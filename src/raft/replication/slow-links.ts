@@ -42,7 +42,7 @@ export function onFetchTimeout(core: Core, leaderId: NodeId): void {
   if (core.fetchSize.noteTimeout()) reportReduced(core, leaderId, 'timeout');
 }
 
-/** Adapts the fetch size to the time that a response with so many bytes took. */
+/** Adapts the fetch size to the time that a response with this many bytes took. */
 export function noteFetched(core: Core, leaderId: NodeId, bytes: number): void {
   if (core.fetchSize.noteResponse(bytes, core.nowMs)) reportReduced(core, leaderId, 'slow-link');
 }

@@ -6,7 +6,7 @@ export interface EffectiveConfig {
   readonly config: ConfigDescription;
   /** False: no broker has reported it, and a broker's own file may have another value. */
   readonly isKnown: boolean;
-  /** If the brokers have different values, which has which; otherwise null. */
+  /** Which broker has which value, if they differ; otherwise null. */
   readonly difference: string | null;
 }
 

@@ -56,7 +56,7 @@ export class RestoreGuard {
   /** Decides about a Fetch of a broker from `position`, and starts a check of its replicas if one is needed. */
   admit(brokerId: number, position: OffsetAndEpoch, quorumEpoch: number): FetchAdmission {
     const { point, state } = this.#options;
-    // A recovery that was interrupted has left its restore point, but the old log goes on.
+    // A recovery that was interrupted has left its restore point, but the old log continues.
     if (quorumEpoch < point.base.epoch) return SERVE;
     if (brokerId < 0 || position.epoch >= point.base.epoch) return SERVE;
     const { brokers, partitions } = state();

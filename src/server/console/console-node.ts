@@ -30,7 +30,7 @@ export function leaderOf({ config, driver }: Pick<ConsoleNode, 'config' | 'drive
   return (msSinceLeader ?? 0) > config.timers.fetchTimeoutMs ? null : raft.leader;
 }
 
-/** Which controller answers, and how old its state is. For answers from this node's current state. */
+/** Which controller answers, and how old its state is. For responses from this node's current state. */
 export function asOf(node: Pick<ConsoleNode, 'config' | 'driver'>): AsOf {
   const { raft, state, msSinceLeader } = node.driver.inspect();
   return {

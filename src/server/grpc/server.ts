@@ -230,7 +230,7 @@ function register(
       call.emit('error', failedCall(failureOf(error)));
     }
   };
-  // On the wire, a single answer is a stream with one message. Served as a stream, it reports when the client has read
+  // On the wire, a single response is a stream with one message. Served as a stream, it reports when the client has read
   // the response, which gRPC does not do for unary calls.
   const definition = { serve: { ...method, responseStream: true } };
   for (const server of servers) server.addService(definition, { serve: serve as UntypedHandleCall });

@@ -33,7 +33,7 @@ import { EncodedParts, joinedReply, responseTooLarge } from './reply-parts.ts';
 
 const EMPTY = message<object>({});
 
-/** A stream with a single answer: see `register` in server.ts. */
+/** A stream with a single response: see `register` in server.ts. */
 type UnaryCall = ServerWritableStream<Buffer, Buffer>;
 type UnaryHandler = (call: UnaryCall) => void;
 type UnaryName = Exclude<keyof typeof BROKER_SERVICE | keyof typeof ADMIN_SERVICE, 'Session' | 'Follow' | 'Commands'>;

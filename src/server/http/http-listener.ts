@@ -58,7 +58,7 @@ const MAX_LOGINS = 100;
 const MAX_BODY_BYTES = 64 * 1024;
 /** Timeout for the headers of a request, and for the whole request. */
 const REQUEST_TIMEOUT_MS = 10_000;
-/** A client with so many unread event bytes is disconnected. It reconnects and gets the present state. */
+/** A client with this many unread event bytes is disconnected. It reconnects and gets the present state. */
 const MAX_UNREAD_BYTES = 1024 * 1024;
 /** How often a comment is sent, so that dead connections are noticed. */
 const KEEP_ALIVE_MS = 15_000;

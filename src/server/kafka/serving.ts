@@ -78,7 +78,7 @@ export function run<C extends Command>(context: Context, command: C, done: Done<
 }
 
 /**
- * Asks a query whose response may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
+ * Runs a query whose response may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
  * `begin` creates what collects the parts. It is called again if the response starts again. After a failure, `done` gets an empty one.
  */
 export function ask<C extends Command, T>(

@@ -158,7 +158,7 @@ export class SnapshotFeed {
     return { bytes, sizeBytes: isLast ? this.#position : this.#position + 1, metadataVersion };
   }
 
-  /** Takes at most so many bytes of the first converted chunk. */
+  /** Takes at most this many bytes of the first converted chunk. */
   #takeFirst(atMost: number): Uint8Array {
     const first = this.#made[0] ?? new Uint8Array();
     const part = first.subarray(0, atMost);

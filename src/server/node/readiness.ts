@@ -32,7 +32,7 @@ export class Readiness {
     return CHECKS.slice(0, failed + 1).map((name, at) => ({ name, isOk: at < failed }));
   }
 
-  /** `msSinceLeader`: time since the leader's last answer; null: there was none. */
+  /** `msSinceLeader`: time since the leader's last response; null: there was none. */
   look(status: NodeStatus, msSinceLeader: number | null): void {
     this.#problem = this.#evaluate(status, msSinceLeader);
     this.#committed = status.highWatermark;

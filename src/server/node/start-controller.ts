@@ -50,7 +50,7 @@ import { withQuotaHosts } from './quota-hosts.ts';
 import { Readiness } from './readiness.ts';
 import { onceThereIsSpace } from './wait-for-space.ts';
 
-/** How often to check for stalls of the event loop, and from which length on they are logged. */
+/** How often to check for stalls of the event loop, and the shortest stall that is logged. */
 const STALL_CHECK_MS = 10_000;
 const STALL_WARN_MS = 50;
 /** How often to check the limits. */

@@ -17,18 +17,39 @@ const LAGS = { 'min.compaction.lag.ms': '10', 'max.compaction.lag.ms': '5' };
 const REMOTE = { 'remote.storage.enable': 'true' };
 
 test.each([
-  ["rejects a minimum compaction lag above the maximum for Kafka's brokers", 'kafka', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10, but must be at most max/],
-  ['rejects a minimum compaction lag above the maximum for native brokers', 'native', false, LAGS, /^INVALID_CONFIG: min.compaction.lag.ms is 10/],
-  ["rejects tiered storage if Kafka's brokers lack it", 'kafka', false, REMOTE, /^INVALID_CONFIG: .*set defaults.remoteStorageEnable/],
+  [
+    "rejects a minimum compaction lag above the maximum for Kafka's brokers",
+    'kafka',
+    false,
+    LAGS,
+    /^INVALID_CONFIG: min.compaction.lag.ms is 10, but must be at most max/,
+  ],
+  [
+    'rejects a minimum compaction lag above the maximum for native brokers',
+    'native',
+    false,
+    LAGS,
+    /^INVALID_CONFIG: min.compaction.lag.ms is 10/,
+  ],
+  [
+    "rejects tiered storage if Kafka's brokers lack it",
+    'kafka',
+    false,
+    REMOTE,
+    /^INVALID_CONFIG: .*set defaults.remoteStorageEnable/,
+  ],
   ["accepts tiered storage if Kafka's brokers have it", 'kafka', true, REMOTE, /^done$/],
   ['always accepts tiered storage for native brokers', 'native', false, REMOTE, /^done$/],
-  ['rejects tiered storage together with compaction', 'kafka', true, { ...REMOTE, 'cleanup.policy': 'compact' }, /^INVALID_CONFIG: .*cannot be compacted/],
-] as const)(
-  'topic creation %s',
-  (_name, kind, hasTiers, settings, expected) => {
-    expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
-  },
-);
+  [
+    'rejects tiered storage together with compaction',
+    'kafka',
+    true,
+    { ...REMOTE, 'cleanup.policy': 'compact' },
+    /^INVALID_CONFIG: .*cannot be compacted/,
+  ],
+] as const)('topic creation %s', (_name, kind, hasTiers, settings, expected) => {
+  expect(created(worldOf(kind, { remoteStorageEnable: hasTiers }), settings)).toMatch(expected);
+});
 
 test('if the brokers lack tiered storage, a topic must turn it off before other changes are accepted', () => {
   const world = worldOf('kafka', { remoteStorageEnable: false });

@@ -164,7 +164,11 @@ describe('SCRAM credentials', () => {
     ['with an empty user name', [credential('')], 'UNACCEPTABLE_CREDENTIAL'],
     ['with too many iterations', [credential('a', { iterations: 16_385 })], 'UNACCEPTABLE_CREDENTIAL'],
     ['with an empty salt', [credential('a', { salt: new Uint8Array(0) })], 'UNACCEPTABLE_CREDENTIAL'],
-    ['whose keys do not fit its mechanism', [credential('a', { mechanism: 'SCRAM-SHA-512' })], 'UNACCEPTABLE_CREDENTIAL'],
+    [
+      'whose keys do not fit its mechanism',
+      [credential('a', { mechanism: 'SCRAM-SHA-512' })],
+      'UNACCEPTABLE_CREDENTIAL',
+    ],
   ])('rejects a credential %s', (_name, upsertions, code) => {
     expect(Object.values(changed(upsertions))).toEqual([code]);
     expect(world.state.scramCredentials.size).toBe(0);

@@ -215,7 +215,7 @@ export class SmallCluster {
     return responses[0] as QuorumDescription;
   }
 
-  /** Writes until the log has grown by so many records. */
+  /** Writes until the log has grown by this many records. */
   grow(records: number): void {
     const end = (): number => this.driver(this.leader ?? 0).status().logEndOffset;
     this.until('a leader', () => this.leader !== null);

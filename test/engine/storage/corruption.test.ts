@@ -172,7 +172,7 @@ describe.each(VARIANTS)('corruption %s', (_, whole, bitStep) => {
     for (const [index, path] of segments.entries()) {
       const verdict = attempt(whole, '', `${path} is missing`, (disk) => disk.runSync([{ kind: 'remove', path }]));
       const isLast = index === segments.length - 1;
-      // The snapshot ends within the second segment: without the first one the log goes on from there.
+      // The snapshot ends within the second segment: without the first one the log continues from there.
       const isCovered = index === 0 && whole.startOffset === 0;
       expect(verdict, path).toBe(isLast && !whole.wasClosed ? 'cut' : isCovered ? 'unharmed' : 'refused');
     }

@@ -46,7 +46,7 @@ export class FollowingBroker {
   #isStopped = false;
   /** The number of responses that it has processed. */
   responses = 0;
-  /** Stops after so many responses, as if the connection had broken there. */
+  /** Stops after this many responses, as if the connection had broken there. */
   pauseAfter: number = Number.POSITIVE_INFINITY;
 
   constructor(cluster: SmallCluster, options: Partial<LogClientOptions> = {}) {

@@ -107,31 +107,28 @@ test('an mTLS port requires either a certificate or a password', async () => {
   expect(await comesIn(port, { tls: { caFile } })).toContain('it presented no certificate');
 });
 
-test.each(['given another password', 'removed'])(
-  'closes the open connections of a user that is %s',
-  async (change) => {
-    const port = await start('plaintext');
-    // The clients of the changed user report its rejection only when they give up.
-    const connect = (sasl: SaslUser, unreachableAfterMs = 2_000): AdminClient =>
-      AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs, sasl });
-    const admin = connect(ALICE, 3_600_000);
-    const bob: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'bob', password: 'of bob' };
-    await admin.setPassword('bob', bob.password);
-    const client = connect(bob);
-    const follower = connect(bob);
-    try {
-      await client.listTopics();
-      const records = follower.follow()[Symbol.asyncIterator]();
-      await records.next();
-      const end = (async () => {
-        while ((await records.next()).done !== true);
-      })();
-      await admin.setPassword('bob', change === 'removed' ? null : 'new');
-      await expect(client.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
-      await expect(end).rejects.toThrow('the user or the password is wrong');
-      await admin.listTopics();
-    } finally {
-      await Promise.all([admin, client, follower].map((each) => each.close()));
-    }
-  },
-);
+test.each(['given another password', 'removed'])('closes the open connections of a user that is %s', async (change) => {
+  const port = await start('plaintext');
+  // The clients of the changed user report its rejection only when they give up.
+  const connect = (sasl: SaslUser, unreachableAfterMs = 2_000): AdminClient =>
+    AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs, sasl });
+  const admin = connect(ALICE, 3_600_000);
+  const bob: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'bob', password: 'of bob' };
+  await admin.setPassword('bob', bob.password);
+  const client = connect(bob);
+  const follower = connect(bob);
+  try {
+    await client.listTopics();
+    const records = follower.follow()[Symbol.asyncIterator]();
+    await records.next();
+    const end = (async () => {
+      while ((await records.next()).done !== true);
+    })();
+    await admin.setPassword('bob', change === 'removed' ? null : 'new');
+    await expect(client.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
+    await expect(end).rejects.toThrow('the user or the password is wrong');
+    await admin.listTopics();
+  } finally {
+    await Promise.all([admin, client, follower].map((each) => each.close()));
+  }
+});

@@ -108,7 +108,7 @@ export class StateReads {
     this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, result: null });
   }
 
-  /** Asks the leader if need be, then makes answers until `untilMs`, at least one. Returns whether there may be more to make now. */
+  /** Asks the leader if need be, then makes responses until `untilMs`, at least one. Returns whether there may be more to make now. */
   run(untilMs: number): boolean {
     if (this.#waiting.length === 0) return false;
     this.#ask();

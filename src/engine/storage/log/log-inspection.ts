@@ -7,7 +7,7 @@
  *    that is a write in progress.
  * 3. A write that ends during the check is not damage. Bytes that look bad are read again after the marks that prove
  *    damage, which are written only once those bytes are durable.
- * 4. After damage the walk goes on with the next complete batch of the file.
+ * 4. After damage the walk continues with the next complete batch of the file.
  */
 import { messageOf, QuorateError } from '../../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../../base/ids.ts';
@@ -61,7 +61,7 @@ export interface WalkedBatch {
   readonly path: string;
   readonly position: number;
   readonly header: BatchHeader;
-  /** A view, which is void when the walk goes on. */
+  /** A view, which is void when the walk continues. */
   readonly bytes: Uint8Array;
 }
 

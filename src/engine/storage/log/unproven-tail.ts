@@ -1,7 +1,7 @@
 /**
  * The end of a log that nothing proves to be durable: the batches that no later batch names as durable, so at most the
  * last group that was written. Its flush may have failed. Linux then treats the bytes as written and still returns them
- * on reads, and the next flush does nothing. Writing them again makes them normal.
+ * on reads, and the next flush does nothing. Writing them again lets the next flush make them durable.
  */
 import type { Offset } from '../../../base/ids.ts';
 import type { BatchHeader } from '../../../schema/bytes/batch.ts';

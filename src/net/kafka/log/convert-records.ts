@@ -44,7 +44,7 @@ const NO_LEADER_CHANGE = -2;
 const NO_RECOVERY_CHANGE = -1;
 
 const CONVERSIONS: { readonly [Kind in Different]: Conversion<Kind> } = {
-  // Partitions come by the hundred thousand, and with `...` it would take ten times as long to read one.
+  // There can be hundreds of thousands of partitions, and spreading with `...` would make reading each one ten times slower.
   Partition: {
     to: (record) => ({
       partitionId: record.partition,

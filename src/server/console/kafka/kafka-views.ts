@@ -81,7 +81,7 @@ export class KafkaViews {
     return { asOf: asOf(this.#node), ...found, command };
   }
 
-  /** What the brokers report about one resource; a text: why they do not; null: they are not Kafka's. */
+  /** What the brokers report about one resource. A string explains why they do not; null: they are not Kafka brokers. */
   async configs(resource: ConfigResource, request: SessionRequest): Promise<readonly ConfigReport[] | string | null> {
     if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
     return orWhy(async () => {

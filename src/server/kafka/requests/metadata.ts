@@ -2,7 +2,7 @@
  * Metadata: clients may bootstrap from a controller, even if no broker is running. The
  * response shows what this node has applied, like a broker's.
  *
- * Clients send their next requests to the nodes in this answer, and many of those can only be served by brokers. So it
+ * Clients send their next requests to the nodes in this response, and many of those can only be served by brokers. So it
  * lists only brokers, except in two cases: a client that requests everything wants to see the leader, and without
  * running brokers there is only a controller.
  */
