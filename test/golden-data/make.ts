@@ -4,7 +4,7 @@
  */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Cluster, quorate } from '../e2e/cluster.ts';
+import { Cluster } from '../e2e/cluster.ts';
 import { createTopic, registerPaperBrokers } from '../e2e/paper-broker.ts';
 import { until } from '../e2e/until.ts';
 import { openDirectory, readDirectory } from './open-directory.ts';
@@ -20,16 +20,17 @@ const cluster = await Cluster.create({ controllers: 2, standalone: true, yaml })
 try {
   cluster.startAll();
   const admin = cluster.admin();
-  const quorum = (...args: readonly string[]): Promise<string> => quorate('quorum', ...args, '-c', cluster.config);
   const hasObserver = async (): Promise<boolean> => (await admin.describeQuorum()).observers.some(({ id }) => id === 2);
   await until(hasObserver, 'controller 2 to follow');
-  await quorum('add-controller', '--controller-id', '2');
+  await command('quorum', 'add-controller', '--controller-id', '2');
+  await addUser('alice');
+  await command('configs', 'alter', '--broker-defaults', '--add-config', 'log.retention.ms=86400000');
   await registerPaperBrokers(admin, cluster.clusterId, 3);
   await createTopic(admin, 'plain', 3, 2);
   await createTopic(admin, 'gone', 2, 1);
-  await quorate(
+  await command(
     ...['topics', 'create', '--topic', 'with-configs', '--partitions', '2', '--replication-factor', '3'],
-    ...['--config', 'min.insync.replicas=2', '-c', cluster.config],
+    ...['--config', 'min.insync.replicas=2'],
   );
   await admin.deleteTopics([{ name: 'gone' }]);
   const snapshots = (): string[] =>
@@ -37,14 +38,20 @@ try {
       /^0*[1-9]\d*-\d+\.checkpoint$/.test(name),
     );
   await until(() => snapshots().length > 0, 'a snapshot');
-  // The following records are only in the log, unless another snapshot is taken.
+  // Restart without frequent snapshots, so that the following records are only in the log.
+  for (const id of [2, 1]) await cluster.kill(id, 'SIGTERM');
+  const config = readFileSync(cluster.config, 'utf8');
+  writeFileSync(cluster.config, config.replace('snapshotIntervalMs: 1000', 'snapshotIntervalMs: 3600000'));
+  cluster.startAll();
+  await cluster.activeController(admin);
+  await addUser('bob');
   await createTopic(admin, 'after-the-snapshot', 4, 2);
   await admin.execute({
     kind: 'CreatePartitions',
     topics: [{ name: 'plain', count: 5, assignments: null }],
     validateOnly: false,
   });
-  await quorum('remove-controller', '--controller-id', '2');
+  await command('quorum', 'remove-controller', '--controller-id', '2');
   await admin.close();
   await cluster.kill(2);
   await cluster.kill(1, 'SIGTERM');
@@ -56,3 +63,16 @@ try {
   await cluster.destroy();
 }
 process.stdout.write(`${target} is created. Read its expected.json, then commit the folder.\n`);
+
+function command(...args: readonly string[]): Promise<string> {
+  return cluster.quorate(...args, '-c', cluster.config);
+}
+
+/** Adds a user with a password, an ACL and a quota. */
+async function addUser(name: string): Promise<void> {
+  const passwordFile = join(cluster.dir, `${name}.txt`);
+  writeFileSync(passwordFile, 'example-password\n', { mode: 0o600 });
+  await command('users', 'add', name, '--password-file', passwordFile);
+  await command('acls', 'add', '--allow-principal', `User:${name}`, '--operation', 'Read', '--topic', 'plain');
+  await command('quotas', 'alter', '--user', name, '--add-config', 'producer_byte_rate=1048576');
+}
