@@ -10,6 +10,13 @@ import { forbiddenImports } from './tidy/layers.mjs';
 import { impureCode, nodeDependencies } from './tidy/portability.mjs';
 import { crowdedFolders, GO_BROKER, largeGoBroker, longFile } from './tidy/sizes.mjs';
 import { isInside, parseSource } from './tidy/source.mjs';
+import {
+  bannedWords,
+  bannedWordsInFileName,
+  bannedWordsInPage,
+  decisionNumbers,
+  fragmentedTestNames,
+} from './tidy/wording.mjs';
 
 const SOURCE_RULES = [
   forbiddenImports,
@@ -20,6 +27,9 @@ const SOURCE_RULES = [
   moduleMocks,
   unfinishedWork,
   longFile,
+  bannedWords,
+  decisionNumbers,
+  fragmentedTestNames,
 ];
 const GENERATED_FOLDERS = new Set(['gen', 'dist', 'node_modules']);
 
@@ -32,6 +42,8 @@ const protoFiles = files.filter((file) => file.endsWith('.proto'));
 
 const findings = [
   ...sources.flatMap((source) => SOURCE_RULES.flatMap((rule) => rule(source))),
+  ...[...sourceFiles, ...pages].flatMap(bannedWordsInFileName),
+  ...pages.flatMap((page) => bannedWordsInPage(page, read(page))),
   ...importCircles(sources),
   ...crowdedFolders(sourceFiles.filter((file) => isInside(file, ['src']))),
   ...largeGoBroker(goFiles.map(read)),
