@@ -83,7 +83,7 @@ export class Standby {
 
   /** Starts again at the state's offset, after this node has stopped being the active controller. */
   restart(at: Offset): void {
-    if (this.#reading) sometimes('driver: standby starts from scratch.with a read under way');
+    if (this.#reading) sometimes('driver: standby starts again with a read under way');
     this.#generation++;
     this.#paused = false;
     this.#reading = false;

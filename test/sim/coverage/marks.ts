@@ -38,7 +38,7 @@ export const UNREACHED: Readonly<Record<string, string>> = {
   'raft: restored with a log newer than the quorum state': 'a guard: a node with such a disk does not start',
   'driver: read of the log voided by a new start':
     'who becomes active has read all, so that no read is under way when it ends',
-  'driver: standby starts from scratch.with a read under way': 'as for a read voided by a new start',
+  'driver: standby starts again with a read under way': 'as for a read voided by a new start',
   'controller: ISR change refused, NOT_CONTROLLER':
     'a guard: the active controller has applied all that brokers have received',
   'storage: read again for a large batch': 'only in swarm runs: their batches are larger than what is read at once',
