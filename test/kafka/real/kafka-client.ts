@@ -1,8 +1,12 @@
 /** Clients of real brokers, from @platformatic/kafka, with settings for a cluster that is starting or under load. */
 import {
   Admin,
+  type API,
+  addPartitionsToTxnV3,
   type BaseOptions,
+  type Callback,
   GenericError,
+  kGetApi,
   MultipleErrors,
   ProduceAcks,
   Producer,
@@ -25,12 +29,26 @@ export function clientOptions(brokers: readonly string[]): BaseOptions {
   };
 }
 
+/**
+ * Sends AddPartitionsToTxn in version 3, as Kafka's own clients do. The library would choose version 5, which is meant
+ * for requests between brokers. A broker fails it with UNSUPPORTED_VERSION while `transaction.version` is 0.
+ */
+class CompatibleProducer extends Producer<string, string, string, string> {
+  override [kGetApi]<Request extends unknown[], Response>(
+    name: string,
+    callback: Callback<API<Request, Response>>,
+  ): void {
+    if (name === 'AddPartitionsToTxn') callback(null, addPartitionsToTxnV3.api as unknown as API<Request, Response>);
+    else super[kGetApi](name, callback);
+  }
+}
+
 export function newAdmin(brokers: readonly string[], options: Partial<BaseOptions> = {}): Admin {
   return new Admin({ ...clientOptions(brokers), ...options });
 }
 
 export function newProducer(brokers: readonly string[], options: Partial<StringProducerOptions> = {}): StringProducer {
-  return new Producer({ ...clientOptions(brokers), serializers: stringSerializers, ...options });
+  return new CompatibleProducer({ ...clientOptions(brokers), serializers: stringSerializers, ...options });
 }
 
 /** Runs the action, and closes the client afterwards. */
